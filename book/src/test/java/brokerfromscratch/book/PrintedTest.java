@@ -32,6 +32,7 @@ class PrintedTest {
     private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
     private static final Path WORK = ROOT.resolve("book/target/printed");
     private static final boolean UPDATE = !System.getProperty("book.update", "no").equals("no");
+    private static final Pattern ONLY = Pattern.compile(System.getProperty("book.only", ""));
 
     private static final Pattern FAILED =
         Pattern.compile("(?m)^\\| {2}(Error:|Exception |State engine terminated|.* cannot be (invoked|instantiated|referenced))");
@@ -69,7 +70,8 @@ class PrintedTest {
 
     private static <T> Map<Path, Future<T>> submit(Stream<Path> files, ExecutorService executor, Run<T> run) {
         var results = new LinkedHashMap<Path, Future<T>>();
-        files.forEach(file -> results.put(file, executor.submit(() -> run.of(file))));
+        files.filter(file -> ONLY.matcher(Sources.slashes(file)).find())
+            .forEach(file -> results.put(file, executor.submit(() -> run.of(file))));
         return results;
     }
 
