@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Storage;
+import minibroker.segment.Segment;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -55,6 +57,7 @@ public final class LogDirectory {
     private final DerivedStateFactory derivedStates;
     private final Closeable lock;
     private final Map<TopicPartition, PartitionLog> logs = new LinkedHashMap<>();
+    private final Map<TopicPartition, LogFiles> filesOfLogs = new LinkedHashMap<>();
     private final List<Consumer<PartitionLog>> openListeners = new ArrayList<>();
     private final Map<String, EventLoop.Timer> periodicTasks = new LinkedHashMap<>();
     private final Checkpoints checkpoints;
@@ -215,6 +218,7 @@ public final class LogDirectory {
         var log = PartitionLog.open(partition, files, background, states, logSettings, saved, intact ? saved.highWatermark() : 0,
                 (recoveryPoint, logStart) -> checkpoints.lower(name, recoveryPoint, logStart, logs.values()));
         logs.put(name, log);
+        filesOfLogs.put(name, files);
         checkpoints.forget(name);                    // the log itself has its offsets now
         openListeners.forEach(listener -> listener.accept(log));
         return log;
@@ -259,11 +263,25 @@ public final class LogDirectory {
         return Collections.unmodifiableCollection(logs.values());
     }
 
+    /**
+     * Does the same as {@link PartitionLog#replaceSegments}, but the event loop does not wait for the disk. One at a time.
+     *
+     * @param whenDone receives whether the segments were replaced, and the disk's failure or null. They are not replaced if the
+     *     log has lost records in the meantime
+     */
+    public void replaceSegments(PartitionLog log, List<Segment> old, List<Segment> fresh,
+            BiConsumer<Boolean, Exception> whenDone) {
+        var name = log.partition().topicPartition();
+        var files = filesOfLogs.get(name);
+        new BackgroundSwap(log, files, env.worker(), () -> filesOfLogs.get(name) == files, whenDone).start(old, fresh);
+    }
+
     /** Deletes a log if it is open. Its name can be used again immediately, and its files are deleted later. */
     public void delete(TopicIdPartition partition) throws IOException {
         var log = log(partition);
         if (log.isPresent()) {
             logs.remove(partition.topicPartition());
+            filesOfLogs.remove(partition.topicPartition());
             log.get().release();
             var aside = PartitionDirectory.of(storage(), partition.topicPartition())
                     .moveAside(PartitionDirectory.DELETE, env.random());
@@ -365,6 +383,7 @@ public final class LogDirectory {
      */
     public void close() throws IOException {
         periodicTasks.values().forEach(EventLoop.Timer::cancel);
+        filesOfLogs.clear();
         try {
             for (var log : logs.values()) {
                 log.close();

@@ -22,6 +22,7 @@ final class LogFiles {
     private final Set<String> stateSuffixes;
     private long creations;                  // segments created since the start
     private long creationsForced;            // how many of them have durable names
+    private BackgroundSwap swap;             // null unless one is in progress
 
     LogFiles(Storage storage, String directory, Set<String> stateSuffixes) {
         this.storage = storage;
@@ -90,8 +91,25 @@ final class LogFiles {
         return new ArrayList<>(offsets);
     }
 
+    /** Sets the swap that is in progress, or null. */
+    void swapping(BackgroundSwap inProgress) {
+        swap = inProgress;
+    }
+
+    boolean isSwapping() {
+        return swap != null;
+    }
+
+    /** Must be called before the log loses records, see {@link BackgroundSwap}. */
+    void settleSwap() throws IOException {
+        if (swap != null) {
+            swap.settle();
+        }
+    }
+
     /** Removes a segment: renames its files and those of derived states, so that the next start ignores them. */
     RemovedFiles remove(Segment segment) throws IOException {
+        settleSwap();
         var suffix = freeSuffix(segment.baseOffset());
         segment.changeSuffix(suffix);
         return new RemovedFiles(segment, addSuffix(segment.baseOffset(), stateSuffixes, suffix));

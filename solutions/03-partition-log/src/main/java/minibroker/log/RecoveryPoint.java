@@ -141,6 +141,7 @@ final class RecoveryPoint {
      * @param newEnd   the offset at which the log will continue
      */
     void beforeTruncation(long intactTo, long newEnd) throws IOException {
+        files.settleSwap();
         guard.beforeTruncation(intactTo, newEnd);
         offset = Math.min(offset, intactTo);
         truncations++;

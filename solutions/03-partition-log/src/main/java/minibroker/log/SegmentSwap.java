@@ -51,6 +51,21 @@ final class SegmentSwap {
 
     /** Commits the swap, after which it will be completed even if the broker crashes. If this throws, the log did not change. */
     void commit(List<Segment> old, List<Segment> fresh) throws IOException {
+        if (files.isSwapping()) {
+            return;                                        // a BackgroundSwap has done it
+        }
+        prepare(old, fresh);
+        markCommitted();
+        try {
+            files.forceNames();
+        } catch (IOException e) {
+            revoke();
+            throw e;
+        }
+    }
+
+    /** Makes everything in {@code cleaned/} durable. Also called by the worker thread. */
+    void prepare(List<Segment> old, List<Segment> fresh) throws IOException {
         for (var segment : fresh) {
             segment.force();
             segment.close();
@@ -59,13 +74,18 @@ final class SegmentSwap {
             files.storage().open(cleaned.path(SegmentNames.of(segment.baseOffset(), RETIRED))).release();
         }
         cleaned.forceNames();
+    }
+
+    void markCommitted() throws IOException {
         files.storage().rename(cleaned.directory(), swap.directory());
-        try {
-            files.forceNames();
-        } catch (IOException e) {
-            files.storage().delete(swap.directory());      // the log keeps its old segments, so the next start must not swap them
-            throw e;
+    }
+
+    /** Takes back a commit that was not applied. It renames, because a crash in a deletion would leave half a swap. */
+    void revoke() throws IOException {
+        if (files.storage().exists(swap.directory())) {
+            files.storage().rename(swap.directory(), cleaned.directory());
         }
+        files.forceNames();
     }
 
     /** Deletes new segments that were not committed. */
@@ -85,6 +105,9 @@ final class SegmentSwap {
             gone.add(retired.contains(segment) ? files.remove(segment) : files.makeWay(segment));
         }
         moveFiles();
+        if (!files.isSwapping()) {
+            complete();
+        }
         return gone;
     }
 
@@ -102,9 +125,17 @@ final class SegmentSwap {
                 files.storage().rename(swap.path(name), files.path(name));
             }
         }
+    }
+
+    /** Ends a swap whose files were moved. */
+    void complete() throws IOException {
         files.forceNames();                   // before swap/ is deleted, which marks the swap as committed
-        files.storage().delete(swap.directory());
+        markCompleted();
         files.forceNames();                   // swap/ must not reappear and remove a later segment
+    }
+
+    void markCompleted() throws IOException {
+        files.storage().delete(swap.directory());
     }
 
     /** Completes or abandons a swap that a crash has interrupted. The first thing that a start does. */
@@ -112,6 +143,7 @@ final class SegmentSwap {
         abandon();
         if (files.storage().exists(swap.directory())) {
             moveFiles();
+            complete();
         }
     }
 }

@@ -89,6 +89,55 @@ class SegmentSwapTest {
         }));
     }
 
+    @Test
+    @DisplayName("in the background leaves all of the old or all of the fresh, wherever a kill or a power loss interrupts it")
+    void crashInTheBackground() {
+        var seen = new ArrayList<List<Long>>();
+        for (int seed = 0; seed < 8 * OPERATIONS_OF_A_SWAP; seed++) {
+            var world = logOfThreeSegments(seed);
+            if (seed % 8 == 0) {
+                world.node().killAtDiskOperation(1 + seed / 8);
+            } else {
+                world.node().losePowerAtDiskOperation(1 + seed / 8);
+            }
+            compactInTheBackground(world);
+            world.pass(1_000);
+            var left = offsetsAfterStart(world);
+            seen.add(left.subList(0, left.indexOf(9L)));
+        }
+        assertThat(seen).containsOnly(BEFORE.subList(0, 9), AFTER.subList(0, 3));
+    }
+
+    @Test
+    @DisplayName("in the background neither brings back what is truncated meanwhile, nor removes what is written after that")
+    void truncatedInTheBackground() {
+        var seen = new ArrayList<List<Long>>();
+        for (int seed = 0; seed < 400; seed++) {
+            var world = logOfThreeSegments(seed);
+            compactInTheBackground(world);
+            world.pass(seed / 4);
+            world.call(() -> {
+                world.log().truncateTo(5);
+                return null;
+            });
+            var expected = world.appendSmall(2).offsets();
+            seen.add(expected);
+            world.pass(seed % 4 * 5);
+
+            assertThat(world.killAndStart().offsets()).as("seed %d", seed).isEqualTo(expected);
+        }
+        assertThat(seen).containsOnly(BEFORE.subList(0, 7), List.of(0L, 4L, 5L, 6L));
+    }
+
+    private static void compactInTheBackground(LogWorld world) {
+        world.call(() -> {
+            var old = List.copyOf(world.log().segments().subList(0, 2));
+            world.directory().replaceSegments(world.log(), old, cleaned(world.log(), old),
+                    (replaced, failure) -> assertThat(failure).isNull());
+            return null;
+        });
+    }
+
     private static LogWorld logOfThreeSegments(long seed) {
         var world = new LogWorld(new Simulation(seed)).with("internal.segment.bytes", "1000").start().appendSmall(13);
         world.pass(100);                                // the worker forces the closed segments
@@ -102,9 +151,14 @@ class SegmentSwapTest {
         return world.killAndStart().offsets();
     }
 
-    /** Of the first two segments only every fourth batch stays, and the last; the fresh segments are cut elsewhere. */
     private static Void compact(PartitionLog log) throws IOException {
         var old = List.copyOf(log.segments().subList(0, 2));
+        log.replaceSegments(old, cleaned(log, old));
+        return null;
+    }
+
+    /** Of the first two segments only every fourth batch stays, and the last; the fresh segments are cut elsewhere. */
+    private static List<Segment> cleaned(PartitionLog log, List<Segment> old) throws IOException {
         var first = log.newCleanedSegment(0);
         var last = log.newCleanedSegment(9);
         for (var segment : old) {
@@ -116,8 +170,7 @@ class SegmentSwapTest {
         }
         first.seal();
         last.seal();
-        log.replaceSegments(old, List.of(first, last));
-        return null;
+        return List.of(first, last);
     }
 
     private static void copy(Segment from, BatchHeader header, int position, Segment to) throws IOException {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import minibroker.log.LogDirectory;
 import minibroker.log.PartitionLog;
 import minibroker.record.BatchHeader;
 import minibroker.runtime.Environment;
@@ -43,6 +44,7 @@ final class Compaction {
 
     private final Environment env;
     private final EventLoop loop;
+    private final LogDirectory logs;
     private final CleanerSettings settings;
     private final CleanableLog cleanable;
     private final PartitionLog log;
@@ -63,10 +65,11 @@ final class Compaction {
      * @param heapBytes an eighth of it at most is for keys, and a sixteenth for a compressed batch
      * @param isOpen    false when the log was closed or deleted
      */
-    Compaction(Environment env, EventLoop loop, CleanerSettings settings, long heapBytes, CleanableLog cleanable,
-            BooleanSupplier isOpen, Runnable whenDone) {
+    Compaction(Environment env, EventLoop loop, LogDirectory logs, CleanerSettings settings, long heapBytes,
+            CleanableLog cleanable, BooleanSupplier isOpen, Runnable whenDone) {
         this.env = env;
         this.loop = loop;
+        this.logs = logs;
         this.settings = settings;
         this.cleanable = cleanable;
         this.log = cleanable.log();
@@ -127,7 +130,6 @@ final class Compaction {
         var batches = source.next();
         if (!batches.hasRemaining()) {
             fresh.seal();
-            fresh.force();                                   // the loop should not have to wait for that
             return false;
         }
         var cleaned = cleaner.clean(batches, groupEndOffset);
@@ -145,12 +147,15 @@ final class Compaction {
         return headers;
     }
 
-    private void replace(List<Segment> group) throws IOException {
+    private void replace(List<Segment> group) {
         bytesBefore += group.stream().mapToLong(Segment::sizeBytes).sum();
         bytesAfter += fresh.sizeBytes();
-        log.replaceSegments(group, List.of(fresh));
-        fresh = null;
-        cleanNextGroup();
+        logs.replaceSegments(log, group, List.of(fresh), (replaced, failure) -> {
+            if (replaced) {
+                fresh = null;
+            }
+            proceed(failure, replaced ? this::cleanNextGroup : this::end);
+        });
     }
 
     // ---- steps ----
@@ -174,22 +179,29 @@ final class Compaction {
 
     /** Runs {@code step} on the worker until it returns false, then {@code next} on the loop. */
     private void repeat(Callable<Boolean> step, Continuation next) {
-        env.worker().runLong(step, (more, failure) -> {
-            try {
-                if (isOutdated()) {
-                    end();
-                } else if (failure != null) {
-                    failed(failure);
-                } else if (more) {
-                    var pauseMs = 1000.0 * settings.ioBufferBytes() / settings.maxBytesPerSecond();
-                    loop.schedule((long) pauseMs, () -> repeat(step, next));
-                } else {
-                    next.run();
-                }
-            } catch (IOException e) {
-                failed(e);
+        env.worker().runLong(step, (more, failure) -> proceed(failure, () -> {
+            if (more) {
+                var pauseMs = 1000.0 * settings.ioBufferBytes() / settings.maxBytesPerSecond();
+                loop.schedule((long) pauseMs, () -> repeat(step, next));
+            } else {
+                next.run();
             }
-        });
+        }));
+    }
+
+    /** Continues after the worker's turn, unless that has failed or the log has changed. */
+    private void proceed(Exception failure, Continuation next) {
+        try {
+            if (isOutdated()) {
+                end();
+            } else if (failure != null) {
+                failed(failure);
+            } else {
+                next.run();
+            }
+        } catch (IOException e) {
+            failed(e);
+        }
     }
 
     private boolean isOutdated() {

@@ -79,7 +79,8 @@ public final class LogCleaner {
         cleanable.values().removeIf(known -> !isOpen(known.log()));
         logs.logs().forEach(log -> add(log, 0));
         mostUrgent().ifPresentOrElse(
-                next -> new Compaction(env, loop, settings, heapBytes, next, () -> isOpen(next.log()), this::compactNext).start(),
+                next -> new Compaction(env, loop, logs, settings, heapBytes, next, () -> isOpen(next.log()), this::compactNext)
+                        .start(),
                 this::lookAgain);
     }
 
