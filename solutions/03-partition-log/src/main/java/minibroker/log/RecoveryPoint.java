@@ -42,13 +42,13 @@ final class RecoveryPoint {
     private EventLoop.Timer flushTimer;
     private Exception failure;
 
-    /** Recovery has forced all of {@code segments}. */
+    /** Recovery has forced all of {@code segments}, except the indexes of the active one. */
     RecoveryPoint(LogFiles files, SegmentList segments, BackgroundTasks background, Guard guard) {
         this.files = files;
         this.segments = segments;
         this.background = background;
         this.guard = guard;
-        this.offset = segments.active().nextOffset();
+        this.offset = segments.active().baseOffset();
     }
 
     long offset() {

@@ -35,7 +35,7 @@ final class SegmentRecovery {
     }
 
     /**
-     * Returns the repaired segments; the last one is ready for appends. All recovered segments are forced, so a second crash
+     * Returns the repaired segments; the last one is ready for appends. All recovered batches are forced, so a second crash
      * cannot restore what was truncated after the first one.
      *
      * @param recoveryPoint first offset that may not have been forced; {@link Long#MAX_VALUE} after a clean shutdown
@@ -159,10 +159,20 @@ final class SegmentRecovery {
     private void recoverFrom(int first) throws IOException {
         for (int index = first; index < segments.size(); index++) {
             recover(segments.get(index));
-            segments.get(index).force();
+            force(index);
             if (!endsWhereTheNextBegins(index)) {
                 removeFrom(index + 1);
             }
+        }
+    }
+
+    /** Leaves out the indexes of the active segment, because each recovery builds them again. That is most of the waiting. */
+    private void force(int index) throws IOException {
+        if (index < segments.size() - 1) {
+            segments.get(index).force();
+        } else {
+            segments.get(index).file().force();
+            files.forceNames();
         }
     }
 

@@ -283,8 +283,14 @@ final class LogTorture {
         var found = found();
         run.say("started with %s, batches from %s", world.log(), found.isEmpty() ? "nowhere" : found.get(0).baseOffset());
         history.check(found, forced);
-        assertThat(world.log().recoveryPoint()).as("what recovery kept it has forced")
-                .isEqualTo(world.log().offsets().logEndOffset());
+        assertThat(world.log().recoveryPoint()).as("recovery has forced all segments before the active one")
+                .isGreaterThanOrEqualTo(world.segmentBases().get(world.segmentBases().size() - 1));
+        if (random.nextInt(4) == 0) {
+            run.say("the power fails directly after the start");
+            world.node().losePower();
+            startAtLast();
+            assertThat(found()).as("what recovery kept it has forced").isEqualTo(found);
+        }
         history.adopt(found);
         checkContent();
     }
