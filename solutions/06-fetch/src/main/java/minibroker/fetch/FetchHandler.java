@@ -1,9 +1,11 @@
 package minibroker.fetch;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.PartitionListener;
@@ -37,12 +39,14 @@ public final class FetchHandler implements ApiHandler, PartitionListener {
     private static final int HEAP_BYTES_PER_PARTITION = 512;        // of a waiting request: as requested, as known, as a key
     private static final int FEW_PARTITIONS = 64;
 
+    private final EventLoop loop;
     private final Supplier<MetadataImage> image;
     private final int fetchMaxBytes;
     private final FollowerProgress followers;
     private final FetchAnnotator annotator;
     private final PartitionReader reader;
     private final Purgatory<TopicIdPartition> purgatory;
+    private final Set<TopicIdPartition> moved = new LinkedHashSet<>();       // in this turn of the event loop
     private final long maxWaitingPartitions;
 
     /**
@@ -51,6 +55,7 @@ public final class FetchHandler implements ApiHandler, PartitionListener {
      */
     public FetchHandler(EventLoop loop, Supplier<MetadataImage> image, Partitions partitions, int fetchMaxBytes,
             FollowerProgress followers, FetchAnnotator annotator, long heapBytes) {
+        this.loop = loop;
         this.image = image;
         this.fetchMaxBytes = fetchMaxBytes;
         this.followers = followers;
@@ -58,7 +63,24 @@ public final class FetchHandler implements ApiHandler, PartitionListener {
         this.reader = new PartitionReader(partitions, annotator);
         this.purgatory = new Purgatory<>(loop);
         this.maxWaitingPartitions = heapBytes / HEAP_BYTES_PER_PARTITION;
-        partitions.onOffsetsMoved(purgatory::wake);
+        partitions.onOffsetsMoved(this::wakeSoon);
+    }
+
+    /**
+     * Tries waiting requests again in the next turn. By then all partitions of a Produce request are appended, so one response
+     * has all of its batches. Woken by the first one, a follower would need another Fetch for the rest.
+     */
+    private void wakeSoon(TopicIdPartition partition) {
+        if (moved.isEmpty()) {
+            loop.schedule(0, this::wakeMoved);
+        }
+        moved.add(partition);
+    }
+
+    private void wakeMoved() {
+        var partitions = List.copyOf(moved);
+        moved.clear();
+        partitions.forEach(purgatory::wake);
     }
 
     @Override

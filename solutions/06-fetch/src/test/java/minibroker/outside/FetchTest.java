@@ -33,8 +33,8 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -116,9 +116,23 @@ class FetchTest {
         fetch(-1, 0, 500, 1, 1 << 20);
         assertThat(answers).as("responses before the records are committed").hasSize(1);
 
-        log().advanceHighWatermark(3);
+        node.loop().submit(() -> log().advanceHighWatermark(3));
+        simulation.runFor(0);
         assertThat(answers).hasSize(2);
         assertThat(answers.get(1).records().sizeInBytes()).isEqualTo(answers.get(0).records().sizeInBytes());
+    }
+
+    @Test
+    @DisplayName("a waiting follower gets everything that one turn of the event loop has appended in one response")
+    void oneResponseForOneTurn() {
+        boot(FollowerProgress.NONE, FetchAnnotator.NONE);
+        fetch(2, 0, 500, 1, 1 << 20);
+
+        node.loop().submit(() -> append(1));
+        node.loop().submit(() -> append(1));
+        simulation.runFor(0);
+
+        assertThat(answers).extracting(answer -> (long) answer.records().sizeInBytes()).containsExactly(log().sizeBytes());
     }
 
     @Test
