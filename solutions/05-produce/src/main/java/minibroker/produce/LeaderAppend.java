@@ -76,6 +76,7 @@ public final class LeaderAppend {
 
     /** Checks that this broker is the leader and that a client may send the batch, and then asks the gate. */
     private void begin(Attempt attempt) {
+        partitions.needed(attempt.partition());
         var error = leaderError(attempt.partition());
         if (error != Errors.NONE) {
             attempt.reject(error);

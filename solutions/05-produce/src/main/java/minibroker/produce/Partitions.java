@@ -106,6 +106,11 @@ public final class Partitions implements PartitionListener {
         unopened.whenOpen(then);
     }
 
+    /** Opens the log of this partition before the others, if it still waits for that. */
+    void needed(TopicIdPartition partition) {
+        unopened.openFirst(partition);
+    }
+
     /** Calls {@code watcher} whenever the offsets of a partition have changed, so that new records may be readable. */
     public void onOffsetsMoved(Consumer<TopicIdPartition> watcher) {
         watchers.add(watcher);

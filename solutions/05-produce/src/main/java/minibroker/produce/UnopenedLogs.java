@@ -14,19 +14,21 @@ import org.apache.kafka.common.TopicIdPartition;
  * would be longer than the other brokers wait for a response, so they would elect a new controller.
  *
  * <pre>
- *   turn 1: open, open, … 20 ms are over │ other events │ turn 2: open, open, … │ other events │ … │ whenOpen
+ *   turn 1: open, open, … 5 ms are over │ other events │ turn 2: open, open, … │ other events │ … │ whenOpen
  * </pre>
  *
  * Loop thread only.
  */
 final class UnopenedLogs {
-    private static final long MAX_NANOS_PER_TURN = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long MAX_NANOS_PER_TURN = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final int MAX_NEEDED_PER_TURN = 16;
 
     private final LogDirectory logs;
     private final Consumer<TopicIdPartition> open;
     private final Set<TopicIdPartition> waiting = new LinkedHashSet<>();
     private final List<Runnable> whenOpen = new ArrayList<>();
     private long turnBeganNanos;
+    private int neededInTurn;
     private boolean inTurn;
 
     /** @param open opens the log of a partition that had to wait */
@@ -49,6 +51,14 @@ final class UnopenedLogs {
         return false;
     }
 
+    /** Opens a waiting log now, because a producer needs it. Only a few in each turn, because a request can name them all. */
+    void openFirst(TopicIdPartition partition) {
+        if (neededInTurn < MAX_NEEDED_PER_TURN && waiting.remove(partition)) {
+            neededInTurn++;
+            open.accept(partition);
+        }
+    }
+
     void forget(TopicIdPartition partition) {
         waiting.remove(partition);
     }
@@ -61,7 +71,9 @@ final class UnopenedLogs {
 
     private void nextTurn() {
         inTurn = false;
-        for (var partition : List.copyOf(waiting)) {
+        neededInTurn = 0;
+        while (!waiting.isEmpty()) {
+            var partition = waiting.iterator().next();
             if (!mayOpenNow(partition)) {
                 return;
             }

@@ -1,0 +1,64 @@
+package minibroker.produce;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.stream.IntStream;
+import minibroker.log.AppendOrigin;
+import minibroker.log.DerivedStateFactory;
+import minibroker.log.LogDirectory;
+import minibroker.log.LogDirectorySettings;
+import minibroker.log.LogSettings;
+import minibroker.record.BatchBuilder;
+import minibroker.runtime.Clock;
+import minibroker.runtime.Environment;
+import minibroker.simulator.Simulation;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A broker that gets many partitions at the same time")
+class ManyPartitionsTest {
+    @Test
+    @DisplayName("accepts a record for the last one while the logs before it still wait to be opened")
+    void opensWhatIsNeededFirst() throws IOException {
+        var simulation = new Simulation(1);
+        var node = simulation.addNode("broker");
+        node.boot(up -> {});
+        var env = new Environment(new HurriedClock(), node.env().random(), node.env().storage(), node.env().transport(),
+                node.env().worker());
+        var logs = LogDirectory.open(env, node.loop(), LogDirectorySettings.defaults(1), DerivedStateFactory.NONE);
+        var partitions = new Partitions(logs, topic -> LogSettings.DEFAULT, HighWatermarkRule.ALONE);
+        var all = IntStream.range(0, 100).mapToObj(index -> new TopicIdPartition(new Uuid(7, 7), index, "readings")).toList();
+        all.forEach(partition -> partitions.leading(partition, 0));
+        var outcomes = new ArrayList<AppendOutcome>();
+
+        new LeaderAppend(env.clock(), partitions, AppendGate.OPEN, AckGate.AT_ONCE).append(all.get(99),
+                BatchBuilder.startingAt(0).append(1, null, new byte[9]).build(), AppendOrigin.CLIENT, (short) 1, 1_000,
+                outcomes::add);
+
+        assertThat(outcomes).extracting(AppendOutcome::error).containsExactly(Errors.NONE);
+        assertThat(logs.log(all.get(98))).isEmpty();
+        node.env().transport().wakeup();
+        simulation.runFor(100);
+        assertThat(logs.logs()).hasSize(100);
+    }
+
+    /** A millisecond passes between any two calls, so opening a log takes time. */
+    private static final class HurriedClock implements Clock {
+        private long calls;
+
+        @Override
+        public long wallMs() {
+            return calls;
+        }
+
+        @Override
+        public long nanos() {
+            return ++calls * 1_000_000;
+        }
+    }
+}
