@@ -25,6 +25,7 @@
     <module>solutions/07-groups</module>
     <module>solutions/08-assignment</module>
     <module>solutions/09-offsets</module>
+    <module>solutions/10-clients</module>
     <module>solutions/11-compaction</module>
     <module>solutions/12-word-count</module>
     <module>solutions/13-replication</module>
@@ -129,6 +130,11 @@
       <dependency>
         <groupId>brokerfromscratch</groupId>
         <artifactId>solution-09-offsets</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>solution-10-clients</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -285,6 +291,17 @@
         <groupId>org.pcollections</groupId>
         <artifactId>pcollections</artifactId>
         <version>${pcollections.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.h2database</groupId>
+        <artifactId>h2</artifactId>
+        <version>2.4.240</version>
+      </dependency>
+      <dependency>
+        <!-- version 3 needs Jackson 3, which would be a second download -->
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>2.0.8</version>
       </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson.dataformat</groupId>

@@ -23,6 +23,7 @@
     <module>07-groups</module>
     <module>08-assignment</module>
     <module>09-offsets</module>
+    <module>10-clients</module>
     <module>11-compaction</module>
     <module>12-word-count</module>
     <module>13-replication</module>

@@ -76,6 +76,7 @@
                 <source>../07-groups/src/test/java</source>
                 <source>../08-assignment/src/test/java</source>
                 <source>../09-offsets/src/test/java</source>
+                <source>../10-clients/src/test/java</source>
                 <source>../11-compaction/src/test/java</source>
                 <source>../12-word-count/src/test/java</source>
                 <source>../13-replication/src/test/java</source>

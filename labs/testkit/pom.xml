@@ -65,6 +65,11 @@
       <groupId>brokerfromscratch</groupId>
       <artifactId>solution-08-assignment</artifactId>
     </dependency>
+    <!-- for lab 10: an SQL database, and a validator for JSON Schema -->
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-10-clients</artifactId>
+    </dependency>
     <!-- for lab 12: Kafka Streams, and its driver for tests without a broker -->
     <dependency>
       <groupId>brokerfromscratch</groupId>

@@ -1,0 +1,166 @@
+package workbook.clients;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.MockConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetCommitCallback;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * A topic and the committed offsets of one group, without a broker. The containers a, b and c each have a partition with four
+ * readings, which are called a1 to c4. The offsets of b have gaps, and those of c are above 2^31.
+ */
+final class SmallTopic {
+    static final List<TopicPartition> PARTITIONS = IntStream.range(0, 3).mapToObj(p -> new TopicPartition(Reading.TOPIC, p))
+        .toList();
+    static final List<String> ALL = List.of("a1", "a2", "a3", "a4", "b1", "b2", "b3", "b4", "c1", "c2", "c3", "c4");
+    private static final long[][] OFFSETS = {{0, 1, 2, 3}, {10, 14, 15, 19},
+        {5_000_000_000L, 5_000_000_001L, 5_000_000_002L, 5_000_000_003L}};
+    private static final int POLLS = 6;                    // more than a consumer needs
+
+    private final Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>();
+
+    static Reading reading(String name) {
+        return new Reading(name.substring(0, 1), Long.parseLong(name.substring(1)), -18);
+    }
+
+    static String name(Reading reading) {
+        return reading.container() + reading.timeMs();
+    }
+
+    static List<String> names(List<Reading> readings) {
+        return readings.stream().map(SmallTopic::name).toList();
+    }
+
+    private static ConsumerRecord<String, Reading> record(String name) {
+        var reading = reading(name);
+        int partition = name.charAt(0) - 'a';
+        return new ConsumerRecord<>(Reading.TOPIC, partition, OFFSETS[partition][name.charAt(1) - '1'], reading.container(),
+            reading);
+    }
+
+    /** Returns the result of a poll with these readings. */
+    static ConsumerRecords<String, Reading> records(String... names) {
+        var records = new LinkedHashMap<TopicPartition, List<ConsumerRecord<String, Reading>>>();
+        var next = new LinkedHashMap<TopicPartition, OffsetAndMetadata>();
+        Stream.of(names).map(SmallTopic::record).forEach(record -> {
+            records.computeIfAbsent(PARTITIONS.get(record.partition()), any -> new ArrayList<>()).add(record);
+            next.put(PARTITIONS.get(record.partition()), new OffsetAndMetadata(record.offset() + 1));
+        });
+        return new ConsumerRecords<>(records, next);
+    }
+
+    /** Returns a new consumer that has all partitions, at the committed offsets. */
+    Member consumer() {
+        return new Member();
+    }
+
+    /** Runs a new monitor until it has nothing left to do, and returns what it has processed. */
+    List<String> run(BiConsumer<Consumer<String, Reading>, Monitor.Work> monitor) {
+        return crashAfter(null, monitor);
+    }
+
+    /** Runs a new monitor, which crashes when it has processed this reading. Returns what it has processed. */
+    List<String> crashAfter(String last, BiConsumer<Consumer<String, Reading>, Monitor.Work> monitor) {
+        var consumer = consumer();
+        var processed = new ArrayList<String>();
+        try {
+            for (int i = 0; i < POLLS; i++) {
+                monitor.accept(consumer, reading -> {
+                    processed.add(name(reading));
+                    if (name(reading).equals(last)) {
+                        consumer.crashed = true;
+                        throw new Crash();
+                    }
+                });
+            }
+        } catch (Crash planned) {
+            // the next monitor finds only the committed offsets
+        }
+        return processed;
+    }
+
+    /** Calls {@link Monitor#atLeastOnce} in a loop. The work throws once for this reading, and the loop continues. */
+    List<String> failOnceAt(String failing, List<RuntimeException> thrown) {
+        var consumer = consumer();
+        var processed = new ArrayList<String>();
+        var attempts = new AtomicInteger();
+        var failure = new IllegalStateException("the alarm cannot be sent now");
+        for (int i = 0; i < POLLS; i++) {
+            try {
+                Monitor.atLeastOnce(consumer, reading -> {
+                    if (name(reading).equals(failing) && attempts.getAndIncrement() == 0) {
+                        throw failure;
+                    }
+                    processed.add(name(reading));
+                });
+            } catch (RuntimeException e) {
+                if (e != failure && e.getCause() != failure) {
+                    throw e;
+                }
+                thrown.add(e);
+            }
+        }
+        return processed;
+    }
+
+    /** A poll returns up to two readings of each partition. An asynchronous commit reaches the broker with the next poll. */
+    final class Member extends MockConsumer<String, Reading> {
+        private final Map<TopicPartition, OffsetAndMetadata> onTheirWay = new HashMap<>();
+        private boolean crashed;
+
+        private Member() {
+            super("earliest");
+            assign(PARTITIONS);
+            PARTITIONS.forEach(partition -> updateBeginningOffsets(Map.of(partition, 0L)));
+            committed.forEach(this::seek);
+        }
+
+        @Override
+        public ConsumerRecords<String, Reading> poll(Duration timeout) {
+            commitSync(Map.of());
+            var records = records(PARTITIONS.stream().flatMap(partition -> unread(partition).limit(2)).toArray(String[]::new));
+            records.nextOffsets().forEach(this::seek);
+            return records;
+        }
+
+        private Stream<String> unread(TopicPartition partition) {
+            return ALL.stream().filter(name -> record(name).partition() == partition.partition())
+                .filter(name -> record(name).offset() >= position(partition));
+        }
+
+        @Override
+        public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets) {
+            if (!crashed) {                                // after a real crash, no finally block runs
+                committed.putAll(onTheirWay);
+                committed.putAll(offsets);
+                onTheirWay.clear();
+            }
+        }
+
+        @Override
+        public void commitAsync(Map<TopicPartition, OffsetAndMetadata> offsets, OffsetCommitCallback callback) {
+            onTheirWay.putAll(offsets);
+        }
+
+        @Override
+        public Map<TopicPartition, OffsetAndMetadata> committed(Set<TopicPartition> partitions) {
+            var found = new HashMap<TopicPartition, OffsetAndMetadata>();
+            partitions.forEach(partition -> found.put(partition, committed.get(partition)));
+            return found;
+        }
+    }
+}

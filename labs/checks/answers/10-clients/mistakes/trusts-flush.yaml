@@ -1,0 +1,10 @@
+seen: "flush has thrown nothing, so all records count as stored"
+step: 1
+file: Gateway.java
+replace: "i >= results.size() || !isAcknowledged(results.get(i))"
+with: "i >= results.size()"
+caughtBy: GatewayCheck.keepsFailed
+message: "flush() throws nothing if a record fails"
+breaks: "Kept. The gateway has a reading until it is acknowledged, and no longer."
+evidence: |
+  b3 and b4 are missing in the first upload, and the next one does not send them.
