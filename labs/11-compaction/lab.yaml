@@ -69,6 +69,31 @@ steps:
           count:       while (count < segments.size() - 1 and segment `count` ends at safeEndOffset or before and is not too young) count++
           isWorthIt:   (double) dirtyBytes / bytes > minDirtyRatio
 
+  - number: 4
+    title: Swap the files
+    kind: stretch
+    minutes: 50
+    file: FileSwap.java
+    yours: true
+    member: replace
+    hints:
+      - level: question
+        text: |
+          After a crash, recover finds swap/0.log, and 0.log, 260.log and 400.log in the log. How can it know that 260.log must
+          go, and that 400.log stays?
+      - level: idea
+        text: |
+          Before the decision, create an empty file such as cleaned/260.log.retired for each old file without a new one of the
+          same name. After the decision, replace and recover do the same work, so one can call the other. Make it work for kills
+          first. Then add the forces: before and after the decision, and before and after you delete swap/.
+      - level: code
+        text: |
+          replace:  force each new file; create the markers; force cleaned/; rename it to swap/; recover
+          recover:  delete cleaned/. If swap/ exists:
+                      force the log's folder
+                      for each name in swap/: rename the old file if it exists; move the new one, unless this is a marker
+                      force the log's folder; delete swap/; force the log's folder
+
 breaks:
   main: minibroker.compaction.ItBreaks
   mistake: null
