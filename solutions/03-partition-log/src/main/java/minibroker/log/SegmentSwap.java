@@ -142,6 +142,7 @@ final class SegmentSwap {
     void finish() throws IOException {
         abandon();
         if (files.storage().exists(swap.directory())) {
+            files.forceNames();               // after a kill, the commit may not be on disk yet
             moveFiles();
             complete();
         }

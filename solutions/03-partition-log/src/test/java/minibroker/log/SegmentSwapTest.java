@@ -59,6 +59,28 @@ class SegmentSwapTest {
     }
 
     @Test
+    @DisplayName("leaves all of the old or all of the fresh if a kill follows the commit, and the power fails during the start")
+    void killedThenPowerLost() {
+        var afterCommit = 1;
+        while (!killedAt(afterCommit, 0).boot().files("readings-0").contains("swap")) {
+            assertThat(++afterCommit).isLessThan(OPERATIONS_OF_A_SWAP);
+        }
+        for (int seed = 0; seed < 200; seed++) {
+            var world = killedAt(afterCommit, seed);
+            world.startAndCrashAt(1 + seed / 8, true);
+            var left = offsetsAfterStart(world).stream().filter(offset -> offset < 9).toList();
+            assertThat(left).as("seed %d", seed).isIn(BEFORE.subList(0, 9), AFTER.subList(0, 3));
+        }
+    }
+
+    private static LogWorld killedAt(int operation, long seed) {
+        var world = logOfThreeSegments(seed);
+        world.node().killAtDiskOperation(operation);
+        world.call(() -> compact(world.log()));
+        return world;
+    }
+
+    @Test
     @DisplayName("is undone when the disk is full before it was decided")
     void fullDisk() {
         var world = logOfThreeSegments(1);
