@@ -10,7 +10,8 @@ import org.apache.kafka.common.serialization.Serializer;
 
 /** Converts a reading to JSON and back. Unknown fields are ignored, but a missing field is an error, and not 0 degrees. */
 public final class ReadingSerde implements Serde<Reading> {
-    private static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+    private static final ObjectMapper JSON = new ObjectMapper()
+        .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, DeserializationFeature.ACCEPT_FLOAT_AS_INT)
         .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES, DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
 
     @Override
