@@ -3,6 +3,7 @@ package workbook.availability;
 import brokerfromscratch.brokers.BrokerCleanup;
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.BrokerJar;
+import brokerfromscratch.brokers.Pause;
 import brokerfromscratch.testkit.Clients;
 import java.nio.file.Files;
 import java.nio.file.Path;

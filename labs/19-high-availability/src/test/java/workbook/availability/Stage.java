@@ -1,6 +1,7 @@
 package workbook.availability;
 
 import brokerfromscratch.brokers.BrokerCluster;
+import brokerfromscratch.brokers.Pause;
 import brokerfromscratch.testkit.Clients;
 import java.io.IOException;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package workbook.availability;
+package brokerfromscratch.brokers;
 
 import com.sun.jdi.Bootstrap;
 import com.sun.jdi.VirtualMachine;
@@ -9,9 +9,9 @@ import java.io.IOException;
  * Suspends all threads of a Java process, with the interface that debuggers use. For the other brokers it is then like a machine
  * that does not answer: its connections stay open. SIGSTOP would do the same, but Windows has no signals.
  */
-final class Pause {
+public final class Pause {
     /** Allows a JVM to be paused. */
-    static final String OPTION = "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,quiet=y";
+    public static final String OPTION = "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,quiet=y";
 
     private final VirtualMachine process;
 
@@ -20,7 +20,7 @@ final class Pause {
     }
 
     /** Suspends a process. It continues after {@link #end}, and when this JVM ends. */
-    static Pause of(long pid) throws IOException {
+    public static Pause of(long pid) throws IOException {
         var connector = Bootstrap.virtualMachineManager().attachingConnectors().stream()
             .filter(each -> each.name().equals("com.sun.jdi.ProcessAttach")).findFirst()
             .orElseThrow(() -> new IllegalStateException("this JDK cannot pause a process: it has no ProcessAttach connector"));
@@ -35,7 +35,7 @@ final class Pause {
         }
     }
 
-    void end() {
+    public void end() {
         process.dispose();
     }
 }
