@@ -100,7 +100,10 @@ public final class ListOffsetsHandler implements ApiHandler {
         }
         var hosted = partitions.find(partition.get());
         var error = hosted.map(here -> here.leaderError(asked.currentLeaderEpoch())).orElse(Errors.NOT_LEADER_OR_FOLLOWER);
-        if (error != Errors.NONE) {
+        // a tool that compares replicas, such as the console, may ask a follower
+        var followerAnswers = error == Errors.NOT_LEADER_OR_FOLLOWER && hosted.map(Partitions.Hosted::log).isPresent()
+                && request.replicaId() == ListOffsetsRequest.DEBUGGING_REPLICA_ID;
+        if (error != Errors.NONE && !followerAnswers) {
             return failed(error);
         }
         try {
