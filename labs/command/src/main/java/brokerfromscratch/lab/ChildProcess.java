@@ -56,7 +56,11 @@ public final class ChildProcess {
             child.destroyForcibly().waitFor();
             throw new LabException(late);
         }
-        Runtime.getRuntime().removeShutdownHook(hook);
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            // Ctrl-C has ended the child, and this JVM is ending, too
+        }
         return child.exitValue();
     }
 
