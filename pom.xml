@@ -40,6 +40,7 @@
     <module>labs/containers</module>
     <module>labs/command</module>
     <module>labs/author</module>
+    <module>labs/console</module>
     <module>labs/checks</module>
     <module>labs/proofs</module>
     <module>book</module>

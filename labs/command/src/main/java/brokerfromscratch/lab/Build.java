@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 final class Build {
     private static final int DOWNLOAD_MB = 40;         // measured with an empty local repository
     private static final int LABS_MB = 14;             // what the labs need besides, measured so: 13.0
+    private static final int CONSOLE_MB = 8;           // the jars of the web server have 7 MB
     private static final int SHOWN_ERRORS = 12;
 
     private static final boolean WINDOWS = File.separatorChar == '\\';
@@ -38,6 +39,7 @@ final class Build {
     private final Path root;
     private final boolean labs;
     private final boolean author;
+    private final boolean console;
     private final Path work;
     private final Path log;
     private int downloads;
@@ -46,6 +48,7 @@ final class Build {
         this.root = root;
         this.labs = needsLabs(arguments);
         this.author = isForAuthors(arguments);
+        this.console = needsConsole(arguments);
         this.work = root.resolve("target/lab");
         this.log = work.resolve("build.log");
     }
@@ -68,12 +71,18 @@ final class Build {
     static boolean needsLabs(String... arguments) {
         var command = arguments.length == 0 ? "" : arguments[0];
         return WITH_CHECKS.contains(command)
-            || List.of("run", "demo").contains(command) && Arrays.asList(arguments).contains("--mine");
+            || List.of("run", "demo", "console").contains(command) && Arrays.asList(arguments).contains("--mine");
     }
 
     /** True for {@code lab author}, whose commands are in a module of their own. */
     static boolean isForAuthors(String... arguments) {
         return arguments.length > 0 && arguments[0].equals("author");
+    }
+
+    /** True for {@code lab console}, which is a module of its own, because no other command needs its web server. */
+    static boolean needsConsole(String... arguments) {
+        return arguments.length > 0 && arguments[0].equals("console")
+            && Stream.of(arguments).noneMatch(List.of("-h", "--help")::contains);
     }
 
     private void run() throws IOException, InterruptedException {
@@ -93,6 +102,9 @@ final class Build {
         }
         if (author) {
             Files.copy(building, work.resolve("built-for-authors"), REPLACE_EXISTING, COPY_ATTRIBUTES);
+        }
+        if (console) {
+            Files.copy(building, work.resolve("built-for-console"), REPLACE_EXISTING, COPY_ATTRIBUTES);
         }
         correctTimes(root, Files.move(building, work.resolve("built"), REPLACE_EXISTING));
         say("Built in " + (System.nanoTime() - began) / 1_000_000_000 + " s.");
@@ -120,21 +132,25 @@ final class Build {
 
     private void announce() {
         var isFirst = !Files.exists(work.resolve("built"));
+        var isFirstConsole = console && !Files.exists(work.resolve("built-for-console"));
         if (labs && !Files.exists(work.resolve("built-for-labs"))) {
             say("First use of a lab: Maven builds the checks for your code, and installs the finished layers in its own folder");
             say("(~/.m2), where your IDE finds them. It downloads up to " + (isFirst ? DOWNLOAD_MB + LABS_MB : LABS_MB) + " MB.");
         } else if (isFirst) {
             say("First start: Maven builds the broker and this command. Later starts build only what has changed.");
             say("Maven downloads up to " + DOWNLOAD_MB + " MB to its own folder (~/.m2).");
-        } else {
+        } else if (!isFirstConsole) {
             say("Sources have changed: building the broker and this command.");
+        }
+        if (isFirstConsole) {
+            say("First use of the console: Maven builds it, and downloads up to " + CONSOLE_MB + " MB for its web server.");
         }
     }
 
     private int runMaven() throws IOException, InterruptedException {
-        var command = author ? "labs/author" : "labs/command";
+        var command = author ? "labs/author" : console ? "labs/command,labs/console" : "labs/command";
         var maven = (labs ? maven("-B", "-Dlab.jars", "-pl", "labs/testkit," + command, "-am", "install")
-            : maven("-B", "-Dlab.jars", "-pl", "mini-broker,labs/command", "-am", "package")).directory(root.toFile()).start();
+            : maven("-B", "-Dlab.jars", "-pl", "mini-broker," + command, "-am", "package")).directory(root.toFile()).start();
         try (var lines = maven.inputReader(); var copy = new PrintWriter(Files.newBufferedWriter(log), true)) {
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
                 copy.println(line);

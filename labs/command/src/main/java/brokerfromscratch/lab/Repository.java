@@ -49,6 +49,15 @@ public record Repository(Path root) {
         return root.resolve("target/lab/built-for-authors");
     }
 
+    /** The same for the last build that included the console. */
+    public Path consoleStamp() {
+        return root.resolve("target/lab/built-for-console");
+    }
+
+    public Path consoleJar() {
+        return root.resolve("labs/console/target/lab-console.jar");
+    }
+
     public Path testkitJar() {
         return root.resolve("labs/testkit/target/testkit-2-SNAPSHOT.jar");
     }

@@ -24,6 +24,7 @@ final class UpToDate {
     public static void main(String[] arguments) throws IOException {
         var repository = Repository.ofThisCommand();
         System.exit(check(repository) && (!Build.needsLabs(arguments) || checkForLabs(repository))
+            && (!Build.needsConsole(arguments) || checkForConsole(repository))
             && (!Build.isForAuthors(arguments) || checkForAuthors(repository)) ? 0 : 1);
     }
 
@@ -44,6 +45,12 @@ final class UpToDate {
     static boolean checkForAuthors(Repository repository) throws IOException {
         return exist(repository.authorsStamp())
             && of(repository.authorsStamp()).areModulesOlder(repository, "labs/command", "labs/author");
+    }
+
+    /** The same for the console. */
+    static boolean checkForConsole(Repository repository) throws IOException {
+        return exist(repository.consoleJar(), repository.consoleStamp())
+            && areBrokersSourcesOlder(repository, repository.consoleStamp(), "labs/brokers", "labs/console");
     }
 
     private static UpToDate of(Path stamp) throws IOException {

@@ -40,6 +40,16 @@ class BuildTest {
             .startsWith("lab: Java cannot work in a folder with a ");
     }
 
+    @Test
+    @DisplayName("includes the console only for the command that shows it")
+    void console() {
+        assertThat(Build.needsConsole("console", "--no-serve")).isTrue();
+        assertThat(Build.needsConsole("console", "--help")).isFalse();
+        assertThat(Build.needsConsole("demo")).isFalse();
+        assertThat(Build.needsLabs("console")).isFalse();
+        assertThat(Build.needsLabs("console", "--mine")).isTrue();
+    }
+
     private String build(String error) throws Exception {
         return build(folder.toString(), "\033[0m[ERROR] " + error + "\n");
     }

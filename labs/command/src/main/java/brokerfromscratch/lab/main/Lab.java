@@ -12,6 +12,7 @@ import brokerfromscratch.lab.explore.DemoCommand;
 import brokerfromscratch.lab.explore.RunCommand;
 import brokerfromscratch.lab.explore.BreakCommand;
 import brokerfromscratch.lab.explore.CompareCommand;
+import brokerfromscratch.lab.explore.ConsoleCommand;
 import brokerfromscratch.lab.explore.DiagnoseCommand;
 import brokerfromscratch.lab.explore.DoctorCommand;
 import brokerfromscratch.lab.explore.JShellCommand;
@@ -51,6 +52,7 @@ import picocli.CommandLine;
     subcommands = {
         DemoCommand.class,
         RunCommand.class,
+        ConsoleCommand.class,
         LookCommand.class,
         KafkaCommand.class,
         CompareCommand.class,

@@ -1,0 +1,38 @@
+package brokerfromscratch.console;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** Creates Kafka's ordinary clients, with short timeouts: with the defaults, they would wait 30 seconds for a paused broker. */
+record Clients(Supplier<String> bootstrapServers) {
+    Admin admin(int timeoutMs) {
+        return Admin.create(settings(Map.of("request.timeout.ms", timeoutMs, "default.api.timeout.ms", timeoutMs,
+            "metadata.max.age.ms", 2_000)));
+    }
+
+    KafkaProducer<String, String> producer(String acks, int deliveryTimeoutMs) {
+        return new KafkaProducer<>(settings(Map.of("acks", acks, "request.timeout.ms", 1_000, "max.block.ms", 10_000,
+            "delivery.timeout.ms", deliveryTimeoutMs)), new StringSerializer(), new StringSerializer());
+    }
+
+    /** Returns a consumer that reads little at a time, because records can be large. */
+    KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> more) {
+        var settings = settings(Map.of("request.timeout.ms", 2_000, "auto.offset.reset", "earliest", "enable.auto.commit", false,
+            "allow.auto.create.topics", false, "fetch.max.bytes", 1 << 20, "max.poll.records", 20));
+        settings.putAll(more);
+        return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    private Map<String, Object> settings(Map<String, Object> more) {
+        var settings = new HashMap<String, Object>(Map.of("bootstrap.servers", bootstrapServers.get(),
+            "retry.backoff.max.ms", 200, "reconnect.backoff.max.ms", 500, "enable.metrics.push", false, "metric.reporters", ""));
+        settings.putAll(more);
+        return settings;
+    }
+}

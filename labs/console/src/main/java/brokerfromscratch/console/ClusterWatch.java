@@ -1,0 +1,139 @@
+package brokerfromscratch.console;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.requests.MetadataResponse.PartitionMetadata;
+import org.apache.kafka.common.utils.Utils;
+
+/** Asks the brokers who leads, who is in sync, and where each log ends. One thread calls {@link #look}; any may read. */
+final class ClusterWatch implements AutoCloseable {
+    private static final long CONNECT_TIMEOUT_MS = 10_000;
+
+    private final List<String> bootstrap;
+    private final Events events;
+    private final Map<String, BrokerConnection> connections = new ConcurrentHashMap<>();
+    private final SortedMap<Integer, String> addresses = new TreeMap<>();       // also of brokers that have left the metadata
+    private final Map<TopicPartition, Long> highWatermarks = new HashMap<>();
+    private final Map<TopicPartition, Map<Integer, Long>> logEndOffsets = new HashMap<>();
+    private List<PartitionMetadata> partitions = List.of();
+    private volatile Cluster latest = new Cluster(List.of(), new TreeMap<>());
+
+    ClusterWatch(String bootstrapServers, Events events) {
+        this.bootstrap = Stream.of(bootstrapServers.split(",", -1)).map(String::strip).toList();
+        this.events = events;
+        for (var address : bootstrap) {
+            if (!address.matches(".+:\\d{1,5}") || Utils.getHost(address) == null || Utils.getPort(address) > 65_535) {
+                throw new Refusal("--bootstrap needs HOST:PORT, such as 127.0.0.1:9092, but has '" + address + "'");
+            }
+        }
+        bootstrap.forEach(this::connection);
+    }
+
+    /** Returns when a broker answers at the address that the cluster advertises for it. */
+    void connect() throws InterruptedException {
+        var beganMs = Events.nowMs();
+        for (look(); latest.nodes().stream().noneMatch(Cluster.Node::answers); look()) {
+            if (Events.nowMs() - beganMs > CONNECT_TIMEOUT_MS) {
+                throw new Refusal(addresses.isEmpty()
+                    ? "no broker answers at " + Events.listed(bootstrap) + ". Is it running, and is this a PLAINTEXT listener?"
+                    : "no broker answers at " + Events.listed(addresses.values()) + ", the cluster's advertised.listeners");
+            }
+            Thread.sleep(200);
+        }
+    }
+
+    Cluster latest() {
+        return latest;
+    }
+
+    /** Returns the addresses for a new client: those of the brokers that answer, if there are any. */
+    String bootstrapServers() {
+        var answering = latest.nodes().stream().filter(Cluster.Node::answers).map(Cluster.Node::address).toList();
+        return String.join(",", answering.isEmpty() ? bootstrap : answering);
+    }
+
+    void look() {
+        readMetadata();
+        readOffsets();
+        var before = latest;
+        latest = new Cluster(addresses.keySet().stream().map(this::node).toList(), partitions.stream().collect(
+            Collectors.groupingBy(PartitionMetadata::topic, TreeMap::new, Collectors.mapping(this::view, Collectors.toList()))));
+        Changes.between(before, latest).forEach(events::add);
+    }
+
+    /** Asks the broker that has been answering for the longest time, because one that has just returned may be behind. */
+    private void readMetadata() {
+        connections.values().stream().sorted(Comparator.comparingLong(BrokerConnection::answersSinceMs))
+            .flatMap(connection -> connection.metadata().stream()).findFirst().ifPresent(metadata -> {
+                metadata.brokers().forEach(node -> addresses.put(node.id(), Utils.formatAddress(node.host(), node.port())));
+                partitions = metadata.topicMetadata().stream().flatMap(topic -> topic.partitionMetadata().stream())
+                    .sorted(Comparator.comparingInt(PartitionMetadata::partition)).toList();
+            });
+        var existing = new HashSet<>(names(partition -> true));
+        highWatermarks.keySet().retainAll(existing);
+        logEndOffsets.keySet().retainAll(existing);
+    }
+
+    /**
+     * Reads high watermarks, then followers, then leaders. The logs grow meanwhile, so another order could show what never
+     * happens: an in-sync replica behind the high watermark, or a follower ahead of its leader.
+     */
+    private void readOffsets() {
+        addresses.forEach((id, address) -> highWatermarks.putAll(connection(address).highWatermarks(ledBy(id))));
+        addresses.keySet().forEach(id -> readLogEnds(id, names(each -> leader(each) != id && each.replicaIds.contains(id))));
+        addresses.keySet().forEach(id -> readLogEnds(id, ledBy(id)));
+    }
+
+    private void readLogEnds(int broker, List<TopicPartition> names) {
+        var connection = connection(addresses.get(broker));
+        if (connection.answers()) {
+            connection.logEndOffsets(names)
+                .forEach((name, end) -> logEndOffsets.computeIfAbsent(name, first -> new HashMap<>()).put(broker, end));
+        }
+    }
+
+    private Cluster.Node node(int id) {
+        return new Cluster.Node(id, addresses.get(id), connection(addresses.get(id)).answers(),
+            ledBy(id).stream().filter(name -> !Topic.isInternal(name.topic())).count());
+    }
+
+    private Cluster.Partition view(PartitionMetadata partition) {
+        var ends = logEndOffsets.getOrDefault(partition.topicPartition, Map.of());
+        var replicas = partition.replicaIds.stream().sorted()
+            .map(id -> new Cluster.Replica(id, partition.inSyncReplicaIds.contains(id), ends.get(id))).toList();
+        return new Cluster.Partition(partition.partition(), leader(partition), partition.leaderEpoch.orElse(0),
+            highWatermarks.get(partition.topicPartition), replicas);
+    }
+
+    private List<TopicPartition> ledBy(int broker) {
+        return names(partition -> leader(partition) == broker);
+    }
+
+    private List<TopicPartition> names(Predicate<PartitionMetadata> wanted) {
+        return partitions.stream().filter(wanted).map(partition -> partition.topicPartition).toList();
+    }
+
+    private static int leader(PartitionMetadata partition) {
+        return partition.leaderId.orElse(Cluster.NOBODY);
+    }
+
+    private BrokerConnection connection(String address) {
+        return connections.computeIfAbsent(address, BrokerConnection::new);
+    }
+
+    @Override
+    public void close() {
+        connections.values().forEach(BrokerConnection::close);
+    }
+}

@@ -1,0 +1,189 @@
+package brokerfromscratch.console;
+
+import brokerfromscratch.brokers.BrokerCluster;
+import brokerfromscratch.brokers.BrokerJar;
+import brokerfromscratch.brokers.Pause;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.utils.Utils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Puts the parts together: it starts or finds a cluster, watches it, and does what the buttons of the page ask for. */
+final class Console implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Console.class);
+
+    /** What a page shows. It has the partitions of one topic, and the number of partitions of all. */
+    record View(List<Cluster.Node> nodes, Map<Integer, BrokerProcess.Status> processes, ControllerWatch.Controller controller,
+        Map<String, Integer> topics, List<Cluster.Partition> partitions, Traffic.Status traffic, List<GroupWatch.Group> groups,
+        Monitors.Status monitors, List<Events.Event> events) {}
+
+    private interface Watch {
+        void look() throws InterruptedException;
+    }
+
+    private final Events events = new Events();
+    private final Map<Integer, BrokerProcess> processes = new TreeMap<>();
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(3);
+    private final Deque<AutoCloseable> parts = new ConcurrentLinkedDeque<>();
+    private volatile Traffic traffic;
+
+    // set by connect, before the web server starts
+    private ClusterWatch cluster;
+    private ControllerWatch controller;
+    private GroupWatch groups;
+    private Clients clients;
+    private Topics topics;
+    private Monitors monitors;
+
+    /** Starts three brokers with two topics: one for a steady producer, and a quiet one for the user's lines. */
+    void start(Path folder, Function<Path, List<String>> command) throws IOException, ExecutionException, InterruptedException {
+        var three = BrokerCluster.ofThree(folder, 0, BrokerJar.withOption(Pause.OPTION, command),
+            Map.of("offsets.topic.num.partitions", "3", "group.initial.rebalance.delay.ms", "0"));
+        for (int id = 1; id <= BrokerCluster.THREE; id++) {
+            processes.put(id, own(new BrokerProcess(id, three.broker(id), events)));
+            processes.get(id).launch();
+        }
+        for (var broker : three.brokers()) {
+            broker.awaitReady();
+        }
+        connect(three.bootstrapServers());
+        topics.create(new NewTopic("readings", Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2))),
+            new NewTopic("greetings", 3, (short) 3));
+        setTraffic("readings", "all");
+    }
+
+    /** Watches a running cluster. Nothing is written to it until the user asks for that. */
+    void connect(String bootstrapServers) throws InterruptedException {
+        cluster = own(new ClusterWatch(bootstrapServers, events));
+        cluster.connect();
+        clients = new Clients(cluster::bootstrapServers);
+        topics = new Topics(clients);
+        controller = own(new ControllerWatch(clients, events));
+        groups = own(new GroupWatch(clients, cluster::latest, events));
+        monitors = own(new Monitors(clients, events));
+        repeat(cluster::look, 200);
+        repeat(controller::look, 300);
+        repeat(groups::look, 500);
+    }
+
+    String bootstrapServers() {
+        return cluster.bootstrapServers();
+    }
+
+    View view(String topic) {
+        var now = cluster.latest();
+        return new View(now.nodes(), mapped(processes, BrokerProcess::status), controller.latest(),
+            mapped(now.topics(), List::size), now.partitions(topic), trafficStatus().orElse(null), groups.latest(),
+            monitors.status(), events.latest());
+    }
+
+    RecordFeed feed(String topic) {
+        return new RecordFeed(topic, clients);
+    }
+
+    /** Does what a button or a form asks for, and returns the response. */
+    Object perform(String action, Form form) throws IOException, ExecutionException, InterruptedException {
+        switch (action) {
+            case "write" -> {
+                return topics.write(existingTopic(form), form.text("key"), form.text("line"));
+            }
+            case "settings" -> {
+                return topics.settings(form.text("topic"));
+            }
+            case "set" -> topics.set(form.text("topic"), form.text("setting").strip(), form.text("value").strip());
+            case "reset" -> topics.set(form.text("topic"), form.text("setting"), null);
+            case "create" -> topics.create(
+                new NewTopic(form.text("name").strip(), form.number("partitions"), form.number("replicas")));
+            case "delete" -> delete(form.text("topic"));
+            case "elect" -> elect(existingTopic(form));
+            case "traffic" -> setTraffic(existingTopic(form), form.text("acks"));
+            case "broker" -> process(form.number("id")).press(form.text("button"));
+            case "add-consumer" -> monitors.add(existingTopic(form));
+            case "kill-consumer" -> monitors.kill(form.text("name"));
+            case "stop-consumer" -> monitors.stop(form.text("name"));
+            default -> throw new Refusal("There is no action '" + action + "'.");
+        }
+        return Map.of();
+    }
+
+    /** A producer would create a topic that does not exist. */
+    private String existingTopic(Form form) {
+        var topic = form.text("topic");
+        if (cluster.latest().partitions(topic).isEmpty()) {
+            throw new Refusal("There is no topic '" + topic + "'.");
+        }
+        return topic;
+    }
+
+    private BrokerProcess process(int id) {
+        return Optional.ofNullable(processes.get(id)).orElseThrow(() -> new Refusal("The console has not started broker " + id));
+    }
+
+    private void elect(String topic) throws ExecutionException, InterruptedException {
+        events.click("You ask for the preferred leaders of " + topic + ".");
+        topics.electPreferredLeaders(topic, cluster.latest().partitions(topic).size());
+    }
+
+    private void delete(String topic) throws ExecutionException, InterruptedException {
+        if (trafficStatus().filter(status -> status.topic().equals(topic)).isPresent()) {
+            setTraffic(topic, "off");
+        }
+        topics.delete(topic);
+    }
+
+    private Optional<Traffic.Status> trafficStatus() {
+        return Optional.ofNullable(traffic).map(Traffic::status);
+    }
+
+    private synchronized void setTraffic(String topic, String acks) {
+        var old = traffic;
+        traffic = acks.equals("off") ? null : new Traffic(topic, acks, clients, cluster::latest, events);
+        Utils.closeQuietly(old, "producer");
+        events.add(traffic == null ? "The producer is off." : "A producer writes to " + topic + " with acks=" + acks + ".");
+    }
+
+    private void repeat(Watch watch, long pauseMs) {
+        threads.scheduleWithFixedDelay(() -> {
+            try {
+                watch.look();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } catch (RuntimeException e) {                           // it would end the repetition silently
+                if (!threads.isShutdown()) {
+                    log.warn("cannot look at the cluster", e);
+                }
+            }
+        }, 0, pauseMs, TimeUnit.MILLISECONDS);
+    }
+
+    private static <K, V, W> Map<K, W> mapped(Map<K, V> map, Function<V, W> function) {
+        return map.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> function.apply(entry.getValue())));
+    }
+
+    private <T extends AutoCloseable> T own(T part) {
+        parts.addFirst(part);
+        return part;
+    }
+
+    /** Ends whatever has been started so far, the brokers last. */
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        Utils.closeQuietly(traffic, "producer");
+        parts.forEach(part -> Utils.closeQuietly(part, "part of the console"));
+    }
+}

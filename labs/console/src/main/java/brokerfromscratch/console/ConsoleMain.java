@@ -1,0 +1,55 @@
+package brokerfromscratch.console;
+
+import brokerfromscratch.brokers.BrokerFailure;
+import brokerfromscratch.brokers.BrokerJar;
+import io.javalin.util.JavalinBindException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutionException;
+
+/**
+ * The process of the console. {@code lab console} starts it in one of two ways; PORT is a number or {@code default}.
+ *
+ * <pre>
+ *   PORT start FOLDER CLASS-PATH-OF-A-BROKER
+ *   PORT connect BOOTSTRAP-SERVERS
+ * </pre>
+ */
+public final class ConsoleMain {
+    private static final int PREFERRED_PORT = 8090;
+
+    private ConsoleMain() {}
+
+    public static void main(String[] arguments) throws InterruptedException {
+        var console = new Console();
+        Runtime.getRuntime().addShutdownHook(new Thread(console::close, "ending"));
+        // if the lab command is killed, nobody else would end the brokers
+        ProcessHandle.current().parent().ifPresent(lab -> lab.onExit().thenRun(() -> System.exit(1)));
+        try {
+            if (arguments[1].equals("connect")) {
+                console.connect(arguments[2]);
+            } else {
+                console.start(Path.of(arguments[2]), BrokerJar.of(arguments[3]));
+            }
+            var server = serve(console, arguments[0]);
+            System.out.println("For your own clients: " + console.bootstrapServers());
+            System.out.println("Open in a browser: " + server.url());
+            System.out.println("Ctrl-C ends this.");
+        } catch (IOException | ExecutionException | RuntimeException e) {
+            System.err.println("lab: " + (e instanceof BrokerFailure ? e.getMessage() : Refusal.words(e)));
+            System.exit(1);
+        }
+    }
+
+    private static WebServer serve(Console console, String port) {
+        var isDefault = port.equals("default");
+        try {
+            return new WebServer(console, isDefault ? PREFERRED_PORT : Integer.parseInt(port));
+        } catch (JavalinBindException e) {
+            if (isDefault) {
+                return new WebServer(console, 0);
+            }
+            throw new Refusal("port " + port + " cannot be used. Without --port, a free one is used");
+        }
+    }
+}

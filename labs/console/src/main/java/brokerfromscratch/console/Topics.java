@@ -1,0 +1,90 @@
+package brokerfromscratch.console;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ElectionNotNeededException;
+
+/**
+ * What the page does to topics. The broker validates names and settings, so its errors reach the user. Each call has a new
+ * client: an older one might wait for a broker that has failed since, and an older producer would create a deleted topic again.
+ */
+record Topics(Clients clients) {
+    private static final int TIMEOUT_MS = 20_000;
+
+    /** @param own true if the value is set for this topic, and is no default */
+    record Setting(String name, String value, boolean own) {}
+
+    record Stored(int partition, long offset) {}
+
+    void create(NewTopic... topics) throws ExecutionException, InterruptedException {
+        ask(admin -> admin.createTopics(List.of(topics)).all());
+    }
+
+    void delete(String topic) throws ExecutionException, InterruptedException {
+        ask(admin -> admin.deleteTopics(List.of(topic)).all());
+    }
+
+    List<Setting> settings(String topic) throws ExecutionException, InterruptedException {
+        return ask(admin -> admin.describeConfigs(List.of(resource(topic))).values().get(resource(topic))).entries().stream()
+            .map(each -> new Setting(each.name(), each.value(), each.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG))
+            .sorted(Comparator.comparing((Setting each) -> !each.own()).thenComparing(Setting::name)).toList();
+    }
+
+    /** @param value null restores the default */
+    void set(String topic, String name, String value) throws ExecutionException, InterruptedException {
+        var change = new AlterConfigOp(new ConfigEntry(name, value),
+            value == null ? AlterConfigOp.OpType.DELETE : AlterConfigOp.OpType.SET);
+        ask(admin -> admin.incrementalAlterConfigs(Map.of(resource(topic), List.of(change))).all());
+    }
+
+    /** Lets the first replica of each partition lead again. */
+    void electPreferredLeaders(String topic, int partitions) throws ExecutionException, InterruptedException {
+        var names = IntStream.range(0, partitions).mapToObj(each -> new TopicPartition(topic, each)).collect(Collectors.toSet());
+        for (var failure : ask(admin -> admin.electLeaders(ElectionType.PREFERRED, names).partitions()).values()) {
+            if (failure.isPresent() && !(failure.get() instanceof ElectionNotNeededException)) {
+                throw new ExecutionException(failure.get());
+            }
+        }
+    }
+
+    /** Returns when all in-sync replicas have the line. An empty key is sent as null. */
+    Stored write(String topic, String key, String line) throws ExecutionException, InterruptedException {
+        var producer = clients.producer("all", TIMEOUT_MS);
+        try {
+            var stored = producer.send(new ProducerRecord<>(topic, key.isEmpty() ? null : key, line))
+                .get(TIMEOUT_MS + 2_000, TimeUnit.MILLISECONDS);
+            return new Stored(stored.partition(), stored.offset());
+        } catch (TimeoutException e) {                               // a producer that gets no producer id waits without a limit
+            throw new Refusal("The line was not acknowledged within " + TIMEOUT_MS / 1_000 + " s.");
+        } finally {
+            producer.close(Duration.ZERO);
+        }
+    }
+
+    private <T> T ask(Function<Admin, Future<T>> request) throws ExecutionException, InterruptedException {
+        try (var admin = clients.admin(TIMEOUT_MS)) {
+            return request.apply(admin).get();
+        }
+    }
+
+    private static ConfigResource resource(String topic) {
+        return new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    }
+}

@@ -1,0 +1,109 @@
+package brokerfromscratch.console;
+
+import io.javalin.Javalin;
+import io.javalin.http.Context;
+import io.javalin.http.ForbiddenResponse;
+import io.javalin.http.HttpStatus;
+import io.javalin.http.sse.SseClient;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.KafkaException;
+
+/** Serves the page, its stream of changes and its actions, on the loopback interface. */
+final class WebServer implements AutoCloseable {
+    static final String LOOPBACK = "127.0.0.1";
+    private static final Pattern OWN_HOST = Pattern.compile("(127\\.0\\.0\\.1|localhost)(:\\d+)?");
+    private static final long MAX_REQUEST_BYTES = 4_000_000;
+    private static final long PAUSE_MS = 100;
+
+    private final Console console;
+    private final Javalin server;
+
+    /** @param port 0 chooses a free one */
+    WebServer(Console console, int port) {
+        this.console = console;
+        this.server = Javalin.create(config -> {
+            config.http.maxRequestSize = MAX_REQUEST_BYTES;
+            config.routes.before(WebServer::guard);
+            config.routes.get("/", context -> sendFile("index.html", "text/html", context));
+            config.routes.get("/console.css", context -> sendFile("console.css", "text/css", context));
+            for (var script : List.of("console.js", "views.js", "dom.js")) {
+                config.routes.get("/" + script, context -> sendFile(script, "text/javascript", context));
+            }
+            config.routes.sse("/changes", this::stream);
+            config.routes.post("/actions/{action}",
+                context -> context.json(console.perform(context.pathParam("action"), new Form(context::formParam))));
+            config.routes.exception(Exception.class, (failure, context) -> context.status(HttpStatus.BAD_REQUEST)
+                .contentType("text/plain; charset=utf-8").result(Refusal.words(failure)));
+        }).start(LOOPBACK, port);
+    }
+
+    int port() {
+        return server.port();
+    }
+
+    String url() {
+        return "http://" + LOOPBACK + ":" + port() + "/";
+    }
+
+    /**
+     * Refuses other sites that are open in the same browser. Their requests have their Origin, or their Host if they have pointed
+     * their own name at 127.0.0.1. The port in Host can be any, so that a forwarded port works.
+     */
+    private static void guard(Context context) {
+        var host = context.header("Host");
+        var origin = context.header("Origin");
+        var isOwnOrigin = origin == null ? !context.req().getMethod().equals("POST") : origin.equals("http://" + host);
+        if (host == null || !OWN_HOST.matcher(host).matches() || !isOwnOrigin) {
+            throw new ForbiddenResponse("The console answers only its own page, at 127.0.0.1 or localhost.");
+        }
+        context.header("Content-Security-Policy", "default-src 'self'; img-src data:; frame-ancestors 'none'");
+        context.header("X-Content-Type-Options", "nosniff");
+    }
+
+    /** Javalin's own {@code staticFiles} finds nothing if the path of our jar has blanks and accents. */
+    private static void sendFile(String name, String type, Context context) {
+        context.contentType(type + "; charset=utf-8").result(WebServer.class.getResourceAsStream("/page/" + name));
+    }
+
+    /** Sends each change until the page is closed. Each page has a thread, so a slow one delays no other. */
+    private void stream(SseClient page) {
+        var topic = Objects.requireNonNullElse(page.ctx().queryParam("topic"), "");
+        try (var feed = "true".equals(page.ctx().queryParam("records")) ? console.feed(topic) : null) {
+            Console.View sent = null;
+            while (!page.terminated()) {
+                var view = console.view(topic);
+                if (view.equals(sent)) {
+                    page.sendComment("");                            // only a write notices that the page is gone
+                } else {
+                    page.sendEvent("view", view);
+                    sent = view;
+                }
+                if (feed != null) {
+                    sendRecords(feed, view, page);
+                }
+                Thread.sleep(PAUSE_MS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void sendRecords(RecordFeed feed, Console.View view, SseClient page) {
+        try {
+            var lines = feed.read(view.partitions());
+            if (!lines.isEmpty()) {
+                page.sendEvent("records", lines);
+            }
+        } catch (KafkaException e) {
+            page.sendEvent("problem", Map.of("text", Refusal.words(e)));
+        }
+    }
+
+    @Override
+    public void close() {
+        server.stop();
+    }
+}

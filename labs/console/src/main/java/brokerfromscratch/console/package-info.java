@@ -1,0 +1,15 @@
+/**
+ * The page of {@code lab console}. Start reading at {@link brokerfromscratch.console.Console}, which puts these together:
+ *
+ * <pre>
+ *            server-sent events   ClusterWatch, ControllerWatch, GroupWatch, RecordFeed    look at the cluster
+ *   browser ◀─────────────────┐   Changes, Events                                          say what has happened
+ *      │                      │
+ *      └──── POST ────▶ WebServer ─▶ Traffic, Monitors, Topics                             use the cluster
+ *                                    BrokerProcess                                         breaks it
+ * </pre>
+ *
+ * <p>Each watch has its own thread and its own client, so a request that waits for a paused broker does not delay the others.
+ * A watch publishes immutable values, and each open page gets the latest of them.
+ */
+package brokerfromscratch.console;

@@ -1,0 +1,207 @@
+// Keeps the state of the page, listens to the server, and sends it what the user does. The tab and the topic are in the URL.
+import {h, show} from './dom.js';
+import * as views from './views.js';
+
+const SHOWN_RECORDS = 100;
+const $ = id => document.getElementById(id);
+const chosen = name => new URLSearchParams(location.hash.slice(1)).get(name);
+const tab = () => ['groups', 'records', 'topics'].find(name => name === chosen('tab')) ?? 'replicas';
+
+let stream;
+let view;
+let topic = '';
+let lines = [];
+let page = 0;
+let settingsTimer;
+
+// ---- from the server ----
+
+const topicNames = () => Object.keys(view?.topics ?? {}).sort().sort((a, b) => a.startsWith('__') - b.startsWith('__'));
+
+/** Until the user chooses a topic, Records shows the quiet one, where a typed line does not scroll away. */
+function wantedTopic() {
+  const names = topicNames();
+  return [chosen('topic'), tab() === 'records' && 'greetings', 'readings', topic, names[0]]
+    .find(name => names.includes(name)) ?? '';
+}
+
+/** A hidden page does not listen, because a browser opens only six connections to one server. */
+function listen() {
+  stream?.close();
+  clearInterval(settingsTimer);
+  if (document.hidden) {
+    return;
+  }
+  if (topic !== wantedTopic()) {
+    topic = wantedTopic();
+    page = 0;
+    show($('settings'));
+  }
+  stream = new EventSource('changes?' + new URLSearchParams({topic, records: tab() === 'records'}));
+  const on = (name, handle) => stream.addEventListener(name, event => handle(JSON.parse(event.data)));
+  on('view', latest => {
+    view = latest;
+    topic === wantedTopic() ? render() : listen();
+  });
+  on('records', arrived => showRecords([...lines, ...arrived]));
+  on('problem', problem => say(problem.text, 'error'));
+  stream.onopen = () => {
+    $('offline').hidden = true;
+    showRecords([]);
+  };
+  stream.onerror = () => $('offline').hidden = false;
+  if (tab() === 'topics' && topic) {
+    watchSettings();
+  }
+}
+
+function render() {
+  document.querySelectorAll('[data-tab]').forEach(each => each.setAttribute('aria-current', each.dataset.tab === tab()));
+  document.querySelectorAll('[data-panel]').forEach(each => each.hidden = each.dataset.panel !== tab());
+  show($('controller'), views.controller(view));
+  show($('brokers'), views.brokers(view));
+  show($('topic'), topicNames().map(name => h('option', name)));
+  select($('topic'), topic);
+  select($('acks'), view.traffic?.topic === topic ? view.traffic.acks : 'off');
+  show($('traffic'), views.traffic(view, topic));
+  show($('replicas'), tab() === 'replicas' && views.replicas(view, topic, page));
+  show($('groups'), tab() === 'groups' && views.groups(view, topic));
+  show($('description'), views.description(view, topic));
+  $('existing').hidden = !topic;
+  $('create').elements.replicas.defaultValue ||= Math.min(3, view.nodes.length);
+  const list = $('events');
+  const before = list.textContent;
+  show(list, views.events(view));
+  if (list.textContent !== before) {
+    list.scrollTop = list.scrollHeight;
+  }
+}
+
+/** Setting the same value again would disturb a list that is open. */
+function select(list, value) {
+  if (list.value !== value) {
+    list.value = value;
+  }
+}
+
+/** Old records arrive partition by partition, so they are sorted by time. New ones stay in the order of their arrival. */
+function showRecords(all) {
+  lines = all.sort((a, b) => a.old && b.old ? a.timeMs - b.timeMs : b.old - a.old).slice(-SHOWN_RECORDS);
+  show($('records'), views.records(lines));
+}
+
+/** Asks repeatedly, because a change takes a moment to reach all brokers, and other tools can change settings, too. */
+function watchSettings() {
+  const asked = topic;
+  let pending = false;
+  const load = async () => {
+    if (!pending) {
+      pending = true;
+      const content = await post('settings').then(views.settings, error => h('p.note', error.message));
+      pending = false;
+      if (asked === topic) {
+        show($('settings'), content);
+      }
+    }
+  };
+  settingsTimer = setInterval(load, 1500);
+  load();
+}
+
+// ---- from the user ----
+
+function choose(name, value) {
+  const choices = new URLSearchParams(location.hash.slice(1));
+  choices.set(name, value);
+  location.hash = choices;
+  say('');
+}
+
+function say(text, kind = '') {
+  $('message').textContent = text;
+  $('message').className = kind;
+}
+
+async function post(action, fields) {
+  const response = await fetch(`actions/${action}`, {method: 'POST', body: new URLSearchParams({topic, ...fields})});
+  if (!response.ok) {
+    throw new Error(await response.text());
+  }
+  return response.json();
+}
+
+/** Sends an action, and shows the error, or the text that `done` returns for the response. */
+async function act(action, fields, done = () => '') {
+  const slow = setTimeout(() => say('Waiting for the cluster …'), 1000);
+  try {
+    say(done(await post(action, fields)));
+  } catch (error) {
+    say(error.message, 'error');
+    $('message').scrollIntoView({block: 'nearest'});
+  } finally {
+    clearTimeout(slow);
+  }
+}
+
+function onSubmit(action, done) {
+  const form = $(action);
+  form.onsubmit = async event => {
+    event.preventDefault();
+    const fields = Object.fromEntries(new FormData(form));
+    form.querySelector('button').disabled = true;
+    await act(action, fields, response => done(fields, response, form.elements));
+    form.querySelector('button').disabled = false;
+  };
+}
+
+onSubmit('write', (fields, stored, inputs) => {
+  if (inputs.line.value === fields.line) {
+    inputs.line.value = '';
+  }
+  return `Acknowledged: partition ${stored.partition}, offset ${stored.offset}.`;
+});
+onSubmit('create', (fields, response, inputs) => {
+  choose('topic', fields.name.trim());
+  inputs.name.value = '';
+  return 'The topic is created.';
+});
+onSubmit('set', fields => `${fields.setting} is set.`);
+
+document.onclick = event => {
+  const data = event.target.closest('button')?.dataset ?? {};
+  if (data.tab) {
+    choose('tab', data.tab);
+  } else if (data.page) {
+    page = Number(data.page);
+    render();
+  } else if (data.edit) {
+    const {setting, value} = $('set').elements;
+    [setting.value, value.value] = [data.edit, data.value];
+    value.focus();
+  } else if (data.action === 'delete') {
+    if (confirm(`Delete the topic ${topic} with all its records?`)) {
+      act('delete', {}, () => 'The topic is deleted.');
+    }
+  } else if (data.action) {
+    act(data.action, data);
+  }
+};
+
+$('topic').onchange = event => choose('topic', event.target.value);
+$('acks').onchange = ({target: {value: acks}}) => {
+  const isOwnCluster = Object.keys(view.processes).length > 0;
+  if (acks === 'off' || isOwnCluster || confirm(`Write sample readings to the topic ${topic}?`)) {
+    act('traffic', {acks});
+  } else {
+    render();
+  }
+};
+
+const systemIsDark = matchMedia('(prefers-color-scheme: dark)');
+systemIsDark.onchange = () => document.documentElement.classList.toggle('dark', systemIsDark.matches);
+systemIsDark.onchange();
+$('theme').onclick = () => document.documentElement.classList.toggle('dark');
+
+window.onresize = () => $('events').scrollTop = $('events').scrollHeight;
+window.onhashchange = document.onvisibilitychange = listen;
+listen();

@@ -1,0 +1,145 @@
+package brokerfromscratch.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.given;
+
+import brokerfromscratch.brokers.BrokerJar;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** All tests share three brokers and a browser. The one that kills a broker is the last. */
+@DisplayName("In a browser")
+@EnabledIf(value = "brokerfromscratch.console.Browser#isInstalled",
+    disabledReason = "the page of the console is tested only if chromium and chromedriver are on the PATH")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class PageTest {
+    @TempDir
+    private static Path folder;
+    private static Console console;
+    private static WebServer server;
+    private static Browser browser;
+
+    @BeforeAll
+    static void start() throws Exception {
+        browser = new Browser();
+        console = new Console();
+        console.start(folder,
+            BrokerJar.withOption("-XX:TieredStopAtLevel=1", BrokerJar.of(Path.of(System.getProperty("mini-broker.jar")))));
+        server = new WebServer(console, 0);
+        // a few readings are enough, and drawing the growing bars would keep a processor busy
+        Browser.eventually(() -> assertThat(console.view("readings").partitions()).hasSize(3).allMatch(PageTest::hasRecords));
+        console.perform("traffic", new Form(Map.of("topic", "readings", "acks", "off")::get));
+    }
+
+    @AfterAll
+    static void end() {
+        Stream.of(browser, server, console).forEach(part -> Utils.closeQuietly(part, "part of the test"));
+    }
+
+    @Test
+    @DisplayName("each replica, also a follower, shows where its log ends")
+    void replicas() {
+        open("replicas", "readings");
+
+        Browser.eventually(() -> assertThat(browser.texts(".replica .end")).hasSize(9).allMatch(end -> end.matches("[1-9].*")));
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "console.all", matches = "true", disabledReason = "runs with -Dconsole.all")
+    @DisplayName("a topic is created, changed and deleted, and a wrong setting gets the broker's error")
+    void topics() {
+        open("topics", "greetings");
+        submit("#create", Map.of("name", "alarms", "partitions", "2"));
+        browser.awaitText("#description", "2 partitions, 3 replicas each");
+
+        submit("#set", Map.of("setting", "retention.ms", "value", "<b>soon</b>"));
+        browser.awaitText("#message", "InvalidConfigurationException: Invalid value <b>soon</b> for configuration retention.ms");
+        submit("#set", Map.of("value", "123456"));
+        browser.awaitText("#settings b", "123456");
+
+        browser.click("[data-action=delete]");
+        browser.confirm();
+        Browser.eventually(() -> assertThat(browser.texts("#topic option")).contains("readings").doesNotContain("alarms"));
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "console.all", matches = "true", disabledReason = "runs with -Dconsole.all")
+    @DisplayName("a consumer that is added gets the partitions and commits, and gives them up when it is stopped")
+    void groups() {
+        open("groups", "readings");
+
+        browser.click("[data-action=add-consumer]");
+        browser.awaitText(".member", "3 partitions");
+        Browser.eventually(() -> assertThat(browser.texts("[data-title=Committed]")).anyMatch(each -> each.matches("[1-9].*")));
+
+        browser.click("[data-action=stop-consumer]");
+        browser.awaitText("[data-title='Read by']", "nobody");
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    @DisplayName("a killed leader is replaced within five seconds, and each acknowledged line is still there, as it was typed")
+    void kill() {
+        var lines = List.of("<img src=x onerror=alert(1)>", "Grüße & 温度 +5%", "  </td>\"data: ");
+        open("records", "greetings");
+        var keys = List.of("f", "a", "b");                           // one for each partition
+        IntStream.range(0, 3).forEach(i -> write(keys.get(i), lines.get(i)));
+        open("replicas", "greetings");
+        Browser.eventually(() -> assertThat(browser.texts(".replica.in-sync")).hasSize(6));
+        var partition = ledByAnotherThanTheController();
+
+        var waited = browser.clickAndAwaitChange("#broker-" + partition.leader() + " [data-button=kill]",
+            "#partition-" + partition.index() + " .leader .name");
+
+        assertThat(waited).isLessThan(Duration.ofSeconds(5));
+        browser.awaitText("#events li", "Broker " + partition.leader() + " leaves the in-sync replicas");
+        open("records", "greetings");
+        Browser.eventually(() -> assertThat(browser.texts("#records [data-title=Value]"))
+            .containsExactlyInAnyOrderElementsOf(lines));
+    }
+
+    /** If the controller is killed, an election comes first, and that takes a random time. */
+    private static Cluster.Partition ledByAnotherThanTheController() {
+        var view = given().atMost(Duration.ofSeconds(60)).until(() -> console.view("greetings"), each -> each.controller() != null
+            && each.partitions().stream().allMatch(PageTest::hasRecords));
+        return view.partitions().stream().min(Comparator.comparing(each -> each.leader() == view.controller().id()))
+            .orElseThrow();
+    }
+
+    private static boolean hasRecords(Cluster.Partition partition) {
+        return partition.highWatermark() != null && partition.highWatermark() > 0;
+    }
+
+    private static void open(String tab, String topic) {
+        browser.open(server.url() + "#tab=" + tab + "&topic=" + topic);
+        browser.awaitText("[aria-current=true][data-tab=" + tab + "]", "");
+        browser.awaitText("#topic :checked", topic);
+    }
+
+    private static void write(String key, String line) {
+        submit("#write", Map.of("key", key, "line", line));
+        browser.awaitText("#write button:enabled", "Send");
+        browser.awaitText("#message", "Acknowledged");
+    }
+
+    private static void submit(String form, Map<String, String> fields) {
+        fields.forEach((name, text) -> browser.fill(form + " [name=" + name + "]", text));
+        browser.click(form + " button");
+    }
+}
