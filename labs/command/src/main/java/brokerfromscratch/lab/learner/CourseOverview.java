@@ -70,7 +70,7 @@ public final class CourseOverview {
 
     private static String state(LabFile lab, LabProgress progress) {
         if (progress.isFinished()) {
-            return progress.isStarted() ? "done" : "done; there is a new edition";
+            return progress.isStarted() ? "done" + NextStep.redNow(lab, progress) : "done; there is a new edition";
         }
         var green = lab.steps().stream().filter(step -> progress.isGreen(step.number())).count();
         var before = progress.earlierEdition() == 0 ? "" : "; edition %d is done".formatted(progress.earlierEdition());

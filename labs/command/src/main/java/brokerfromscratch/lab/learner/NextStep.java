@@ -2,6 +2,7 @@ package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.course.LabProgress;
 
 /** Tells the learner what to do next. */
 record NextStep(LearnerContext context) {
@@ -14,6 +15,9 @@ record NextStep(LearnerContext context) {
 
     private String next(LabFile lab) {
         var progress = context.progress().lab(lab.lab());
+        if (progress.isFinished() && progress.isStarted() && !redNow(lab, progress).isEmpty()) {
+            return "It is done%s. For details: %s".formatted(redNow(lab, progress), LearnerContext.type("check", lab.lab()));
+        }
         if (progress.isFinished()) {
             return "It is done." + context.course().next(lab.lab(), context.progress())
                 .map(next -> " Next lab: " + LearnerContext.type("start", next)).orElse("");
@@ -24,6 +28,16 @@ record NextStep(LearnerContext context) {
         var step = context.step(lab, null);
         return "Next is step %d: %s. Continue: %s. Stuck? %s".formatted(step.number(), step.title(),
             LearnerContext.type("watch", lab.lab()), LearnerContext.type("hint", lab.lab(), step.number()));
+    }
+
+    /** Returns {@code , but step 3 is red now} for a finished lab. Empty if its core steps and its moment are still green. */
+    static String redNow(LabFile lab, LabProgress progress) {
+        var red = lab.steps().stream().filter(step -> step.kind() == LabFile.Kind.core && !progress.isGreen(step.number()))
+            .map(step -> String.valueOf(step.number())).toList();
+        if (red.isEmpty()) {
+            return progress.isMomentGreen() ? "" : ", but the moment is red now";
+        }
+        return (red.size() == 1 ? ", but step %s is red now" : ", but steps %s are red now").formatted(String.join(", ", red));
     }
 
     /** The recommended lab to begin with, or lab 02 if all are done. */

@@ -61,6 +61,20 @@ class WayTest {
     }
 
     @Test
+    @DisplayName("shows what has become red in a lab that is done, until it is green again")
+    void redAgain() {
+        course.finish();
+        course.progress().checked(course.lab().file(), Map.of(2, false, 3, false));
+        assertThat(course.overview()).contains("min   done, but step 2 is red now", "lab check 02");
+
+        course.finish();
+        assertThat(course.overview()).contains("min   done\n").doesNotContain("red now");
+
+        course.progress().momentChecked(course.lab().file(), false);
+        assertThat(course.overview()).contains("min   done, but the moment is red now");
+    }
+
+    @Test
     @DisplayName("leads from lab to lab in the order of the course, and then to those that were left out")
     void onward() throws Exception {
         course.addLab("01", "records");
