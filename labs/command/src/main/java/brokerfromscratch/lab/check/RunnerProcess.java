@@ -23,12 +23,39 @@ final class RunnerProcess implements AutoCloseable {
     private static final int POLL_MS = 200;
 
     private final Process process;
-    private final Path output;
+    private final Output output;
     private final Socket socket;
     private final ObjectOutputStream requests;
     private final ObjectInputStream messages;
 
-    private RunnerProcess(Process process, Path output, Socket socket, ObjectInputStream messages) throws IOException {
+    /** What the process prints without {@code System.out}. Only the beginning is kept, because there may be no end. */
+    private record Output(CapturedOutput kept, Thread reader) {
+        static Output of(Process process) {
+            var kept = new CapturedOutput();
+            var reader = new Thread(() -> {
+                try (var printed = process.getInputStream()) {
+                    printed.transferTo(kept);
+                } catch (IOException e) {
+                    // the process was ended
+                }
+            }, "output");
+            reader.setDaemon(true);
+            reader.start();
+            return new Output(kept, reader);
+        }
+
+        /** Returns the lines of a process that has ended. */
+        List<String> lines() {
+            try {
+                reader.join(2_000);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            return kept.lines();
+        }
+    }
+
+    private RunnerProcess(Process process, Output output, Socket socket, ObjectInputStream messages) throws IOException {
         this.process = process;
         this.output = output;
         this.socket = socket;
@@ -46,14 +73,12 @@ final class RunnerProcess implements AutoCloseable {
         try (var door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var password = UUID.randomUUID().toString();
             var temporary = Files.createDirectories(folder.resolve("tmp"));
-            var output = Files.createTempFile(temporary, "runner-", ".out");
             var command = command(classPath, commandJar, temporary, debugPort);
             command.addAll(List.of(Runner.class.getName(), String.valueOf(door.getLocalPort()), password,
                 ChildProcess.joined(classPath.ours())));
-            var process = new ProcessBuilder(command).directory(temporary.toFile()).redirectErrorStream(true)
-                .redirectInput(ProcessBuilder.Redirect.PIPE).redirectOutput(output.toFile()).start();
+            var process = new ProcessBuilder(command).directory(temporary.toFile()).redirectErrorStream(true).start();
             process.getOutputStream().close();
-            return connect(process, output, door, password, debugPort != 0);
+            return connect(process, Output.of(process), door, password, debugPort != 0);
         } catch (IOException e) {
             throw new NotJudged("the process for your code cannot be started: " + e, e);
         }
@@ -72,7 +97,7 @@ final class RunnerProcess implements AutoCloseable {
         return command;
     }
 
-    private static RunnerProcess connect(Process process, Path output, ServerSocket door, String password, boolean patiently)
+    private static RunnerProcess connect(Process process, Output output, ServerSocket door, String password, boolean patiently)
             throws IOException {
         door.setSoTimeout(POLL_MS);
         var until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(START_TIMEOUT_MS);
@@ -95,7 +120,7 @@ final class RunnerProcess implements AutoCloseable {
             process.destroyForcibly();
             throw NotJudged.busy("the process for it did not start", START_TIMEOUT_MS);
         }
-        throw new NotJudged("the process for your code did not start. Its output: " + Files.readString(output).strip());
+        throw new NotJudged("the process for your code did not start. Its output: " + String.join("\n", output.lines()).strip());
     }
 
     void ask(RunnerRequest request) throws IOException {
@@ -124,10 +149,8 @@ final class RunnerProcess implements AutoCloseable {
             if (!process.waitFor(2, TimeUnit.SECONDS)) {
                 return "it does not respond any more";
             }
-            var said = Files.readString(output).lines().filter(line -> !line.isBlank()).findFirst();
+            var said = output.lines().stream().filter(line -> !line.isBlank()).findFirst();
             return "exit code " + process.exitValue() + said.map(line -> ": " + line).orElse("");
-        } catch (IOException e) {
-            return "exit code " + process.exitValue();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return "interrupted";
@@ -141,7 +164,6 @@ final class RunnerProcess implements AutoCloseable {
             process.destroyForcibly();
             socket.close();
             process.waitFor(5, TimeUnit.SECONDS);
-            Files.deleteIfExists(output);
         } catch (IOException e) {
             throw new NotJudged("the process for your code cannot be stopped: " + e, e);
         } catch (InterruptedException e) {
