@@ -26,7 +26,7 @@ final class Build {
 
     private static final boolean WINDOWS = File.separatorChar == '\\';
     private static final Set<String> WITH_CHECKS = Set.of("start", "check", "watch", "moment", "which", "break", "compare",
-        "diagnose", "jshell", "author");
+        "diagnose", "jshell", "hand-in", "grade", "author");
     private static final Pattern MAVEN = Pattern.compile("Apache Maven ((\\d+)\\.(\\d+)[\\w.-]*)");
     private static final Pattern MODULE = Pattern.compile("] Building (.+?) \\d.*(\\[\\d+/\\d+])");
     private static final Pattern ERROR = Pattern.compile("\\[ERROR]\\s+\\S.*?(?= -> \\[Help 1]$|$)");

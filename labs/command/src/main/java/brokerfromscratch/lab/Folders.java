@@ -1,6 +1,7 @@
 package brokerfromscratch.lab;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.nio.file.Files;
@@ -31,6 +32,15 @@ public final class Folders {
                     Files.delete(path);
                 }
             }
+        }
+    }
+
+    /** The same for temporary files, which may remain: Windows cannot delete a file of a process that is still ending. */
+    public static void deleteIfPossible(Path folder) {
+        try {
+            delete(folder);
+        } catch (IOException | UncheckedIOException e) {
+            // a later run deletes them
         }
     }
 

@@ -10,6 +10,7 @@
  *   check        checks of the learner's code
  *   explore      starts brokers, looks at them, and makes them fail: lab run, lab look, lab break
  *   learner      lab start, lab hint and other commands for one's own code
+ *   classroom    lab hand-in and lab grade
  *   pages        the book and the slides
  *   main         lists the commands
  * </pre>

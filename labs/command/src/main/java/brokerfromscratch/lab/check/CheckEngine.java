@@ -42,7 +42,11 @@ public final class CheckEngine implements AutoCloseable {
 
     /** Uses the jars of the last build. */
     public static CheckEngine open(Repository repository) {
-        var folder = repository.root().resolve("target/lab");
+        return open(repository, repository.root().resolve("target/lab"));
+    }
+
+    /** The same, with a folder for the temporary files of its processes. */
+    public static CheckEngine open(Repository repository, Path folder) {
         TemporaryFiles.deleteIn(folder.resolve("tmp"));
         return new CheckEngine(LabClassPath.of(repository), repository.plainCommandJar(), folder, LIMIT_MS);
     }

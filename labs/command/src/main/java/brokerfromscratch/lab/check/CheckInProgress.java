@@ -23,7 +23,7 @@ final class CheckInProgress {
     /** A moment may take longer, because it starts and kills processes. */
     private static final int MOMENT_LIMITS = 3;
     /** Kafka's clients have time limits of their own. */
-    private static final String BUSY = "The computer is busy, so this may not be the fault of your code. Try again when other "
+    static final String BUSY = "The computer is busy, so this may not be the fault of your code. Try again when other "
         + "programs use less of the CPU.";
     private static final String TODO = "minibroker.runtime.TodoError: ";
 

@@ -3,6 +3,7 @@ package brokerfromscratch.lab.check;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LabFile;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -42,6 +43,14 @@ public record CheckJob(LabFile lab, Path sources, Path finished, Path checks, Pa
     /** What stands in {@link #only} for all checks of a step. */
     public static String step(int number) {
         return "step " + number;
+    }
+
+    /** After the checks have run: returns a class of the learner's that was loaded instead of a check or one of its tools. */
+    public Optional<String> hiddenClassOfChecks() {
+        var ofChecks = ChildLoader.classesIn(work.resolve("checks"));
+        return ChildLoader.classesIn(new LearnerClasses(work, lab).folder()).stream()
+            .filter(name -> ofChecks.contains(name) || name.matches("(brokerfromscratch|minibroker\\.simulator)\\..*"))
+            .findFirst();
     }
 
     /** The same checks against other sources: a finished layer with a mistake in it, another correct solution. */

@@ -76,6 +76,11 @@ public record CheckResult(String className, String method, String title, String 
         return status == Status.PASSED;
     }
 
+    /** True if it has failed while the computer was busy, which may be the reason. */
+    public boolean isDoubtful() {
+        return suspicion.equals(CheckInProgress.BUSY);
+    }
+
     /** True if it was stopped by the time limit. */
     public boolean tookTooLong() {
         return status == Status.FAILED && message.startsWith(TOOK_TOO_LONG);

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Tests the beginning of a source file: its encoding and its package. */
-final class PackageLine {
+public final class PackageLine {
     private static final Pattern PACKAGE = Pattern.compile("\\A\\s*package\\s+([\\w.]+)\\s*;");
     private static final Pattern COMMENT = Pattern.compile("/\\*.*?\\*/|//[^\\n]*", Pattern.DOTALL);
 
@@ -64,7 +64,7 @@ final class PackageLine {
     }
 
     /** Returns {@code minibroker/segment}. */
-    static String folderIn(String text) {
+    public static String folderIn(String text) {
         var found = PACKAGE.matcher(withoutComments(text));
         return found.find() ? found.group(1).replace('.', '/') : "";
     }

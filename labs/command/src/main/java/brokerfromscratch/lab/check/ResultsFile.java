@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Writes {@code results.json}, which is for programs. RESULTS.md in labs/command describes it. */
-final class ResultsFile {
+public final class ResultsFile {
     private static final int SCHEMA = 1;
     private static final String NAME = "results.json";
 
@@ -52,7 +52,8 @@ final class ResultsFile {
         return report.problem() == null || report.problem().kind() != Problem.Kind.CANNOT_BEGIN;
     }
 
-    private static Map<String, Object> content(LabReport report) {
+    /** Returns the object that the file contains. */
+    public static Map<String, Object> content(LabReport report) {
         var problem = report.problem();
         var requirements = report.checks().stream().filter(check -> !check.isReview()).toList();
         return object("schema", SCHEMA, "lab", report.lab().lab(), "name", report.lab().name(),

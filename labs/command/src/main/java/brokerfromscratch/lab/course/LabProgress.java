@@ -2,6 +2,7 @@ package brokerfromscratch.lab.course;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -70,6 +71,11 @@ public final class LabProgress {
     /** True if the step is green, and the code is the learner's. */
     public boolean isLearners(int step) {
         return isGreen(step) && !given.contains(step);
+    }
+
+    /** Returns the steps that {@code lab start --step} has filled in with the finished code. */
+    public List<Integer> givenSteps() {
+        return List.copyOf(given);
     }
 
     public boolean isMomentGreen() {

@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
  *
  * @param texts by path below {@code src/main/java}, with slashes
  */
-record StarterFiles(CourseLab lab, Map<String, String> texts) {
+public record StarterFiles(CourseLab lab, Map<String, String> texts) {
 
-    static StarterFiles of(CourseLab lab) {
+    public static StarterFiles of(CourseLab lab) {
         if (!lab.hasLayer()) {
             throw new LabException("lab %s has no finished layer, so its files cannot be restored".formatted(lab.folder()));
         }
@@ -100,7 +100,7 @@ record StarterFiles(CourseLab lab, Map<String, String> texts) {
     }
 
     /** Returns the files that the learner has changed, deleted or added. */
-    List<String> changed() {
+    public List<String> changed() {
         var names = new TreeSet<>(texts.keySet());
         MarkedLayer.sourceFiles(root()).forEach(file -> names.add(root().relativize(file).toString().replace('\\', '/')));
         return names.stream().filter(this::isChanged).toList();
@@ -127,7 +127,7 @@ record StarterFiles(CourseLab lab, Map<String, String> texts) {
     }
 
     /** {@code Segment.java}. */
-    static String simple(String name) {
+    public static String simple(String name) {
         return name.substring(name.lastIndexOf('/') + 1);
     }
 }

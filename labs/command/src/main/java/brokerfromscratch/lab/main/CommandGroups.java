@@ -20,6 +20,7 @@ final class CommandGroups implements IHelpSectionRenderer {
         groups.put("Stuck", List.of("hint", "solution", "reset", "which"));
         groups.put("Look inside", List.of("break", "diagnose", "jshell"));
         groups.put("Read", List.of("book", "slides"));
+        groups.put("In a class", List.of("hand-in", "grade"));
         groups.put("Set up", List.of("doctor", "import", "completion"));
         groups.put("For authors", List.of("author"));
         return groups;

@@ -8,6 +8,8 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.CheckCommand;
 import brokerfromscratch.lab.check.WatchCommand;
+import brokerfromscratch.lab.classroom.GradeCommand;
+import brokerfromscratch.lab.classroom.HandInCommand;
 import brokerfromscratch.lab.explore.DemoCommand;
 import brokerfromscratch.lab.explore.RunCommand;
 import brokerfromscratch.lab.explore.BreakCommand;
@@ -69,6 +71,8 @@ import picocli.CommandLine;
         SolutionCommand.class,
         ResetCommand.class,
         WhichCommand.class,
+        HandInCommand.class,
+        GradeCommand.class,
         ImportCommand.class})
 final class Lab implements Callable<Integer> {
     private static final int WRONG_USE = 2;

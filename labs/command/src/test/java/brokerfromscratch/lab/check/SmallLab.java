@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * A lab of one class, to be graded in tests: {@code tally.Tally} with {@code int count(int n)}. Its folder's name has a blank,
  * and an accent where this system can write one.
  */
-final class SmallLab {
+public final class SmallLab {
     private static final Charset OF_PATHS = Charset.forName(System.getProperty("sun.jnu.encoding", "US-ASCII"));
     private static final String FOLDER = OF_PATHS.newEncoder().canEncode('\u00e9') ? "my caf\u00e9" : "my caf";
     private static final LabFile FILE = new LabFile("98", "tally", "Tally", "tally", "to count", "It counts.", List.of(
@@ -87,7 +87,7 @@ final class SmallLab {
     }
 
     /** An engine on the class path of this test. */
-    static CheckEngine engine(Path folder, long limitMs, Path... layers) {
+    public static CheckEngine engine(Path folder, long limitMs, Path... layers) {
         var root = Path.of("").toAbsolutePath().getParent().getParent();
         var classPath = LabClassPath.split(System.getProperty("java.class.path"), root);
         var ours = Stream.concat(classPath.ours().stream(), Arrays.stream(layers)).toList();

@@ -1,0 +1,99 @@
+package brokerfromscratch.lab.classroom;
+
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.check.Status;
+import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.marks.LessonRegion;
+import brokerfromscratch.lab.marks.MarkedLayer;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Gives points in one lab: one for each check that passes, as in {@code results.json}.
+ *
+ * @param extra the instructor's own checks
+ * @param plan  all checks that earn a point
+ */
+record Exam(CourseLab lab, MarkedLayer layer, Map<String, String> extra, List<Outcome.Check> plan, Examiner examiner) {
+
+    /** Fails if the extra checks do not pass with the finished code, because then they would be unfair to everybody. */
+    static Exam of(CourseLab lab, Map<String, String> extra, Examiner examiner) throws IOException {
+        var layer = MarkedLayer.read(lab);
+        var steps = lab.file().steps().stream().map(LabFile.Step::number).collect(Collectors.toSet());
+        var outcome = examiner.rehearsal(lab, layer.starters(steps), extra);
+        Optional.ofNullable(outcome.problem()).or(() -> failureIn(outcome, check -> check.status() == Status.FAILED))
+            .ifPresent(why -> {
+                throw new LabException("the checks of lab %s fail with the finished code. %s".formatted(lab.folder(), why));
+            });
+        return new Exam(lab, layer, extra, outcome.checks(), examiner);
+    }
+
+    /** A file that is missing is replaced by its starter, never by the finished one. */
+    Grade grade(Submission submission) throws IOException {
+        var sources = new TreeMap<>(layer.starters());
+        sources.putAll(submission.written());
+        var outcome = examiner.outcome(lab, sources, extra);
+        var core = steps().filter(step -> lab.file().step(step).kind() == LabFile.Kind.core).toList();
+        var scores = new TreeMap<Integer, Grade.Score>();
+        steps().forEach(step -> scores.put(step, score(step, outcome, isTheirs(step, submission))));
+        var isCoreGreen = core.stream().map(scores::get).allMatch(Grade.Score::isGreen);
+        scores.put(Grade.MOMENT, score(Grade.MOMENT, outcome, isCoreGreen));
+
+        var failure = Optional.ofNullable(outcome.problem())
+            .or(() -> failureIn(outcome, check -> check.status() == Status.FAILED))
+            .or(() -> failureIn(outcome, check -> check.status() != Status.PASSED && core.contains(check.step())));
+        var state = outcome.isDoubtful() ? Grade.State.RUN_AGAIN : isCoreGreen ? Grade.State.CORE_GREEN : Grade.State.INCOMPLETE;
+        return new Grade(submission, state, scores, failure.orElse(""), notes(submission));
+    }
+
+    private Stream<Integer> steps() {
+        return lab.file().steps().stream().map(LabFile.Step::number);
+    }
+
+    private Grade.Score score(int step, Outcome outcome, boolean counts) {
+        var names = plan.stream().filter(check -> check.step() == step).map(Outcome.Check::name).toList();
+        return new Grade.Score(counts ? (int) names.stream().filter(outcome::passed).count() : 0, names.size());
+    }
+
+    private static Optional<String> failureIn(Outcome outcome, Predicate<Outcome.Check> which) {
+        return outcome.checks().stream().filter(which).map(Outcome.Check::failure).findFirst();
+    }
+
+    private boolean isTheirs(int step, Submission submission) {
+        return layer.regionsOf(step).stream().map(LessonRegion::file).anyMatch(submission.written()::containsKey)
+            && !(submission.given().contains(step) && hasFinishedCode(step, submission));
+    }
+
+    private boolean hasFinishedCode(int step, Submission submission) {
+        return layer.regionsOf(step).stream()
+            .allMatch(lesson -> bare(submission.written().getOrDefault(lesson.file(), "")).contains(bare(lesson.text())));
+    }
+
+    /** Removes blanks and the comments at the ends of lines. */
+    private static String bare(String code) {
+        return code.replaceAll("(?<!\\S)(//|#).*|\\s", "");
+    }
+
+    /** A short step can be the same as ours by chance, so the instructor decides about copies. */
+    private List<String> notes(Submission submission) {
+        Predicate<Integer> given = submission.given()::contains;
+        Predicate<Integer> finished = step -> hasFinishedCode(step, submission);
+        return Stream.of(submission.notes().stream(),
+            note("No points for the finished code from `lab start --step`", given.and(finished)),
+            note("Filled in by `lab start --step`, and changed since", given.and(finished.negate())),
+            note("Contains the finished code", finished.and(given.negate()))).flatMap(notes -> notes).toList();
+    }
+
+    private Stream<String> note(String text, Predicate<Integer> which) {
+        var steps = steps().filter(which).map(String::valueOf).toList();
+        return steps.isEmpty() ? Stream.empty()
+            : Stream.of("%s: %s %s.".formatted(text, steps.size() == 1 ? "step" : "steps", String.join(", ", steps)));
+    }
+}

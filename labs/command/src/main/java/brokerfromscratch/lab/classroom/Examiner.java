@@ -1,0 +1,167 @@
+package brokerfromscratch.lab.classroom;
+
+import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.NotJudged;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.check.CheckEngine;
+import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.CheckResult;
+import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.Problem;
+import brokerfromscratch.lab.check.Status;
+import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.learner.StarterFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Runs checks on sources, each time in a new process and a new folder. An outcome is saved under a hash of what it depends on,
+ * so the next run repeats only what has changed. Any thread may call it.
+ */
+final class Examiner {
+    private final Engines engines;
+    private final Path work;
+    private final Path saved;
+    private volatile boolean isStopped;
+
+    /** Provides the engine for one run, which may use a folder for temporary files. */
+    interface Engines {
+        LabReport with(Path folder, Function<CheckEngine, LabReport> run);
+
+        /** Opens a new engine each time, so that no two submissions share a process. */
+        static Engines of(Repository repository) {
+            return (folder, run) -> {
+                try (var engine = CheckEngine.open(repository, folder)) {
+                    return run.apply(engine);
+                }
+            };
+        }
+    }
+
+    Examiner(Engines engines, Path work, Path saved) {
+        this.engines = engines;
+        this.work = work;
+        this.saved = saved;
+    }
+
+    /** Accepts no more outcomes. Ctrl-C also ends the processes of the checks, and that looks like a call of System.exit. */
+    void stop() {
+        isStopped = true;
+    }
+
+    /**
+     * Returns the outcome of a lab's checks and the extra ones.
+     *
+     * @throws NotJudged if there is none, for example because the computer is busy
+     */
+    Outcome outcome(CourseLab lab, Map<String, String> sources, Map<String, String> extra) throws IOException {
+        return outcome(lab, sources, extra, Set.of(), Examiner::checkAll);
+    }
+
+    /** Lists all checks, but runs only the extra ones. */
+    Outcome rehearsal(CourseLab lab, Map<String, String> finished, Map<String, String> extra) throws IOException {
+        var only = new TreeSet<>(Set.of("nothing"));
+        extra.keySet().forEach(path -> only.add(StarterFiles.simple(path).replace(".java", "")));
+        return outcome(lab, finished, extra, only, Examiner::rehearse);
+    }
+
+    private Outcome outcome(CourseLab lab, Map<String, String> sources, Map<String, String> extra, Set<String> only,
+            BiFunction<CheckEngine, CheckJob, LabReport> run) throws IOException {
+        var ours = CheckJob.of(lab);
+        var checks = TextFiles.sourcesIn(ours.checks());
+        checks.putAll(extra);
+        var inputs = List.of(sources, checks, only, ours.lab().toString(), TextFiles.sourcesIn(ours.finished()));
+        var file = saved.resolve(UUID.nameUUIDFromBytes(TextFiles.JSON.writeValueAsBytes(inputs)) + ".json");
+        var before = read(file);
+        if (before.isPresent()) {
+            return before.get();
+        }
+        var folder = Files.createTempDirectory(work, "run");
+        var home = folder.resolve("labs").resolve(lab.folder());            // so that messages have the usual paths
+        var job = new CheckJob(ours.lab(), TextFiles.writeAll(home.resolve("src/main/java"), sources), ours.finished(),
+            TextFiles.writeAll(home.resolve("src/test/java"), checks), ours.signatures(), home.resolve("target/lab"), only,
+            Set.of(), ours.moment(), false, null);
+        try {
+            return save(outcomeOf(engines.with(folder, engine -> run.apply(engine, job)), job), file);
+        } finally {
+            Folders.deleteIfPossible(folder);
+        }
+    }
+
+    private static Optional<Outcome> read(Path file) {
+        try {
+            return Optional.ofNullable(TextFiles.JSON.readValue(file.toFile(), Outcome.class))
+                .filter(outcome -> outcome.checks() != null && !outcome.isDoubtful());
+        } catch (IOException missingOrDamaged) {
+            return Optional.empty();
+        }
+    }
+
+    private Outcome save(Outcome outcome, Path file) throws IOException {
+        if (isStopped) {
+            throw new NotJudged("the run was interrupted");
+        }
+        TextFiles.write(file, TextFiles.JSON.writeValueAsBytes(outcome));
+        return outcome;
+    }
+
+    private static Outcome outcomeOf(LabReport report, CheckJob job) {
+        if (report.problem() == null && report.checks().isEmpty()) {
+            return Outcome.stopped("Its process has ended before the first check. Is a source too large for the compiler?");
+        }
+        if (report.problem() == null) {
+            return job.hiddenClassOfChecks().map(name -> Outcome.stopped("It replaces a class of the checks: " + name))
+                .orElseGet(() -> Outcome.of(report.checks()));
+        }
+        if (report.problem().kind() == Problem.Kind.CANNOT_BEGIN) {
+            throw new NotJudged(String.join(" ", report.problem().lines()));
+        }
+        return Outcome.of(report.problem());
+    }
+
+    /** An endless loop ends a run. The steps after it get another one, with the finished code of those that are not green. */
+    private static LabReport checkAll(CheckEngine engine, CheckJob job) {
+        var first = engine.check(job);
+        if (first.checks().isEmpty()) {
+            return first;
+        }
+        var results = new LinkedHashMap<String, CheckResult>();
+        first.checks().forEach(check -> results.put(check.name(), check));
+        var red = job.lab().steps().stream().map(LabFile.Step::number).filter(step -> !first.isGreen(step)).toList();
+        var parts = new ArrayList<>(red.stream().map(first::ofStep).toList());
+        if (first.isCoreGreen()) {
+            parts.add(first.ofMoment());
+        }
+        for (var part : parts) {
+            if (!part.isEmpty() && part.stream().allMatch(check -> check.status() == Status.NOT_RUN)) {
+                engine.check(job.withOnly(part.stream().map(CheckResult::name).collect(Collectors.toSet()))
+                    .withReplaced(Set.copyOf(red)), check -> results.put(check.name(), check));
+            }
+        }
+        return new LabReport(job.lab(), null, List.copyOf(results.values()), first.seconds());
+    }
+
+    private static LabReport rehearse(CheckEngine engine, CheckJob job) {
+        var report = engine.check(job);
+        for (var check : report.checks()) {
+            if (!check.isMoment() && job.lab().steps().stream().noneMatch(step -> step.number() == check.step())) {
+                throw new WrongUse("%s needs @Step with a step of lab %s".formatted(check.className(), job.lab().folder()));
+            }
+        }
+        return report;
+    }
+}

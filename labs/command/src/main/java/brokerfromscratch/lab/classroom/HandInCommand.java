@@ -1,0 +1,110 @@
+package brokerfromscratch.lab.classroom;
+
+import brokerfromscratch.lab.NotJudged;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.check.CheckEngine;
+import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.ReportText;
+import brokerfromscratch.lab.check.ResultsFile;
+import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.marks.MarkedLayer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "hand-in", description = {
+    "Makes one file for your instructor, with your sources of a lab, their results and the version.",
+    "It checks your code first. You can hand in a lab that is not finished. Nothing is sent anywhere.",
+    "Example: lab hand-in 02 --name \"YOUR NAME\""})
+public final class HandInCommand implements Callable<Integer> {
+    private static final int LONGEST_FILE_NAME = 50;
+
+    @Parameters(arity = "0..1", paramLabel = "NN", description = "The lab (default: the current one).")
+    private String typed;
+
+    @Option(names = "--name", paramLabel = "NAME",
+        description = "Your name, or the names of a pair (default: it asks; in a script, your login name).")
+    private String name;
+
+    @Option(names = "--out", paramLabel = "DIR", description = "The folder for the file (default: the current one).")
+    private Path out = Path.of("");
+
+    @Override
+    public Integer call() throws IOException {
+        var repository = Repository.ofThisCommand();
+        try (var engine = CheckEngine.open(repository)) {
+            handIn(repository, Terminal.ofThisProcess(), engine);
+        }
+        return 0;
+    }
+
+    Path handIn(Repository repository, Terminal terminal, CheckEngine engine) throws IOException {
+        var progress = Progress.of(repository);
+        var lab = Course.of(repository).labOrCurrent(typed, progress);
+        var job = CheckJob.of(lab);
+        if (Files.isRegularFile(out)) {
+            throw new WrongUse("--out needs a folder, but " + out + " is a file");
+        }
+        var sheet = CoverSheet.of(name(terminal), job.lab(), progress.lab(lab.lab()));
+        var entries = new TreeMap<>(Map.of(CoverSheet.FILE, TextFiles.JSON.writeValueAsBytes(sheet)));
+        for (var source : MarkedLayer.sourceFiles(job.sources())) {
+            entries.put(MarkedLayer.name(repository.root(), source), Files.readAllBytes(source));
+        }
+        results(lab, engine, terminal).ifPresent(results -> entries.put("results.json", results));
+        sheet.given().forEach(step -> terminal.say("Step %d was filled in by `lab start --step`: its finished code earns no "
+            + "points.", step));
+
+        var file = out.resolve("hand-in-%s-%s.zip".formatted(lab.lab(), forFile(sheet.name())));
+        TextFiles.write(file, zipped(entries));
+        terminal.say("%nLab %s by %s. Give this file to your instructor:%n  %s", lab.folder(), sheet.name(),
+            repository.show(file));
+        return file;
+    }
+
+    private String name(Terminal terminal) {
+        var answer = name == null && terminal.isInteractive() ? terminal.ask("Your name:") : name;
+        return answer == null || answer.isBlank() ? System.getProperty("user.name") : answer;
+    }
+
+    private static String forFile(String name) {
+        return TextFiles.inOneLine(name, LONGEST_FILE_NAME).replaceAll("[^\\p{L}\\p{M}\\p{N}]+", " ").strip().replace(' ', '-');
+    }
+
+    /** Empty if the checks cannot run. That must not keep anybody from handing in. */
+    private static Optional<byte[]> results(CourseLab lab, CheckEngine engine, Terminal terminal) throws IOException {
+        terminal.say("Checking your code ...");
+        try {
+            var report = engine.check(CheckJob.of(lab));
+            ReportText.of(report, lab.home(), false, false, terminal.showsBlocks()).forEach(line -> terminal.say("%s", line));
+            return Optional.of(TextFiles.JSON.writeValueAsBytes(ResultsFile.content(report)));
+        } catch (NotJudged e) {
+            terminal.say("The file can be graded, but has no results: %s", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private static byte[] zipped(Map<String, byte[]> entries) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var zip = new ZipOutputStream(bytes)) {
+            for (var entry : entries.entrySet()) {
+                zip.putNextEntry(new ZipEntry(entry.getKey()));
+                zip.write(entry.getValue());
+            }
+        }
+        return bytes.toByteArray();
+    }
+}

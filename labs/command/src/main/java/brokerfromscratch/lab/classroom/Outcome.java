@@ -1,0 +1,61 @@
+package brokerfromscratch.lab.classroom;
+
+import brokerfromscratch.lab.check.CheckResult;
+import brokerfromscratch.lab.check.Problem;
+import brokerfromscratch.lab.check.Status;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * What the checks have found in some sources.
+ *
+ * @param problem    why no check could run; null if they ran
+ * @param checks     the requirements and the moment, in order
+ * @param isDoubtful true if the moment has failed while the computer was busy
+ */
+record Outcome(String problem, List<Check> checks, boolean isDoubtful) {
+    private static final int LONGEST_PART = 300;
+
+    /** @param step 0 for the moment */
+    record Check(String name, int step, Status status, String failure) {
+        static Check of(CheckResult result) {
+            return new Check(result.name(), result.step(), result.status(), result.passed() ? "" : inWords(result));
+        }
+
+        private static String inWords(CheckResult check) {
+            var where = check.isMoment() ? "The moment" : "Step " + check.step();
+            if (check.status() == Status.TODO) {
+                return where + " is not written yet.";
+            }
+            var compared = check.expected() == null ? ""
+                : ": expected %s, got %s".formatted(cut(check.expected()), cut(check.got()));
+            var found = check.status() == Status.NOT_RUN ? "it was not run" : cut(check.message()) + compared;
+            return "%s, \"%s\": %s. %s".formatted(where, check.title(), found.replaceFirst("\\.$", ""), cut(check.suspicion()))
+                .strip();
+        }
+    }
+
+    static Outcome of(List<CheckResult> results) {
+        var checks = results.stream().filter(result -> !result.isReview()).map(Check::of).toList();
+        return new Outcome(null, checks, results.stream().anyMatch(CheckResult::isDoubtful));
+    }
+
+    static Outcome of(Problem problem) {
+        var heading = problem.kind() == Problem.Kind.DOES_NOT_COMPILE ? "It does not compile: "
+            : problem.kind() == Problem.Kind.CHECKS_DO_NOT_COMPILE ? "The checks do not compile: " : "No check could run: ";
+        return stopped(heading + problem.lines().stream().map(Outcome::cut).filter(line -> !line.equals("^"))
+            .collect(Collectors.joining(" | ")));
+    }
+
+    static Outcome stopped(String why) {
+        return new Outcome(why, List.of(), false);
+    }
+
+    boolean passed(String name) {
+        return checks.stream().anyMatch(check -> check.name.equals(name) && check.status == Status.PASSED);
+    }
+
+    private static String cut(String text) {
+        return TextFiles.inOneLine(String.valueOf(text), LONGEST_PART);
+    }
+}

@@ -1,0 +1,148 @@
+package brokerfromscratch.lab.classroom;
+
+import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.check.PackageLine;
+import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.learner.StarterFiles;
+import brokerfromscratch.lab.marks.MarkedLayer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads what a participant has written in a clone. The clone may be older than this one, and any part of it may be missing. */
+final class SubmissionReader {
+    private final Map<CourseLab, Map<String, String>> starters = new LinkedHashMap<>();
+    private final CourseLab only;
+
+    /** @param only the lab to grade; null for all in which something is written */
+    SubmissionReader(Course course, CourseLab only) {
+        this.only = only;
+        course.labs().stream().filter(lab -> lab.exists() && lab.hasLayer())
+            .forEach(lab -> starters.put(lab, StarterFiles.of(lab).texts()));
+    }
+
+    List<String> labFolders() {
+        return starters.keySet().stream().map(CourseLab::folder).toList();
+    }
+
+    /** Returns the path in a clone for a source that was sent without its folders. */
+    Optional<String> placeOf(String file, String text) {
+        var folder = PackageLine.folderIn(text);
+        return starters.keySet().stream()
+            .filter(lab -> folder.equals(folderOf(lab)) || folder.isEmpty() && hasStarter(lab, file))
+            .map(lab -> MarkedLayer.name(lab.repository().root(), lab.sources()) + "/" + file).findFirst();
+    }
+
+    private boolean hasStarter(CourseLab lab, String file) {
+        return starters.get(lab).containsKey(folderOf(lab) + "/" + file);
+    }
+
+    static String folderOf(CourseLab lab) {
+        return lab.packageName().replace('.', '/');
+    }
+
+    /** Returns a submission for each lab in which something is written, and at least one. */
+    List<Submission> read(Repository clone, String file) throws IOException {
+        var notes = new ArrayList<String>();
+        var sheet = sheet(clone, notes);
+        var progress = progress(clone, notes);
+        var found = new ArrayList<Submission>();
+        for (var lab : starters.keySet()) {
+            var theirs = new CourseLab(clone, lab.lab(), lab.name(), lab.packageName(), lab.learn());
+            var written = written(theirs, lab);
+            if (!written.isEmpty() || lab.lab().equals(sheet.lab())) {
+                var edition = sheet.edition() > 0 ? sheet.edition() : edition(theirs, progress, lab);
+                var given = sheet == CoverSheet.NONE ? progress.lab(lab.lab()).givenSteps() : sheet.given();
+                found.add(edition != lab.file().edition() ? Submission.rejected(file, sheet, lab, otherEdition(edition, lab))
+                    : new Submission(file, sheet, lab, written, given, withMissing(notes, theirs, lab), null));
+            }
+        }
+        var wanted = found.stream().filter(each -> only == null || each.lab().equals(only)).toList();
+        return wanted.isEmpty() ? List.of(Submission.rejected(file, sheet, only, nothingWanted(found))) : wanted;
+    }
+
+    private static String nothingWanted(List<Submission> others) {
+        return others.isEmpty() ? "nothing is written in any lab that this clone has" : "nothing is written in this lab, only in "
+            + others.stream().map(Submission::labName).collect(Collectors.joining(", "));
+    }
+
+    private static CoverSheet sheet(Repository clone, List<String> notes) {
+        var file = clone.root().resolve(CoverSheet.FILE);
+        try {
+            var sheet = Files.exists(file) ? TextFiles.JSON.readValue(file.toFile(), CoverSheet.class) : null;
+            return Objects.requireNonNullElse(sheet, CoverSheet.NONE);
+        } catch (IOException e) {
+            notes.add(CoverSheet.FILE + " cannot be read.");
+            return CoverSheet.NONE;
+        }
+    }
+
+    private static Progress progress(Repository clone, List<String> notes) throws IOException {
+        var progress = Progress.ofOther(clone);
+        try {
+            progress.editions();
+        } catch (LabException e) {
+            notes.add(".lab/progress.json cannot be read.");
+            Folders.delete(clone.learner());                    // in our copy
+        }
+        return progress;
+    }
+
+    /** Returns the sources that are neither our starters nor those of their own clone. */
+    private Map<String, String> written(CourseLab theirs, CourseLab ours) throws IOException {
+        var texts = TextFiles.sourcesIn(sources(theirs));
+        texts.values().removeIf(String::isBlank);
+        texts.entrySet().removeAll(starters.get(ours).entrySet());
+        if (!texts.isEmpty()) {
+            ifReadable(() -> StarterFiles.of(theirs).changed()).ifPresent(texts.keySet()::retainAll);
+        }
+        return texts;
+    }
+
+    private List<String> withMissing(List<String> notes, CourseLab theirs, CourseLab ours) throws IOException {
+        var texts = TextFiles.sourcesIn(sources(theirs));
+        var missing = starters.get(ours).keySet().stream().filter(name -> texts.getOrDefault(name, "").isBlank())
+            .map(StarterFiles::simple).collect(Collectors.joining(", "));
+        return missing.isEmpty() ? notes
+            : Stream.concat(notes.stream(), Stream.of("Missing or empty, and graded as not written: " + missing + ".")).toList();
+    }
+
+    /** After {@code git pull}, the files are of the edition that the progress names. */
+    private static int edition(CourseLab theirs, Progress progress, CourseLab ours) {
+        return Optional.ofNullable(progress.editions().get(ours.lab())).or(() -> ifReadable(() -> theirs.file().edition()))
+            .orElse(ours.file().edition());
+    }
+
+    private static String otherEdition(int edition, CourseLab lab) {
+        var here = lab.file().edition();
+        return "it is written for edition %d of the lab, but this clone has edition %d, with other steps. %s".formatted(edition,
+            here, edition > here ? "Update this clone: git pull"
+                : "Copy its sources into a clone of your own with that edition, and run there: lab check " + lab.lab());
+    }
+
+    private static Path sources(CourseLab lab) {
+        return lab.home().resolve("src/main/java");
+    }
+
+    /** Empty if the clone lacks its lab.yaml or its finished layer, or if they are damaged. Neither is graded. */
+    private static <T> Optional<T> ifReadable(Supplier<T> reading) {
+        try {
+            return Optional.of(reading.get());
+        } catch (RuntimeException e) {
+            return Optional.empty();
+        }
+    }
+}

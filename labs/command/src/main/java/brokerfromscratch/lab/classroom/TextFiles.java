@@ -1,0 +1,80 @@
+package brokerfromscratch.lab.classroom;
+
+import brokerfromscratch.lab.marks.MarkedLayer;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.text.Normalizer;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** Reads texts as people's editors save them, and writes them in UTF-8. */
+final class TextFiles {
+    static final JsonMapper JSON = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT)
+        .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+
+    private TextFiles() {}
+
+    /** Returns the text with line feeds, and without a byte order mark. */
+    static String decoded(byte[] bytes) {
+        return new String(bytes, encodingOf(bytes)).replace("\ufeff", "").replaceAll("\r\n?", "\n");
+    }
+
+    /** A source begins with a character of ASCII, which has a zero byte in UTF-16. */
+    private static Charset encodingOf(byte[] bytes) {
+        if (bytes.length >= 2 && (bytes[0] == (byte) 0xff || bytes[1] == 0)) {
+            return StandardCharsets.UTF_16LE;
+        }
+        if (bytes.length >= 2 && (bytes[0] == (byte) 0xfe || bytes[0] == 0)) {
+            return StandardCharsets.UTF_16BE;
+        }
+        var isUtf8 = Arrays.equals(new String(bytes, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8), bytes);
+        return isUtf8 ? StandardCharsets.UTF_8 : Charset.forName("windows-1252");
+    }
+
+    /** Returns the sources in a folder by their paths below it, sorted. */
+    static Map<String, String> sourcesIn(Path folder) throws IOException {
+        var texts = new TreeMap<String, String>();
+        for (var file : MarkedLayer.sourceFiles(folder)) {
+            texts.put(MarkedLayer.name(folder, file), decoded(Files.readAllBytes(file)));
+        }
+        return texts;
+    }
+
+    /** Writes texts by their paths below a folder, and returns the folder. */
+    static Path writeAll(Path folder, Map<String, String> texts) throws IOException {
+        for (var text : texts.entrySet()) {
+            write(folder.resolve(text.getKey()), text.getValue());
+        }
+        return folder;
+    }
+
+    static void write(Path file, String text) throws IOException {
+        write(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Replaces a file in one step, so that an interrupted run leaves the old content or the new one. */
+    static void write(Path file, byte[] bytes) throws IOException {
+        var folder = file.toAbsolutePath().getParent();
+        var fresh = (Files.isDirectory(folder) ? folder : Files.createDirectories(folder)).resolve("." + UUID.randomUUID());
+        try {
+            Files.move(Files.write(fresh, bytes), file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(fresh);
+        }
+    }
+
+    /** Returns somebody's text as one line without control characters. macOS stores accents apart from their letters. */
+    static String inOneLine(String text, int longest) {
+        var cut = text.length() > longest ? text.substring(0, longest) + " ..." : text;
+        return Normalizer.normalize(cut, Normalizer.Form.NFC).replaceAll("[\\s\\p{Cc}]+", " ").strip();
+    }
+}

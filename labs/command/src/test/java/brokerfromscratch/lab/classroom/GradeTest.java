@@ -1,0 +1,114 @@
+package brokerfromscratch.lab.classroom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import brokerfromscratch.lab.NotJudged;
+import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.check.SmallLab;
+import brokerfromscratch.lab.course.Course;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+@DisplayName("Grading a class")
+class GradeTest {
+    private static final long LIMIT_MS = 2_000;
+    private static final Terminal TERMINAL = Terminal.into(new PrintStream(new ByteArrayOutputStream()));
+
+    @TempDir
+    private static Path folder;
+    private static SmallClass small;
+
+    /** A new process takes seconds, so all tests share one run and one engine. */
+    @BeforeAll
+    static void handInAndGrade() throws Exception {
+        small = SmallClass.in(folder);
+        var right = SmallClass.source(1, "return 1;");
+        small.write("clone/" + SmallClass.SOURCES + "Step1.java", right);
+        small.write("sent/deleted/" + SmallClass.SOURCES + "Step1.java", right);
+        small.write("sent/given/" + SmallClass.SOURCES + "Step1.java", right);
+        small.write("sent/given/.lab/progress.json", "{\"labs\": {\"02\": {\"edition\": 2, \"given\": [1]}}}");
+        small.write("sent/endless/Step1.java", SmallClass.source(1, "for (;;) java.util.concurrent.locks.LockSupport.park();"));
+        small.write("sent/endless/Step2.java", SmallClass.source(2, "return 1 + 1;"));
+        small.write("sent/empty.zip", "");
+        small.write("extra/ExtraCheck.java", SmallClass.check("ExtraCheck", 2, 2));
+        try (var engine = SmallLab.engine(folder, LIMIT_MS)) {
+            var file = CommandLine.populateCommand(new HandInCommand(), "02", "--name", "=<b>\"A\"", "--out", path("sent"))
+                .handIn(small.repository(), TERMINAL, engine);
+            Files.copy(file, file.resolveSibling("twice.zip"));
+            assertThat(grade((any, run) -> run.apply(engine))).isZero();
+        }
+    }
+
+    @Test
+    @DisplayName("gives a hand-in file a point for each check that passes, and counts the instructor's checks")
+    void points() throws IOException {
+        assertThat(row("twice.zip")).contains("\"incomplete\",\"1\",1,3,1,0,0,\"Step 2 is not written yet.\"",
+            "The same name is in hand-in-02-b-A.zip");
+    }
+
+    @Test
+    @DisplayName("gives no points for finished code that stands in for a deleted file, or that lab start has filled in")
+    void finishedCode() throws IOException {
+        assertThat(row("deleted")).contains(",1,3,1,0,0,", "graded as not written: Step2.java");
+        assertThat(row("given")).contains(",0,3,0,0,0,", "No points for the finished code");
+    }
+
+    @Test
+    @DisplayName("continues after an empty file, and with the step after an endless loop")
+    void continues() throws IOException {
+        assertThat(row("empty.zip")).contains("not graded", "the file is empty");
+        assertThat(row("endless")).contains(",2,3,0,2,0,", "it had not finished after 2 s");
+    }
+
+    @Test
+    @DisplayName("shows a name as text, not as a formula or as HTML")
+    void text() throws IOException {
+        assertThat(row("twice.zip")).startsWith("\"'=<b>\"\"A\"\"\",");
+        assertThat(Files.readString(folder.resolve("sent/lab-grades/grades.html"))).contains("=&lt;b&gt;").doesNotContain("=<b>");
+    }
+
+    @Test
+    @DisplayName("runs only new sources the next time, and does not take a busy computer for zero points")
+    void resumes() throws Exception {
+        var before = row("endless");
+        small.write("sent/late/Step1.java", SmallClass.source(1, "return 7;"));
+
+        assertThat(grade((any, run) -> {
+            throw new NotJudged("busy");
+        })).isEqualTo(NotJudged.EXIT_CODE);
+        assertThat(row("endless")).isEqualTo(before);
+        assertThat(row("late")).contains("\"run again\",\"\",,,");
+    }
+
+    @Test
+    @DisplayName("rejects an instructor's check that would not run")
+    void unusedCheck() throws IOException {
+        small.write("unused/ExtraTest.java", SmallClass.check("ExtraTest", 1, 1));
+
+        assertThatThrownBy(() -> ExtraChecks.in(folder.resolve("unused"), Course.of(small.repository())))
+            .hasMessageContaining("must end with Check");
+    }
+
+    private static int grade(Examiner.Engines engines) throws Exception {
+        return CommandLine.populateCommand(new GradeCommand(), path("sent"), "--checks", path("extra"), "--jobs", "1")
+            .grade(small.repository(), TERMINAL, engines);
+    }
+
+    private static String path(String name) {
+        return folder.resolve(name).toString();
+    }
+
+    private static String row(String file) throws IOException {
+        return Files.readAllLines(folder.resolve("sent/lab-grades/grades.csv")).stream()
+            .filter(line -> line.contains(",\"" + file + "\",")).findFirst().orElseThrow();
+    }
+}

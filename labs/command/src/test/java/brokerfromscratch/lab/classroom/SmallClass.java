@@ -1,0 +1,62 @@
+package brokerfromscratch.lab.classroom;
+
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.learner.StarterFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** An instructor's clone and a folder for submissions. The lab has two steps: {@code Step1.answer()} must return 1, and so on. */
+record SmallClass(Path folder) {
+    static final String SOURCES = "labs/02-segments/src/main/java/minibroker/segment/";
+    static final String YAML = """
+        lab: "02"
+        name: segments
+        packageName: minibroker.segment
+        edition: 2
+        steps:
+          - {number: 1, title: One, kind: core, file: Step1.java}
+          - {number: 2, title: Two, kind: core, file: Step2.java}
+        """;
+
+    static SmallClass in(Path folder) throws IOException {
+        var small = new SmallClass(folder);
+        small.write("clone/labs/02-segments/lab.yaml", YAML);
+        for (int step = 1; step <= 2; step++) {
+            small.write("clone/" + SOURCES.replace("labs/", "solutions/") + "Step" + step + ".java",
+                source(step, "// lesson::step%d[todo=\"answer\"]\n        return %<d;\n        // end::step%<d".formatted(step)));
+            small.write("clone/" + SOURCES.replace("main", "test") + "Step" + step + "Check.java",
+                check("Step" + step + "Check", step, step));
+        }
+        TextFiles.writeAll(small.lab().home().resolve("src/main/java"), StarterFiles.of(small.lab()).texts());
+        return small;
+    }
+
+    static String source(int step, String body) {
+        return "package minibroker.segment;\n\nclass Step%d {\n    static int answer() {\n        %s\n    }\n}\n"
+            .formatted(step, body);
+    }
+
+    static String check(String name, int step, int expected) {
+        return """
+            package minibroker.segment;
+            import brokerfromscratch.testkit.check.*;
+            @Step(%d) class %s {
+                @org.junit.jupiter.api.Test void answers() { Expect.expect("the answer", Step%1$d.answer()).toBe(%d, ""); }
+            }
+            """.formatted(step, name, expected);
+    }
+
+    Repository repository() {
+        return new Repository(folder.resolve("clone"));
+    }
+
+    CourseLab lab() {
+        return Course.of(repository()).lab("02");
+    }
+
+    void write(String path, String text) throws IOException {
+        TextFiles.write(folder.resolve(path), text);
+    }
+}
