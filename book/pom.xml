@@ -35,6 +35,11 @@
       <artifactId>asciidoctorj-diagram-batik</artifactId>
     </dependency>
     <dependency>
+      <!-- reads the wrong answers of the labs -->
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+    </dependency>
+    <dependency>
       <!-- for ../slides, which uses the same program -->
       <groupId>org.asciidoctor</groupId>
       <artifactId>asciidoctorj-revealjs</artifactId>

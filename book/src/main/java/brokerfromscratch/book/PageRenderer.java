@@ -38,6 +38,7 @@ final class PageRenderer implements AutoCloseable {
         asciidoctor.registerLogHandler(this::log);
         asciidoctor.requireLibrary("asciidoctor-diagram");
         asciidoctor.javaExtensionRegistry().treeprocessor(new WithoutLessonMarks());
+        asciidoctor.javaExtensionRegistry().blockMacro(new TypicalMistakes(root));
     }
 
     /** The title of a page, and its text as HTML without the frame of the page. */
