@@ -20,7 +20,7 @@ record TeachingSteps(Path root) {
     private static final Pattern PAGE = Pattern.compile("page (.+)");
     private static final Pattern OF_A_LAB = Pattern.compile("(?:debrief|`\\./lab [a-z]+) (\\d\\d)`?");
     private static final Pattern NOTES = Pattern.compile("(?m)^\\[\\.notes]\\R--\\R(\\d+) minutes?\\b");
-    private static final Set<String> FREE = Set.of("break", "spare", "talk", "`./lab demo`");
+    private static final Set<String> FREE = Set.of("break", "spare", "talk", "`./lab demo`", "`./lab console`");
 
     /** Empty if there is no such thing. What has no minutes of its own takes as long as the row says. */
     Optional<Integer> minutes(TeachingPath.Row row) {
