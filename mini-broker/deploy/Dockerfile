@@ -15,7 +15,7 @@ FROM ${BASE_IMAGE}
 COPY --from=java /opt/java /opt/java
 ENV PATH=/opt/java/bin:$PATH
 WORKDIR /opt/mini-broker
-COPY target/mini-broker.jar deploy/image/broker deploy/image/probe ./
+COPY target/mini-broker.jar config/jvm.options deploy/image/broker deploy/image/probe ./
 # Kafka's image expects its properties file in the same place
 COPY deploy/image/server.properties /mnt/shared/config/
 
@@ -28,5 +28,5 @@ USER 10001:10001
 VOLUME /var/lib/mini-broker
 EXPOSE 9092
 
-# Java is process 1, so SIGTERM reaches the broker and stops it cleanly. The options are in the file "broker".
-ENTRYPOINT ["java", "@/opt/mini-broker/broker"]
+# Java is process 1, so SIGTERM reaches the broker and stops it cleanly. The options are in the two files.
+ENTRYPOINT ["java", "@/opt/mini-broker/jvm.options", "@/opt/mini-broker/broker"]

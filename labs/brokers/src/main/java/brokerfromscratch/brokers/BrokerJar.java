@@ -25,7 +25,7 @@ public final class BrokerJar {
      * archive is only for the jar.
      */
     public static Function<Path, List<String>> of(String classPath) {
-        return properties -> command(List.of("-XX:TieredStopAtLevel=1", "-Xshare:auto"),
+        return properties -> command(List.of("-Xshare:auto"),
             List.of("-cp", classPath, "minibroker.BrokerMain", properties.toString()));
     }
 
@@ -43,23 +43,22 @@ public final class BrokerJar {
         };
     }
 
+    /**
+     * A small heap and the collector with the least overhead are enough, because records are in the page cache and not on the
+     * heap. Only the fast JIT compiler is used: the thorough one pays off after gigabytes, on a server (see PERFORMANCE.md).
+     */
     private static List<String> command(List<String> flags, List<String> program) {
         var words = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
-            "-XX:+UseSerialGC"));
+            "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         words.addAll(flags);
         words.addAll(CleanStop.options());
         words.addAll(program);
         return words;
     }
 
-    /**
-     * A small heap and the collector with the least overhead are enough, because records are in the page cache and not on the
-     * heap. Methods of more than 100 bytecodes are not inlined (the default is 325). Otherwise the JIT compiler compiles the long
-     * chain from reading a frame to appending it several times, which costs more than it saves (see PERFORMANCE.md). The archive
-     * contains loaded classes, so that the start is faster. A JDK that did not create the archive ignores it.
-     */
+    /** The archive contains loaded classes, so that the start is faster. A JDK that did not create the archive ignores it. */
     private static List<String> jvmFlags(Path jar) {
-        var flags = new ArrayList<>(List.of("-XX:FreqInlineSize=100"));
+        var flags = new ArrayList<String>();
         var archive = jar.resolveSibling("mini-broker.jsa");
         if (Files.isRegularFile(archive)) {
             flags.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xshare:auto", "-Xlog:cds=off", "-Xlog:cds+dynamic=off"));

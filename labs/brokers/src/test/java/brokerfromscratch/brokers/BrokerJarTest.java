@@ -17,7 +17,7 @@ class BrokerJarTest {
     private Path root;
 
     @Test
-    @DisplayName("with a small heap, the serial collector, less inlining, the jar and its properties file")
+    @DisplayName("with a small heap, the serial collector, the fast JIT compiler, the jar and its properties file")
     void flags() {
         var jar = root.resolve("mini-broker.jar");
 
@@ -25,7 +25,7 @@ class BrokerJarTest {
 
         assertThat(command.get(0)).isEqualTo(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         assertThat(command.subList(1, command.size())).containsExactly("-Xmx256m", "-XX:+UseSerialGC",
-            "-XX:FreqInlineSize=100", "-jar", jar.toString(), root.resolve("server.properties").toString());
+            "-XX:TieredStopAtLevel=1", "-jar", jar.toString(), root.resolve("server.properties").toString());
     }
 
     @Test

@@ -39,8 +39,7 @@ class PageTest {
     static void start() throws Exception {
         browser = new Browser();
         console = new Console();
-        console.start(folder,
-            BrokerJar.withOption("-XX:TieredStopAtLevel=1", BrokerJar.of(Path.of(System.getProperty("mini-broker.jar")))));
+        console.start(folder, BrokerJar.of(Path.of(System.getProperty("mini-broker.jar"))));
         server = new WebServer(console, 0);
         // a few readings are enough, and drawing the growing bars would keep a processor busy
         Browser.eventually(() -> assertThat(console.view("readings").partitions()).hasSize(3).allMatch(PageTest::hasRecords));

@@ -46,7 +46,7 @@ public final class ProcessCluster extends OneProcessCluster {
         if (!Files.exists(jar)) {
             throw new IllegalStateException("there is no " + jar + "; build it with: mvn package -pl mini-broker -am");
         }
-        return BrokerJar.withOption("-XX:TieredStopAtLevel=1", BrokerJar.of(jar));
+        return BrokerJar.of(jar);
     }
 
     /** In the IDE, the learner's classes are in a folder of the lab, such as labs/07-groups/target/classes. */
