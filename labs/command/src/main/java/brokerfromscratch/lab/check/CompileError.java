@@ -40,6 +40,7 @@ final class CompileError {
 
     /** Before a dot, javac reports an unknown class as a variable. */
     private static final Pattern MAY_BE_CLASS = Pattern.compile("class\\s.*|variable\\s+\\p{Lu}.*\\p{Ll}.*");
+    private static final Pattern PACKAGE = Pattern.compile("\\b(java|org)\\.([a-z]+\\.)+");
 
     private CompileError() {}
 
@@ -96,7 +97,11 @@ final class CompileError {
     private static List<String> message(Diagnostic<? extends JavaFileObject> error) {
         var javac = error.getMessage(Locale.ROOT).lines().map(String::strip).toList();
         var lines = new ArrayList<String>();
-        if (error.getCode() != null && error.getCode().startsWith("compiler.err.cant.resolve")) {
+        var advice = StreamTypes.advice(String.join("\n", javac), sourceOf(error));
+        if (advice.isPresent()) {
+            lines.add(advice.get());
+            javac.stream().limit(3).forEach(line -> lines.add("javac: " + PACKAGE.matcher(line).replaceAll("")));
+        } else if (error.getCode() != null && error.getCode().startsWith("compiler.err.cant.resolve")) {
             lines.addAll(unknownName(javac));
         } else if (PLAIN_WORDS.containsKey(error.getCode())) {
             lines.add(PLAIN_WORDS.get(error.getCode()));
@@ -105,6 +110,14 @@ final class CompileError {
             lines.addAll(javac);
         }
         return lines;
+    }
+
+    private static String sourceOf(Diagnostic<? extends JavaFileObject> error) {
+        try {
+            return error.getSource() == null ? "" : error.getSource().getCharContent(true).toString();
+        } catch (IOException e) {
+            return "";
+        }
     }
 
     /** {@code cannot find symbol}, {@code symbol: variable foo}, {@code location: class Segment}. */
