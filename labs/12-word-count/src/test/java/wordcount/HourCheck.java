@@ -1,12 +1,13 @@
 package wordcount;
 
-import static brokerfromscratch.testkit.check.Expect.expect;
+import static brokerfromscratch.testkit.shell.ReadingCommands.at;
 
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.Step;
-import java.time.Instant;
+import brokerfromscratch.testkit.streams.StreamDriver;
+import brokerfromscratch.testkit.streams.StreamOutput;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -16,43 +17,38 @@ class HourCheck {
     private static final String TEN = "storm 2026-01-01T10:00:00Z";
     private static final String ELEVEN = "storm 2026-01-01T11:00:00Z";
 
-    private static Instant at(String time) {
-        return Instant.parse("2026-01-01T" + time + "Z");
-    }
-
-    private static TreeMap<String, Long> counts(Driver driver) {
-        return new TreeMap<>(driver.counts(HourlyTopology.OUTPUT));
-    }
-
     @Test
     @DisplayName("the key has the word and the start of the hour")
     @Must("hour-key")
     void hasKey() {
-        try (var driver = new Driver(HourlyTopology.create()).send("storm", at("10:59:59.999")).send("storm", at("11:00:00"))) {
-            expect("keys in the output topic", counts(driver).keySet()).toBe(new TreeMap<>(Map.of(TEN, 1, ELEVEN, 1)).keySet(),
-                "An hour contains its start, but not its end.");
-        }
+        countsOfStormAt("10:59:59.999", "11:00").toHaveKeys(Set.of(TEN, ELEVEN),
+            "The lines are from 10:59:59.999 and 11:00. An hour contains its start, but not its end.");
     }
 
     @Test
     @DisplayName("a line that arrives up to ten minutes late is counted in its own hour")
     @Must("hour-own")
     void countsLate() {
-        try (var driver = new Driver(HourlyTopology.create()).send("storm", at("10:30:00")).send("storm", at("11:09:59"))
-                .send("storm", at("10:59:00"))) {
-            expect("counts in the output topic", counts(driver)).toBe(new TreeMap<>(Map.of(TEN, 2L, ELEVEN, 1L)),
-                "The third line was written at 10:59. The newest line is from 11:09:59, so the hour from 10 to 11 is still open.");
-        }
+        countsOfStormAt("10:30", "11:09:59", "10:59").toEndWith(Map.of(TEN, 2, ELEVEN, 1),
+            "The third line was written at 10:59. The newest line is from 11:09:59, so the hour from 10 to 11 is still open.");
     }
 
     @Test
     @DisplayName("a line that arrives later than that is ignored")
     @Must("hour-late")
     void ignoresTooLate() {
-        try (var driver = new Driver(HourlyTopology.create()).send("storm", at("10:30:00")).send("storm", at("11:10:00"))
-                .send("storm", at("10:59:00"))) {
-            expect("counts in the output topic", counts(driver)).toBe(new TreeMap<>(Map.of(TEN, 1L, ELEVEN, 1L)),
-                "The newest line is from 11:10, so the hour from 10 to 11 is closed. Is the grace period part of the window?");
+        countsOfStormAt("10:30", "11:10", "10:59").toEndWith(Map.of(TEN, 1, ELEVEN, 1),
+            "The newest line is from 11:10, so the hour from 10 to 11 is closed. Is the grace period part of the window?");
+    }
+
+    private static StreamOutput countsOfStormAt(String... times) {
+        try (var driver = new StreamDriver("word-count", HourlyTopology.create())) {
+            for (var time : times) {
+                driver.send(WordCountApplication.INPUT, null, "storm", at(time));
+            }
+            return driver.longs(HourlyTopology.OUTPUT)
+                .ifNothing("Our lines have the key null, and such records are not counted. Group the words by the word itself.")
+                .ifWrongKey("A key is the word, a space, and window().startTime() of a window of one hour.");
         }
     }
 }

@@ -7,6 +7,7 @@ import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterTest;
 import brokerfromscratch.testkit.PublicProtocol;
 import brokerfromscratch.testkit.check.Moment;
+import brokerfromscratch.testkit.streams.ApplicationProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +106,7 @@ class MomentCheck {
         return consumer;
     }
 
-    private void awaitFirst(Instance first, Consumer<String, Long> output) {
+    private void awaitFirst(ApplicationProcess first, Consumer<String, Long> output) {
         await(output, 2 * LINES);
         assertThat(counts.get("be")).as("the count of \"be\" in instance 1. Its errors:%n%s", first.errors()).isEqualTo(2L * LINES);
     }

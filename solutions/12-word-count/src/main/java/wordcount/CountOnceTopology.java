@@ -28,6 +28,7 @@ public final class CountOnceTopology {
     /** Returns the steps from {@link WordCountApplication#INPUT} to {@link WordCountApplication#OUTPUT}. */
     public static Topology create() {
         var builder = new StreamsBuilder();
+        // tag::aggregate[]
         builder.<String, String>stream(WordCountApplication.INPUT)
                 .process(FindOccurrences::new)
                 .groupByKey(Grouped.with(Serdes.String(), Occurrences.SERDE))
@@ -37,6 +38,7 @@ public final class CountOnceTopology {
                 .toStream()
                 .mapValues(Tally::count)
                 .to(WordCountApplication.OUTPUT, Produced.with(Serdes.String(), Serdes.Long()));
+        // end::aggregate[]
         return builder.build();
     }
 

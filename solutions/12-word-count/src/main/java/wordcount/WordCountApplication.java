@@ -53,7 +53,7 @@ public final class WordCountApplication {
     }
 
     /** Returns the words of a line in lower case. A word is a run of letters, digits and underscores in any script. */
-    static List<String> words(String line) {
+    public static List<String> words(String line) {
         return NOT_IN_A_WORD.splitAsStream(line.toLowerCase(Locale.ROOT)).filter(word -> !word.isEmpty()).toList();
     }
 

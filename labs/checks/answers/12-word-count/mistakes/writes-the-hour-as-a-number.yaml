@@ -1,0 +1,9 @@
+seen: "start() returns milliseconds"
+step: 4
+file: HourlyTopology.java
+replace: ".startTime()"
+with: ".start()"
+caughtBy: HourCheck.hasKey
+message: "Wrong key. A key is the word"
+breaks: "Together. All occurrences of a word are counted in the same row."
+evidence: null
