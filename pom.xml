@@ -33,6 +33,7 @@
     <module>solutions/17-raft-election</module>
     <module>solutions/18-raft-log</module>
     <module>solutions/20-idempotence</module>
+    <module>solutions/23-tables-and-windows</module>
     <module>solutions/26-kubernetes</module>
     <module>mini-broker</module>
     <module>labs/brokers</module>
@@ -169,6 +170,11 @@
       <dependency>
         <groupId>brokerfromscratch</groupId>
         <artifactId>solution-20-idempotence</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>solution-23-tables-and-windows</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

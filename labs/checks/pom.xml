@@ -83,6 +83,7 @@
                 <source>../17-raft-election/src/test/java</source>
                 <source>../19-high-availability/src/test/java</source>
                 <source>../20-idempotence/src/test/java</source>
+                <source>../23-tables-and-windows/src/test/java</source>
                 <source>../26-kubernetes/src/test/java</source>
               </sources>
             </configuration>

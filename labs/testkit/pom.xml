@@ -74,6 +74,11 @@
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-streams-test-utils</artifactId>
     </dependency>
+    <!-- for the other labs about stream processing -->
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-23-tables-and-windows</artifactId>
+    </dependency>
     <!-- for lab 26: the finished manifests, and a parser for them -->
     <dependency>
       <groupId>brokerfromscratch</groupId>

@@ -1,0 +1,80 @@
+lab: "23"
+name: tables-and-windows
+title: Tables and windows
+packageName: workbook.tables
+minutes: 120
+learn: average by the hour with late readings, join them with a table, and process them again
+moment: Your program runs on a broker, and misses a warm hour. With a longer grace period, it processes the same readings again, and finds it.
+
+steps:
+  - number: 1
+    title: Average by the hour
+    kind: core
+    minutes: 35
+    file: HourlyAverages.java
+    yours: true
+    member: addTo
+    hints:
+      - level: question
+        text: |
+          Look at the chain for the warmest reading of a day. What is your row, and what is an empty one? What must your
+          function return for a reading that is in the row already?
+      - level: idea
+        text: |
+          Write two statements. The first makes the table: groupByKey, windowedBy, aggregate. Your function returns the same
+          hour if its times contain the time of the reading. The second turns the table into a stream of texts, and writes it.
+          Then return the table.
+      - level: code
+        text: |
+          .aggregate(() -> Hour.EMPTY,
+                  (container, reading, hour) -> hour.times().contains(reading.time()) ? hour : hour.plus(reading),
+                  Materialized.<String, Hour, WindowStore<Bytes, byte[]>>as(ReadingsApplication.HOURS).withValueSerde(Hour.SERDE));
+
+          Then hours.toStream((container, hour) -> Hour.key(container)), mapValues and to.
+
+  - number: 2
+    title: Report each hour once
+    kind: core
+    minutes: 25
+    file: HourlyReports.java
+    member: addTo
+    hints:
+      - level: question
+        text: |
+          When can an average no longer change? Which of the two rules knows this time?
+      - level: idea
+        text: |
+          Call suppress on the table, with untilWindowCloses. Continue as in step 1, but let mapValues look at the number of
+          times in the hour.
+      - level: code
+        text: |
+          hours.suppress(Suppressed.untilWindowCloses(BufferConfig.unbounded()).withName("open-hours"))
+                  .toStream((container, hour) -> Hour.key(container))
+
+          Then mapValues, which compares hour.times().size() with READINGS_PER_HOUR, and to.
+
+  - number: 3
+    title: Look up the limit
+    kind: core
+    minutes: 25
+    file: Alarms.java
+    member: addTo
+    hints:
+      - level: question
+        text: |
+          There are three cases: too warm, fine, and no row. Which join calls your function for all three? How do you remove
+          those that are fine?
+      - level: idea
+        text: |
+          Use leftJoin. Your function returns NO_LIMIT if the container is null, the alarm if it is too warm, and null
+          otherwise. A filter then removes the nulls.
+      - level: code
+        text: |
+          readings.leftJoin(containers, (reading, container) -> container == null ? NO_LIMIT
+                          : reading.celsius() > container.limit() ? tooWarm(reading, container) : null)
+
+          Then filter((container, alarm) -> alarm != null), and to.
+
+breaks:
+  main: workbook.tables.ItBreaks
+  mistake: null

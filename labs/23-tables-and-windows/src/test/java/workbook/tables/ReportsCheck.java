@@ -1,0 +1,72 @@
+package workbook.tables;
+
+import static brokerfromscratch.testkit.check.Expect.expect;
+
+import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.Review;
+import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.streams.StreamDriver;
+import brokerfromscratch.testkit.streams.StreamOutput;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.Topology;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@Step(2)
+@DisplayName("Report each hour once")
+class ReportsCheck {
+    private static final String TEN = " 2026-01-01T10:00:00Z";
+
+    @Test
+    @DisplayName("nothing is reported while the hour accepts readings")
+    @Must("report-wait")
+    void waits() {
+        reportsOf(600, "c-1 10:00 -18", "c-1 10:20 -18", "c-1 10:40 -18", "c-1 20:59 -18").toBe(List.of(),
+            "The grace period is ten hours here, so the hour of 10:00 is open until 21:00. Wait until the window closes.");
+    }
+
+    @Test
+    @DisplayName("a closed hour has one report, with its last average")
+    @Must("report-once")
+    void reportsOnce() {
+        reportsOf(10, "c-1 10:00 -18", "c-1 10:20 -17", "c-1 11:05 -18", "c-1 10:40 -10", "c-1 11:10 -18", "c-1 11:20 -18")
+            .toBe(List.of("c-1" + TEN + " = -15.0"),
+                "The reading of 11:10 closed the hour of 10:00, which has three readings. The next hour is still open.");
+    }
+
+    @Test
+    @DisplayName("an hour with fewer than three readings is reported as incomplete")
+    @Must("report-missing")
+    void reportsMissing() {
+        reportsOf(10, "c-1 10:00 -18", "c-1 10:40 -18", "c-2 10:00 4", "c-2 10:20 4", "c-2 10:30 8", "c-2 10:40 4", "c-2 11:10 4")
+            .toEndWith(Map.of("c-1" + TEN, "incomplete", "c-2" + TEN, 5.0),
+                "c-1 has two readings, and c-2 has four. Both get a report, because a missing reading can hide a warm one.");
+    }
+
+    @Test
+    @DisplayName("the buffer has a name")
+    @Review
+    void hasName() {
+        try (var driver = new StreamDriver("fleet", topology(10))) {
+            var stores = driver.stores();
+            expect("the stores", stores).toSatisfy(!stores.toString().contains("-00000"), "names without numbers",
+                "The buffer of suppress is a store. If its number changes, reports that wait in it are lost. Use withName(...).");
+        }
+    }
+
+    private static StreamOutput reportsOf(int graceMinutes, String... readings) {
+        try (var driver = new StreamDriver("fleet", topology(graceMinutes))) {
+            return Voyage.send(driver, readings).texts(ReadingsApplication.REPORTS)
+                .ifWrongKey("Use Hour.key(...), as in step 1.");
+        }
+    }
+
+    private static Topology topology(int graceMinutes) {
+        var builder = new StreamsBuilder();
+        HourlyReports.addTo(HourlyAverages.addTo(ReadingsApplication.readings(builder), Duration.ofMinutes(graceMinutes)));
+        return builder.build();
+    }
+}

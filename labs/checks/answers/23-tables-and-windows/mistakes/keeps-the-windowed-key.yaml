@@ -1,0 +1,9 @@
+seen: "toStream without a function compiles, too"
+step: 1
+file: HourlyAverages.java
+replace: "toStream((container, hour) -> Hour.key(container))"
+with: "toStream()"
+caughtBy: AveragesCheck.averages
+message: "Wrong type. After windowedBy"
+breaks: "Its own hour. A reading counts in the hour of its timestamp, unless this hour is closed."
+evidence: null

@@ -1,0 +1,10 @@
+seen: "the length of the window is taken for the time at which it closes"
+step: 2
+file: HourlyReports.java
+replace: "untilWindowCloses("
+with: "<Windowed<String>>untilTimeLimit(java.time.Duration.ofHours(1), "
+caughtBy: ReportsCheck.waits
+message: "Wait until the window closes"
+breaks: "Final. An hour with readings has one report, after it is closed."
+evidence: |
+  The hour of c-2 from 10:00 has several reports, the first at stream time 12:20. It was open until 14:00.
