@@ -34,6 +34,7 @@
     <module>solutions/18-raft-log</module>
     <module>solutions/20-idempotence</module>
     <module>solutions/23-tables-and-windows</module>
+    <module>solutions/24-stream-engine</module>
     <module>solutions/26-kubernetes</module>
     <module>mini-broker</module>
     <module>labs/brokers</module>
@@ -175,6 +176,11 @@
       <dependency>
         <groupId>brokerfromscratch</groupId>
         <artifactId>solution-23-tables-and-windows</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>solution-24-stream-engine</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -30,6 +30,7 @@
     <module>17-raft-election</module>
     <module>20-idempotence</module>
     <module>23-tables-and-windows</module>
+    <module>24-stream-engine</module>
     <module>26-kubernetes</module>
   </modules>
 

@@ -79,6 +79,10 @@
       <groupId>brokerfromscratch</groupId>
       <artifactId>solution-23-tables-and-windows</artifactId>
     </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-24-stream-engine</artifactId>
+    </dependency>
     <!-- for lab 26: the finished manifests, and a parser for them -->
     <dependency>
       <groupId>brokerfromscratch</groupId>

@@ -1,0 +1,113 @@
+package ministreams;
+
+import static brokerfromscratch.testkit.check.Expect.expect;
+
+import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.streams.MemoryTopics;
+import brokerfromscratch.testkit.streams.StreamOutput;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@Step(1)
+@DisplayName("Run one partition")
+class TaskCheck {
+    private static final Node SPLIT = (record, store) ->
+        Stream.of(record.value().split(" ")).map(word -> new KeyValue(record.key(), word)).toList();
+    private static final Node WITHOUT_OR = (record, store) -> record.value().equals("or") ? List.of() : List.of(record);
+    private static final Node SWAP = (record, store) -> List.of(new KeyValue(record.value(), record.key()));
+    /** Appends each value to the row of its key. */
+    private static final Node APPEND = (record, store) -> {
+        expect("the store that a node gets", store).toSatisfy(store != null, "a Store", "This sub-topology has a changelog.");
+        store.put(record.key(), Objects.toString(store.get(record.key()), "") + record.value());
+        return List.of(new KeyValue(record.key(), store.get(record.key())));
+    };
+
+    private final MemoryTopics topics = new MemoryTopics();
+
+    @Test
+    @DisplayName("all results of a node go to the next node, and those of the last node to the sink")
+    @Must("task-nodes")
+    void runsNodes() {
+        var task = task(0, null, SPLIT, WITHOUT_OR, SWAP, SPLIT);
+        task.process(MemoryTopics.input(0, 0, 0, "a b", "storm or rain"));
+        task.process(MemoryTopics.input(0, 1, 0, "c", "or"));
+        task.process(MemoryTopics.input(0, 2, 0, "d", "fog"));
+        output().toBe(List.of("storm = a", "storm = b", "rain = a", "rain = b", "fog = d"),
+            "The nodes split the value, drop \"or\", swap key and value, and split again. A node can return none or several "
+                + "records, and each of them goes to the next node. Only the results of the last node are sent.");
+    }
+
+    @Test
+    @DisplayName("without nodes, a record is copied, also if its key is null")
+    @Must("task-nodes")
+    void copies() {
+        task(0, null).process(MemoryTopics.input(0, 0, 0, null, "storm"));
+        output().ifNothing("If the list of nodes is empty, the record itself is the result.")
+            .toBe(List.of("null = storm"), "Key and value stay as they are.");
+    }
+
+    @Test
+    @DisplayName("a result has the timestamp of its input, and no partition")
+    @Must("task-sink")
+    void leavesPartitionOpen() {
+        task(2, null, SWAP).process(MemoryTopics.input(2, 0, 36_000_000, "a", "storm"));
+        output().toBe(List.of("storm = a"), "The node swaps key and value.");
+        var result = topics.sent("output").get(0);
+        expect("the partition of a result", result.partition()).toBe(null,
+            "Let the producer choose the partition by the key. Otherwise the same word reaches several tasks.");
+        expect("its timestamp", result.timestamp()).toBe(36_000_000L,
+            "Without the timestamp of its input, a result gets the current time, and a late reading is in the wrong hour.");
+    }
+
+    @Test
+    @DisplayName("each task has its own store, with its own partition of the changelog")
+    @Must("task-store")
+    void hasOwnStore() {
+        var first = task(1, "changelog", APPEND);
+        var second = task(4, "changelog", APPEND);
+        first.process(MemoryTopics.input(1, 0, 0, "k", "a"));
+        second.process(MemoryTopics.input(4, 0, 0, "k", "x"));
+        first.process(MemoryTopics.input(1, 1, 0, "k", "b"));
+        expect("partitions of the changes", topics.sent("changelog").stream().map(ProducerRecord::partition).toList())
+            .toBe(List.of(1, 4, 1), "The store uses the topic part.changelog(), and the partition number of its task.");
+        output().toBe(List.of("k = a", "k = x", "k = ab"), "The node appends to a row. A task keeps one store for all records.");
+    }
+
+    @Test
+    @DisplayName("a new task continues with the state of the old one, which it reads once")
+    @Must("task-store")
+    void restores() {
+        topics.send(new ProducerRecord<>("changelog", 3, "k", "a"));
+        var task = task(3, "changelog", APPEND);
+        topics.send(new ProducerRecord<>("changelog", 3, "k", "read after the constructor, "));
+        task.process(MemoryTopics.input(3, 1, 0, "k", "b"));
+        output().toBe(List.of("k = ab"), "Partition 3 of the changelog had k = a. Restore the store once, in the constructor.");
+    }
+
+    @Test
+    @DisplayName("the offset to commit is the one after the last record, even if that had no result")
+    @Must("task-offset")
+    void knowsOffset() {
+        var task = task(0, null, WITHOUT_OR);
+        task.process(MemoryTopics.input(0, 5_000_000_000L, 0, "a", "storm"));
+        expect("offsetToCommit after offset 5000000000", task.offsetToCommit()).toBe(5_000_000_001L,
+            "A committed offset is that of the next record to read. It is a long, and a task can start at any offset.");
+        task.process(MemoryTopics.input(0, 5_000_000_007L, 0, "a", "or"));
+        expect("offsetToCommit after offset 5000000007", task.offsetToCommit()).toBe(5_000_000_008L,
+            "Offsets can have gaps, and a record that a node has dropped is processed, too.");
+    }
+
+    private Task task(int partition, String changelog, Node... nodes) {
+        return new Task(new SubTopology("input", List.of(nodes), changelog, "output"), partition, topics, topics);
+    }
+
+    private StreamOutput output() {
+        return topics.texts("output").ifNothing("Send the results of the last node to part.sink().")
+            .ifWrongKey("A node can change the key. Each node gets the results of the one before, and so does the sink.");
+    }
+}

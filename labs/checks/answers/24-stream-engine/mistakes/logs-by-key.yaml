@@ -1,0 +1,9 @@
+seen: "the producer chooses the partition of a change"
+step: 2
+file: Store.java
+replace: "changelog.partition(), "
+with: ""
+caughtBy: StoreCheck.namesPartition
+message: "Name the partition"
+breaks: "Logged. Each change of a store is written once, to the changelog partition of its task."
+evidence: null

@@ -1,0 +1,10 @@
+seen: "put has the right parameters for replay"
+step: 2
+file: Store.java
+replace: "this::apply"
+with: "this::put"
+caughtBy: StoreCheck.restores
+message: "Does restore call put?"
+breaks: "Logged. Each change of a store is written once, to the changelog partition of its task."
+evidence: |
+  Instance b sends the three changes of instance a again before it counts. The changelog doubles with each restore.
