@@ -35,6 +35,7 @@
     <module>solutions/20-idempotence</module>
     <module>solutions/23-tables-and-windows</module>
     <module>solutions/24-stream-engine</module>
+    <module>solutions/25-exactly-once</module>
     <module>solutions/26-kubernetes</module>
     <module>mini-broker</module>
     <module>labs/brokers</module>
@@ -181,6 +182,11 @@
       <dependency>
         <groupId>brokerfromscratch</groupId>
         <artifactId>solution-24-stream-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>solution-25-exactly-once</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -31,6 +31,7 @@
     <module>20-idempotence</module>
     <module>23-tables-and-windows</module>
     <module>24-stream-engine</module>
+    <module>25-exactly-once</module>
     <module>26-kubernetes</module>
   </modules>
 

@@ -85,6 +85,7 @@
                 <source>../20-idempotence/src/test/java</source>
                 <source>../23-tables-and-windows/src/test/java</source>
                 <source>../24-stream-engine/src/test/java</source>
+                <source>../25-exactly-once/src/test/java</source>
                 <source>../26-kubernetes/src/test/java</source>
               </sources>
             </configuration>

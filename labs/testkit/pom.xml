@@ -83,6 +83,10 @@
       <groupId>brokerfromscratch</groupId>
       <artifactId>solution-24-stream-engine</artifactId>
     </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-25-exactly-once</artifactId>
+    </dependency>
     <!-- for lab 26: the finished manifests, and a parser for them -->
     <dependency>
       <groupId>brokerfromscratch</groupId>

@@ -1,0 +1,26 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>brokerfromscratch</groupId>
+    <artifactId>labs</artifactId>
+    <version>2-SNAPSHOT</version>
+  </parent>
+  <artifactId>lab-25-exactly-once</artifactId>
+  <name>labs/25-exactly-once</name>
+  <description>Your transactions: totals that stay right when the program is killed</description>
+
+  <dependencies>
+    <!-- the classes of this application that are given; yours come first -->
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-25-exactly-once</artifactId>
+    </dependency>
+    <!-- only for the open steps: todo(...) -->
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-00-event-loop</artifactId>
+    </dependency>
+  </dependencies>
+</project>

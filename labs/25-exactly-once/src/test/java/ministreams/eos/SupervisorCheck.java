@@ -1,0 +1,145 @@
+package ministreams.eos;
+
+import static brokerfromscratch.testkit.check.Expect.expect;
+
+import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.streams.MemoryTopics;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import ministreams.Delivery;
+import ministreams.Engine;
+import ministreams.Topology;
+import org.apache.kafka.clients.consumer.CommitFailedException;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.MockConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.FencedInstanceIdException;
+import org.apache.kafka.common.errors.ProducerFencedException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@Step(3)
+@DisplayName("Start again after a failure")
+class SupervisorCheck {
+    private static final TopicPartition INPUT = new TopicPartition("input", 0);
+
+    private final List<String> events = new ArrayList<>();
+    private final Supervisor supervisor = new Supervisor(this::newEngine);
+    private boolean hasInput = true;
+    private KafkaException commitFailure;
+    private KafkaException startFailure;
+
+    @Test
+    @DisplayName("an engine is used until it fails; then it is closed, and a new one continues")
+    @Must("again-new")
+    void replacesEngine() {
+        turn(null);
+        turn(null);
+        expect("what turn throws", turn(new CommitFailedException("rebalance"))).toBe(null, "One failure is no reason to stop.");
+        turn(null);
+        expect("what has happened", events).toBe(List.of("new", "commit", "commit", "failure", "close", "new", "commit"),
+            "After a failure, the stores and positions of an engine contain a turn that may not be committed. Close it.");
+    }
+
+    @Test
+    @DisplayName("if a new engine cannot be created, the next turn tries again")
+    @Must("again-new")
+    void survivesFailedStart() {
+        startFailure = new TimeoutException("initTransactions got no response");
+        expect("what turn throws", turn(null)).toBe(null, "engine() can fail, too, for example while the broker restarts.");
+        startFailure = null;
+        turn(null);
+        expect("what has happened", events).toBe(List.of("new", "commit"), "Each call of turn makes one attempt.");
+    }
+
+    @Test
+    @DisplayName("a fenced instance stops")
+    @Must("again-fenced")
+    void stopsIfFenced() {
+        var fenced = new ProducerFencedException("a newer producer exists");
+        for (var failure : List.of(fenced, new KafkaException(fenced), new FencedInstanceIdException("a newer member exists"))) {
+            expect("what turn throws", turn(failure)).toBe(failure,
+                "A new engine would fence the newer process, which would do the same, and so on. Ask isFenced(e).");
+        }
+    }
+
+    @Test
+    @DisplayName("the fifth failure is thrown, even if there were empty turns in between")
+    @Must("again-limit")
+    void givesUp() {
+        var failure = new RecordTooLargeException("the same record again");
+        for (int number = 1; number <= 5; number++) {
+            hasInput = false;
+            turn(null);
+            hasInput = true;
+            expect("what failure " + number + " throws", turn(failure)).toBe(number == 5 ? failure : null,
+                "Stop at the fifth failure. An empty turn is no progress: each new engine has some while it joins the group.");
+        }
+    }
+
+    @Test
+    @DisplayName("failures are counted from zero again after a turn that has processed records")
+    @Must("again-limit")
+    void forgetsFailures() {
+        for (int number = 1; number <= 12; number++) {
+            expect("what failure " + number + " throws", turn(new TimeoutException("no response"))).toBe(null,
+                "Records were processed in between. A program that runs for a year has more than five failures.");
+            if (number % 4 == 0) {
+                turn(null);
+            }
+        }
+    }
+
+    /** Runs a turn whose commit has this failure, or none. Returns what the supervisor throws, or null. */
+    private KafkaException turn(KafkaException failure) {
+        commitFailure = failure;
+        try {
+            supervisor.turn();
+            return null;
+        } catch (KafkaException e) {
+            return e;
+        }
+    }
+
+    private Engine newEngine() {
+        if (startFailure != null) {
+            throw startFailure;
+        }
+        events.add("new");
+        var topology = new Topology("copy", INPUT.topic()).to("output");
+        return new Engine(topology, new Input(), new Commits(), new MemoryTopics(), () -> events.add("close"));
+    }
+
+    private final class Input extends MockConsumer<String, String> {
+        Input() {
+            super("earliest");
+        }
+
+        @Override
+        public ConsumerRecords<String, String> poll(Duration timeout) {
+            var record = MemoryTopics.input(0, 0, 0, "c-1", "fishery 1");
+            return hasInput ? new ConsumerRecords<>(Map.of(INPUT, List.of(record)), Map.of()) : ConsumerRecords.empty();
+        }
+    }
+
+    private final class Commits implements Delivery {
+        @Override
+        public void send(ProducerRecord<String, String> record) {}
+
+        @Override
+        public void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
+            events.add(commitFailure == null ? "commit" : "failure");
+            if (commitFailure != null) {
+                throw commitFailure;
+            }
+        }
+    }
+}

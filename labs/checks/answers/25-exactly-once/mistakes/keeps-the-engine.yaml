@@ -1,0 +1,11 @@
+seen: "the exception is caught, and the loop continues"
+step: 3
+file: Supervisor.java
+replace: "close();\n            if"
+with: "if"
+caughtBy: SupervisorCheck.replacesEngine
+message: "Close it."
+breaks: "Start again. After a failure, the program continues from what is committed, or it stops."
+evidence: |
+  The total 120 was never committed, and its turn was not repeated. The engine has continued with its old position, after this
+  reading.

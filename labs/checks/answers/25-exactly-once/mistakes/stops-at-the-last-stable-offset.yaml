@@ -1,0 +1,9 @@
+seen: "KAFKA-10167: the end of a changelog was read with read_committed"
+step: 2
+file: CommittedChangelogs.java
+replace: "uncommitted.endOffsets"
+with: "committed.endOffsets"
+caughtBy: ChangelogsCheck.waitsForMarker
+message: "Which consumer knows the real end?"
+breaks: "Committed state. A restored store has all committed changes, and no others."
+evidence: null

@@ -1,0 +1,2 @@
+import brokerfromscratch.testkit.streams.*
+import ministreams.*
