@@ -5,6 +5,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
 import minibroker.record.BatchHeader;
+import minibroker.record.TransactionMarker;
 
 /**
  * State that is computed from the batch headers of one log, for example what is known about its producers, leader epochs and
@@ -26,13 +27,16 @@ public interface DerivedState {
     }
 
     /**
-     * Updates the state after a batch was appended to the log: on the leader, on a follower, and during recovery. This is the
-     * only method that adds to the state.
+     * Updates the state after a batch was appended to the log: on the leader, on a follower, and during recovery. Only this
+     * method and {@link #transactionEnded} add to the state.
      *
      * @param segmentBaseOffset base offset of the segment that contains the batch
      * @param position          position of the batch in that segment
      */
     default void appended(BatchHeader batch, long segmentBaseOffset, int position) {}
+
+    /** Called after {@link #appended} for a marker, because its header does not show how the transaction has ended. */
+    default void transactionEnded(BatchHeader batch, TransactionMarker marker) {}
 
     /** Called when a new segment was started, which is a good moment to save a snapshot. */
     default void rolled(long newBaseOffset) {}

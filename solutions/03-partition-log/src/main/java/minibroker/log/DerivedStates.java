@@ -1,16 +1,22 @@
 package minibroker.log;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
 import minibroker.record.BatchHeader;
+import minibroker.record.BatchRecords;
+import minibroker.record.BatchValidator;
+import minibroker.record.TransactionMarker;
 
 /** All derived states of one log. If their answers differ, the most restrictive one applies. */
 final class DerivedStates {
     private final List<DerivedState> states;
+    private SegmentList segments;            // known from the first catchUp on
 
     DerivedStates(List<DerivedState> states) {
         this.states = List.copyOf(states);
@@ -28,8 +34,30 @@ final class DerivedStates {
     }
 
     void appended(BatchHeader batch, long segmentBaseOffset, int position) {
+        var marker = markerOf(batch, position);
         for (var state : states) {
             state.appended(batch, segmentBaseOffset, position);
+            if (marker != null) {
+                state.transactionEnded(batch, marker);
+            }
+        }
+    }
+
+    /** Returns the marker in a batch of the log; null for other batches, and if compaction has left only the header. */
+    private TransactionMarker markerOf(BatchHeader batch, int position) {
+        if (!batch.isControl() || !batch.isTransactional() || batch.recordCount() == 0) {
+            return null;
+        }
+        try {
+            var file = segments.get(segments.indexOf(batch.baseOffset())).file();
+            var bytes = ByteBuffer.allocate(batch.sizeInBytes());
+            file.read(bytes, position);
+            if (!BatchValidator.inspect(bytes.flip(), 0, bytes.limit()).isWhole()) {
+                throw new IOException("the marker at offset %d of %s is damaged".formatted(batch.baseOffset(), file.name()));
+            }
+            return TransactionMarker.of(BatchRecords.of(bytes, 0).iterator().next());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -51,6 +79,7 @@ final class DerivedStates {
      * receives only the batches after that, so a state with snapshots needs only a short replay.
      */
     void catchUp(SegmentList segments, LogOffsets offsets) throws IOException {
+        this.segments = segments;
         var replayFrom = new long[states.size()];
         var first = offsets.logEndOffset();
         for (int i = 0; i < replayFrom.length; i++) {
@@ -58,20 +87,28 @@ final class DerivedStates {
             replayFrom[i] = states.get(i).savedUpTo(offsets.logEndOffset());
             first = Math.min(first, replayFrom[i]);
         }
-        replay(segments, first, replayFrom);
+        try {
+            replay(first, replayFrom);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
         logStartRaised(offsets.logStartOffset());
     }
 
-    private void replay(SegmentList segments, long first, long[] replayFrom) throws IOException {
+    private void replay(long first, long[] replayFrom) throws IOException {
         if (first >= segments.active().nextOffset()) {
             return;
         }
         for (int index = segments.indexOf(first); index < segments.size(); index++) {
             var segment = segments.get(index);
             segment.forEachHeader(first, (header, position) -> {
+                var marker = markerOf(header, position);
                 for (int i = 0; i < replayFrom.length; i++) {
                     if (header.lastOffset() >= replayFrom[i]) {
                         states.get(i).appended(header, segment.baseOffset(), position);
+                        if (marker != null) {
+                            states.get(i).transactionEnded(header, marker);
+                        }
                     }
                 }
             });

@@ -75,9 +75,8 @@ public final class PartitionLog {
             LOG.warn("{} ends at offset {}, before its checkpointed start {}. All records are removed; it continues at {}",
                     local.directory(), local.endOffset(), savedLogStart, savedLogStart);
             truncateFullyAndStartAt(savedLogStart);
-        } else {
-            catchUp(offsets.logStartOffset(), offsets.highWatermark());
         }
+        catchUp(offsets.logStartOffset(), offsets.highWatermark());
     }
 
     public TopicIdPartition partition() {

@@ -21,4 +21,21 @@ public interface FetchAnnotator {
 
     /** Adds fields to a response without an error. Called after its records were selected. */
     void annotate(FetchRequestView request, PartitionData answer);
+
+    /** Returns an annotator that adds the fields of both. */
+    default FetchAnnotator andThen(FetchAnnotator other) {
+        var first = this;
+        return new FetchAnnotator() {
+            @Override
+            public boolean parted(FetchRequestView request) {
+                return first.parted(request) || other.parted(request);
+            }
+
+            @Override
+            public void annotate(FetchRequestView request, PartitionData answer) {
+                first.annotate(request, answer);
+                other.annotate(request, answer);
+            }
+        };
+    }
 }

@@ -3,6 +3,7 @@ package minibroker.group;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataImage;
 import minibroker.topics.AutoTopicCreation;
@@ -13,12 +14,12 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
-import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
-import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
 import org.apache.kafka.common.resource.ResourceType;
 
@@ -63,6 +64,10 @@ public final class FindCoordinatorHandler implements ApiHandler {
         if (keyType == CoordinatorType.GROUP.id() && !context.allows(AclOperation.DESCRIBE, ResourceType.GROUP, key)) {
             return failed(Errors.GROUP_AUTHORIZATION_FAILED, key);
         }
+        if (keyType == CoordinatorType.TRANSACTION.id()
+                && !context.allows(AclOperation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, key)) {
+            return failed(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, key);
+        }
         var image = metadata.image();
         if (image.topic(topic.get().name()).isEmpty()) {
             creation.begin(creatable(topic.get()));
@@ -85,6 +90,8 @@ public final class FindCoordinatorHandler implements ApiHandler {
                 .setReplicationFactor((short) topic.replicationFactor());
         creatable.configs().add(new CreatableTopicConfig().setName("cleanup.policy").setValue("compact"));
         creatable.configs().add(new CreatableTopicConfig().setName("segment.bytes").setValue("" + topic.segmentBytes()));
+        new TreeMap<>(topic.settings()).forEach((name, value) ->
+                creatable.configs().add(new CreatableTopicConfig().setName(name).setValue(value)));
         return creatable;
     }
 

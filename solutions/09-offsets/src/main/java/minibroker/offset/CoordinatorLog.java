@@ -1,6 +1,7 @@
 package minibroker.offset;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,6 +16,7 @@ import minibroker.metadata.PartitionListener;
 import minibroker.produce.LeaderAppend;
 import minibroker.produce.Partitions;
 import minibroker.record.BatchBuilder;
+import minibroker.record.BatchHeader;
 import minibroker.record.BatchRecords;
 import minibroker.record.Record;
 import minibroker.runtime.EventLoop;
@@ -50,6 +52,17 @@ public final class CoordinatorLog implements PartitionListener {
          * parsed must be skipped: an exception stops the broker.
          */
         void replay(Record record);
+
+        /**
+         * The same for a state that takes part in transactions, and so needs the producer of each record, and the markers.
+         *
+         * @param keys those that are stored in the same partition as the record
+         */
+        default void replay(BatchHeader batch, Record record, Predicate<String> keys) {
+            if (!batch.isControl()) {
+                replay(record);
+            }
+        }
 
         /** All records of these keys have been replayed. */
         void loaded(Predicate<String> keys);
@@ -111,7 +124,13 @@ public final class CoordinatorLog implements PartitionListener {
         return partitionCount;
     }
 
-    private int partitionOf(String key) {
+    /** Returns the leader epoch of the partition that stores an available key. A later coordinator has a larger one. */
+    public int coordinatorEpoch(String key) {
+        return partitions.find(led.get(partitionOf(key)).partition).orElseThrow().leaderEpoch();
+    }
+
+    /** Returns the number of the partition that stores the key. */
+    public int partitionOf(String key) {
         return CoordinatorTopic.partitionFor(key, partitionCount());
     }
 
@@ -133,10 +152,23 @@ public final class CoordinatorLog implements PartitionListener {
             then.accept(error);
             return;
         }
-        var partition = led.get(partitionOf(key)).partition;
-        var batch = records.build();
+        append(led.get(partitionOf(key)).partition, records.build(), then);
+    }
+
+    /** Writes the marker of a transaction, which concerns all keys of a partition. The rest is as for {@link #append}. */
+    public void appendMarker(int partition, ByteBuffer batch, Consumer<Errors> then) {
+        var here = led.get(partition);
+        if (here == null || toLoad.contains(here)) {
+            then.accept(here == null ? Errors.NOT_COORDINATOR : Errors.COORDINATOR_LOAD_IN_PROGRESS);
+        } else {
+            append(here.partition, batch, then);
+        }
+    }
+
+    private void append(TopicIdPartition partition, ByteBuffer batch, Consumer<Errors> then) {
+        var header = BatchHeader.read(batch, 0);
         leader.append(partition, batch, AppendOrigin.COORDINATOR, ACKS_ALL, commitTimeoutMs,
-                baseOffset -> BatchRecords.of(batch, 0).forEach(state::replay),
+                baseOffset -> BatchRecords.of(batch, 0).forEach(record -> state.replay(header, record, keysOf(partition))),
                 outcome -> then.accept(forClients(outcome.error())));
     }
 
@@ -222,17 +254,13 @@ public final class CoordinatorLog implements PartitionListener {
                     .orElseThrow(() -> new IOException("its log is offline"));
             here.reader = new LogReader(log, log.offsets().logStartOffset(), log.offsets().logEndOffset());
         }
-        return here.reader.read(BYTES_PER_TURN, (header, records) -> {
-            if (!header.isControl()) {
-                records.forEach(record -> replay(here, record));
-            }
-        });
+        return here.reader.read(BYTES_PER_TURN, (header, records) -> records.forEach(record -> replay(here, header, record)));
     }
 
     /** A state without this record would be wrong, so the broker must not continue if there is a bug in {@code state}. */
-    private void replay(Led here, Record record) {
+    private void replay(Led here, BatchHeader batch, Record record) {
         try {
-            state.replay(record);
+            state.replay(batch, record, keysOf(here.partition));
         } catch (RuntimeException e) {
             throw new IllegalStateException("broken invariant: the record at offset " + record.offset() + " of "
                     + here.partition.topicPartition() + " cannot be replayed: " + e, e);

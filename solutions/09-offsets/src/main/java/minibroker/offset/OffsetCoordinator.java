@@ -8,7 +8,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import minibroker.group.GroupCoordinator;
 import minibroker.group.GroupMetadata;
 import minibroker.group.GroupStore;
@@ -39,6 +41,7 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     private final StoredGroups stored = new StoredGroups();
     private final Set<String> groupIds = new TreeSet<>();               // groups of which something is stored
     private GroupCoordinator groups;
+    private Function<String, Set<TopicPartition>> unstable = groupId -> Set.of();
 
     public OffsetCoordinator(Clock clock, CoordinatorLog log) {
         this.clock = clock;
@@ -67,6 +70,21 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
         return committed.offsets(groupId);
     }
 
+    /** Returns the partitions for which an open transaction has written an offset of the group. */
+    Set<TopicPartition> unstable(String groupId) {
+        return unstable.apply(groupId);
+    }
+
+    /** Sets the source of {@link #unstable}. Without transactions (lab 21), all offsets are stable. */
+    public void findUnstableWith(Function<String, Set<TopicPartition>> partitionsOfGroup) {
+        unstable = partitionsOfGroup;
+    }
+
+    /** Returns the partitions for which the log has an offset of the group, committed or unstable. */
+    private Stream<TopicPartition> partitionsOf(String groupId) {
+        return Stream.concat(offsets(groupId).keySet().stream(), unstable(groupId).stream()).distinct();
+    }
+
     /** Calls {@code then} when the offsets are committed. */
     public void commit(String groupId, Map<TopicPartition, OffsetAndMetadata> offsets, Consumer<Errors> then) {
         committed.commit(groupId, offsets, then);
@@ -74,7 +92,7 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
 
     /** Removes those of the group's offsets that {@code unwanted} accepts. */
     public void deleteOffsets(String groupId, Predicate<TopicPartition> unwanted, Consumer<Errors> then) {
-        committed.delete(groupId, offsets(groupId).keySet().stream().filter(unwanted).toList(), then);
+        committed.delete(groupId, partitionsOf(groupId).filter(unwanted).toList(), then);
     }
 
     /** Removes the topic's offsets: they mean nothing in a topic that is created with the same name later. */
@@ -87,9 +105,12 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     private void expire(long retentionMs) {
         var nowMs = clock.wallMs();
         for (var groupId : List.copyOf(groups.all().keySet())) {
+            if (!unstable(groupId).isEmpty()) {
+                continue;                                                         // a transaction uses the group
+            }
             var offsets = offsets(groupId);
             deleteOffsets(groupId, partition -> stored.isExpired(groupId, offsets.get(partition), nowMs, retentionMs), error -> {
-                if (error == Errors.NONE && offsets(groupId).isEmpty()) {
+                if (error == Errors.NONE && partitionsOf(groupId).findAny().isEmpty()) {
                     groups.delete(groupId, ignored -> {});                        // does nothing if the group has members
                 }
             });
@@ -121,7 +142,7 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     @Override
     public void delete(String groupId, Consumer<Errors> then) {
         var records = new ArrayList<CoordinatorRecord>();
-        offsets(groupId).keySet().forEach(partition -> records.add(new OffsetCommit(groupId, partition, null)));
+        partitionsOf(groupId).forEach(partition -> records.add(new OffsetCommit(groupId, partition, null)));
         records.add(new GroupState(groupId, null, -1));
         append(groupId, records, then);                                           // one batch: all of it or nothing is deleted
     }
@@ -133,11 +154,16 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
             then.accept(Errors.NONE);
             return;
         }
+        log.append(groupId, batchOf(records), then);
+    }
+
+    /** Returns these records in the format of the log. */
+    public BatchBuilder batchOf(List<? extends CoordinatorRecord> records) {
         var batch = BatchBuilder.startingAt(0);
         var nowMs = clock.wallMs();
         records.forEach(record ->
                 batch.append(nowMs, CoordinatorRecordCodec.key(record), CoordinatorRecordCodec.value(record)));
-        log.append(groupId, batch, then);
+        return batch;
     }
 
     @Override
@@ -147,7 +173,7 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     }
 
     /** Returns nothing for a record that makes no sense: a tool may have written it, and the broker must start all the same. */
-    private static Optional<CoordinatorRecord> parse(Record record) {
+    public static Optional<CoordinatorRecord> parse(Record record) {
         try {
             return CoordinatorRecordCodec.read(record.key(), record.value()).filter(parsed -> parsed.groupId() != null);
         } catch (RuntimeException e) {                                            // invalid lengths cause several kinds
@@ -156,7 +182,8 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
         }
     }
 
-    private void replay(CoordinatorRecord record) {
+    /** Applies a record of the log. One that belongs to a transaction is applied when that is committed. */
+    public void replay(CoordinatorRecord record) {
         var groupId = record.groupId();
         if (record instanceof OffsetCommit commit) {
             committed.replay(commit);

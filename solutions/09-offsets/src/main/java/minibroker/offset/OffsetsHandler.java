@@ -20,14 +20,14 @@ import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
+import org.apache.kafka.common.message.OffsetDeleteResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
-import org.apache.kafka.common.message.OffsetDeleteResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.SchemaException;
 import org.apache.kafka.common.requests.AbstractRequest;
@@ -76,7 +76,7 @@ public final class OffsetsHandler {
             var id = topic.map(Topic::id).orElse(asked.topicId());
             var name = topic.map(Topic::name).orElse(asked.name());
             for (var partition : asked.partitions()) {
-                var error = commitError(context, topic, partition, byId);
+                var error = commitError(context, topic, partition.partitionIndex(), partition.committedMetadata(), byId);
                 if (error == Errors.NONE) {
                     accepted.put(new TopicIdPartition(id, partition.partitionIndex(), name), committed(partition));
                 } else {
@@ -90,17 +90,17 @@ public final class OffsetsHandler {
         });
     }
 
-    private Errors commitError(ApiContext context, Optional<Topic> topic, OffsetCommitRequestPartition partition, boolean byId) {
+    /** Returns {@code NONE} if the client may commit an offset with this metadata for the partition. */
+    public Errors commitError(ApiContext context, Optional<Topic> topic, int partition, String metadata, boolean byId) {
         if (topic.isEmpty()) {
             return byId ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION;
         }
         if (!context.allows(AclOperation.READ, ResourceType.TOPIC, topic.get().name())) {
             return Errors.TOPIC_AUTHORIZATION_FAILED;
         }
-        if (topic.get().partition(partition.partitionIndex()).isEmpty()) {
+        if (topic.get().partition(partition).isEmpty()) {
             return Errors.UNKNOWN_TOPIC_OR_PARTITION;
         }
-        var metadata = partition.committedMetadata();
         return metadata != null && metadata.length() > metadataMaxBytes ? Errors.OFFSET_METADATA_TOO_LARGE : Errors.NONE;
     }
 
@@ -139,7 +139,22 @@ public final class OffsetsHandler {
     public void fetch(ApiContext context, AbstractRequest body, Responder reply) {
         var request = (OffsetFetchRequest) body;
         var answers = request.groups().stream().map(group -> fetch(context, group)).toList();
+        if (request.requireStable()) {
+            answers.forEach(this::withholdUnstable);
+        }
         reply.reply(new OffsetFetchResponse.Builder(answers).build(context.apiVersion()));
+    }
+
+    /** Lets the client ask again for offsets that an open transaction may change, or it would repeat that work (KIP-447). */
+    private void withholdUnstable(OffsetFetchResponseGroup group) {
+        var unstable = offsets.unstable(group.groupId());
+        for (var topic : group.topics()) {
+            var name = image.get().topic(topic.topicId()).map(Topic::name).orElse(topic.name());
+            topic.setPartitions(topic.partitions().stream().map(each ->
+                    each.errorCode() == Errors.NONE.code() && unstable.contains(new TopicPartition(name, each.partitionIndex()))
+                            ? answer(each.partitionIndex(), null).setErrorCode(Errors.UNSTABLE_OFFSET_COMMIT.code()) : each)
+                    .toList());
+        }
     }
 
     private OffsetFetchResponseGroup fetch(ApiContext context, OffsetFetchRequestGroup asked) {

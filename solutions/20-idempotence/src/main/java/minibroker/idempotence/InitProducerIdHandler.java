@@ -19,7 +19,7 @@ import org.apache.kafka.common.resource.ResourceType;
  * first batch, and another if it loses track of its sequence numbers. It always gets a new id and epoch 0, even if it sends
  * an old id (KIP-360).
  *
- * <p>Simplified: there are no transactions until lab 21, so a transactional id is rejected with an error that clients do not
+ * <p>Layer 21 takes the requests with a transactional id. Without it, they are rejected with an error that clients do not
  * retry. Kafka: {@code KafkaApis.handleInitProducerIdRequest}, {@code TransactionCoordinator.handleInitProducerId}.
  */
 public final class InitProducerIdHandler implements ApiHandler {

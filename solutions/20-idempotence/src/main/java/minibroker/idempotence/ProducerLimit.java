@@ -1,6 +1,8 @@
 package minibroker.idempotence;
 
 import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Limits how many producers all logs of a broker remember together. When there are too many, the one that has not written for the
@@ -34,6 +36,11 @@ final class ProducerLimit {
     /** Called when a log has forgotten the producer {@code entry}. */
     void forgotten(ProducerEntry entry) {
         byLastWrite.remove(entry);
+    }
+
+    /** Returns the producers that one log remembers. */
+    Stream<ProducerEntry> producersOf(ProducerState state) {
+        return byLastWrite.entrySet().stream().filter(each -> each.getValue() == state).map(Map.Entry::getKey);
     }
 
     /** The number of producers that all logs remember. */
