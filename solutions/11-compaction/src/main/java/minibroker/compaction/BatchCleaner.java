@@ -9,6 +9,7 @@ import minibroker.record.BatchHeader;
 import minibroker.record.BatchRecords;
 import minibroker.record.CompactedBatch;
 import minibroker.record.Record;
+import minibroker.segment.Segment;
 
 /**
  * Applies a {@link Cleaner} to the batches of a log, and takes care of what has nothing to do with keys: transactions, producers,
@@ -49,9 +50,11 @@ final class BatchCleaner {
         this.maxMapBytes = maxMapBytes;
         this.maxBatchBytes = maxBatchBytes;
         this.neededBatches = log.neededBatches().sorted().toArray();
-        var aborted = log.abortedBetween(log.segments().get(0).baseOffset(), endOffset);
-        this.firstPass = new TransactionFilter(aborted);
-        this.secondPass = new TransactionFilter(aborted);
+        // A pass must not know transactions that end before its first segment: it would never see their markers.
+        var firstPassFrom = log.segments().stream().filter(segment -> segment.nextOffset() > firstDirtyOffset)
+                .mapToLong(Segment::baseOffset).findFirst().orElse(endOffset);
+        this.firstPass = new TransactionFilter(log.abortedBetween(firstPassFrom, endOffset));
+        this.secondPass = new TransactionFilter(log.abortedBetween(log.segments().get(0).baseOffset(), endOffset));
     }
 
     /** First pass, over the dirty part. Returns false if there is no memory for more keys; then the pass is over. */

@@ -15,18 +15,14 @@ import minibroker.record.BatchHeader;
 final class TransactionFilter {
     private final ArrayDeque<AbortedTransaction> aborted;            // by first offset; removed when the log gets there
     private final Set<Long> abortedProducers = new LinkedHashSet<>();        // their current transaction will be aborted
-    private final Set<Long> committedProducers = new LinkedHashSet<>();      // theirs will be committed, and has a batch
+    private final Set<Long> producersWithBatch = new LinkedHashSet<>();      // theirs has a batch, so it needs its marker
 
     TransactionFilter(List<AbortedTransaction> aborted) {
         this.aborted = new ArrayDeque<>(
                 aborted.stream().sorted(Comparator.comparingLong(AbortedTransaction::firstOffset)).toList());
     }
 
-    /**
-     * Returns true for a batch of an aborted transaction, and for the marker of a committed transaction without any other batch.
-     * An abort marker stays as long as {@code PartitionLog.abortedBetween} mentions the transaction: it tells consumers where
-     * that ends.
-     */
+    /** Returns true for a batch of an aborted transaction, and for the marker of a transaction without any other batch. */
     boolean isObsolete(BatchHeader batch) {
         while (!aborted.isEmpty() && aborted.peek().firstOffset() <= batch.lastOffset()) {
             abortedProducers.add(aborted.remove().producerId());
@@ -34,14 +30,11 @@ final class TransactionFilter {
         if (!batch.isTransactional()) {
             return false;
         }
-        var isAborted = abortedProducers.contains(batch.producerId());
         if (batch.isControl()) {
             abortedProducers.remove(batch.producerId());
-            return !committedProducers.remove(batch.producerId()) && !isAborted;
+            return !producersWithBatch.remove(batch.producerId());
         }
-        if (!isAborted) {
-            committedProducers.add(batch.producerId());
-        }
-        return isAborted;
+        producersWithBatch.add(batch.producerId());
+        return abortedProducers.contains(batch.producerId());
     }
 }

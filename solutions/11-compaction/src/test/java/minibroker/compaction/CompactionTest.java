@@ -122,7 +122,7 @@ class CompactionTest {
 
         world.pass(600);
         roll();
-        assertThat(offsetsBelow(9)).as("the marker at 6 has nothing to commit").containsExactly(2L, 4L, 7L, 8L);
+        assertThat(offsetsBelow(9)).as("the markers at 4 and 6 have nothing to end").containsExactly(2L, 7L, 8L);
     }
 
     /** Updates of one key, about seven in a segment. */
