@@ -33,6 +33,8 @@
     <module>solutions/17-raft-election</module>
     <module>solutions/18-raft-log</module>
     <module>solutions/20-idempotence</module>
+    <module>solutions/21-transactions</module>
+    <module>solutions/22-read-committed</module>
     <module>solutions/26-kubernetes</module>
     <module>mini-broker</module>
     <module>labs/brokers</module>
@@ -173,6 +175,16 @@
       </dependency>
       <dependency>
         <groupId>brokerfromscratch</groupId>
+        <artifactId>solution-21-transactions</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>solution-22-read-committed</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
         <artifactId>solution-26-kubernetes</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -280,6 +292,11 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>1.8</version>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>

@@ -13,11 +13,8 @@ import minibroker.compaction.LogCleaner;
 import minibroker.controller.BrokerLifecycle;
 import minibroker.controller.Controller;
 import minibroker.controller.ControllerSettings;
-import minibroker.epoch.EpochComparison;
 import minibroker.epoch.EpochTruncation;
-import minibroker.idempotence.IdempotenceSettings;
 import minibroker.idempotence.ProducerIdsRecord;
-import minibroker.idempotence.ProducerState;
 import minibroker.log.DerivedStateFactory;
 import minibroker.log.LogDirectory;
 import minibroker.log.LogDirectorySettings;
@@ -41,8 +38,8 @@ import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Transport;
 import minibroker.wire.Access;
-import minibroker.wire.ApiVersionsHandler.FinalizedFeatures;
 import minibroker.wire.ApiVersionsHandler;
+import minibroker.wire.ApiVersionsHandler.FinalizedFeatures;
 import minibroker.wire.ListenerInfo;
 import minibroker.wire.RequestServer;
 import minibroker.wire.RequestTable;
@@ -72,7 +69,7 @@ public final class Broker {
     private final MetadataJournal journal;
     private final ClusterMetadata metadata;
     private final BrokerLifecycle lifecycle;
-    private final EpochComparison epochs;
+    private final LogStates states;
     private final ReplicationLeader replication;
     private final Partitions partitions;
     private final LogCleaner cleaner;
@@ -89,10 +86,10 @@ public final class Broker {
     public static Broker start(Environment env, EventLoop loop, BrokerConfig config, Consumer<Broker> whenReady)
             throws IOException {
         config.warning().ifPresent(log::warn);
-        var epochs = new EpochComparison();
-        var logs = openLogs(env, loop, config, epochs);
+        var states = LogStates.of(env.clock(), config.settings());
+        var logs = openLogs(env, loop, config, states.forEachLog());
         try {
-            var broker = new Broker(env, loop, config, logs, epochs);
+            var broker = new Broker(env, loop, config, logs, states);
             broker.cleaner.start();
             broker.metadata.start(openPartitions -> broker.forgetLeadership(() -> {
                 openPartitions.run();
@@ -157,7 +154,7 @@ public final class Broker {
             logs.joinCluster(clusterId.map(ClusterIdRecord::clusterId).orElse(logs.clusterId()));
             logs.moveStraysAside(partitions.names());
             logs.startPeriodicTasks();
-            var requests = new ClientRequests(env, loop, config, logs, metadata, partitions, replication, epochs).table();
+            var requests = new ClientRequests(env, loop, config, logs, metadata, partitions, replication, states).table();
             if (journal instanceof QuorumJournal quorum) {
                 requests.put(ApiKeys.DESCRIBE_QUORUM, quorum.describeQuorum());
             }
@@ -170,15 +167,13 @@ public final class Broker {
         }
     }
 
-    /** Opens the data directory. Each log will know its producers and its leader epochs. */
-    private static LogDirectory openLogs(Environment env, EventLoop loop, BrokerConfig config, DerivedStateFactory epochs)
+    /** Opens the data directory. Each log will know its producers, leader epochs and transactions. */
+    private static LogDirectory openLogs(Environment env, EventLoop loop, BrokerConfig config, DerivedStateFactory states)
             throws IOException {
-        var expirationMs = config.settings().get(IdempotenceSettings.PRODUCER_ID_EXPIRATION_MS).longValue();
         var clusterId = config.quorum().isPresent() ? "" : null;                // the others may have one already
         var settings = LogDirectorySettings.from(config.settings(), config.nodeId(), clusterId);
         OldMetadata.convert(env, settings, metadataRecords());
-        return LogDirectory.open(env, loop, settings,
-                ProducerState.forEachLog(env.clock(), () -> expirationMs, heapShareBytes()).and(epochs));
+        return LogDirectory.open(env, loop, settings, states);
     }
 
     /** Returns the codec for all kinds of metadata records. Later layers register theirs here. */
@@ -186,13 +181,13 @@ public final class Broker {
         return new MetadataRecordCodec().with(15, ProducerIdsRecord.class);
     }
 
-    private Broker(Environment env, EventLoop loop, BrokerConfig config, LogDirectory logs, EpochComparison epochs)
+    private Broker(Environment env, EventLoop loop, BrokerConfig config, LogDirectory logs, LogStates states)
             throws IOException {
         this.env = env;
         this.loop = loop;
         this.config = config;
         this.logs = logs;
-        this.epochs = epochs;
+        this.states = states;
 
         // metadata: a single broker decides alone
         var records = metadataRecords();
@@ -207,11 +202,11 @@ public final class Broker {
                 config.settings().get(ReplicationSettings.REPLICA_LAG_TIME_MAX_MS));
         this.partitions = new Partitions(logs, this::logSettings, replication);
         replication.begin(metadata, partitions);
-        epochs.begin(partitions);
+        states.begin(logs, partitions);
         metadata.addPartitionListener(partitions);
         metadata.addPartitionListener(replication);
-        metadata.addPartitionListener(epochs);
-        metadata.addPartitionListener(new ReplicaFetchers(env, loop, metadata, partitions, new EpochTruncation(epochs),
+        states.listeners().forEach(metadata::addPartitionListener);
+        metadata.addPartitionListener(new ReplicaFetchers(env, loop, metadata, partitions, new EpochTruncation(states.epochs()),
                 config.settings(), config.interBrokerListener()));
         metadata.addConfigListener(new LogsFollowConfig());
 

@@ -1,9 +1,7 @@
 package minibroker;
 
 import java.util.Map;
-import java.util.function.Consumer;
 import minibroker.controller.ElectLeadersHandler;
-import minibroker.epoch.EpochComparison;
 import minibroker.epoch.OffsetForLeaderEpochHandler;
 import minibroker.fetch.FetchHandler;
 import minibroker.fetch.FetchSettings;
@@ -20,7 +18,6 @@ import minibroker.offset.CoordinatorLog;
 import minibroker.offset.OffsetCoordinator;
 import minibroker.offset.OffsetSettings;
 import minibroker.offset.OffsetsHandler;
-import minibroker.produce.AppendGate;
 import minibroker.produce.DeleteRecordsHandler;
 import minibroker.produce.LeaderAppend;
 import minibroker.produce.Partitions;
@@ -43,14 +40,27 @@ import minibroker.topics.DescribeLogDirsHandler;
 import minibroker.topics.IncrementalAlterConfigsHandler;
 import minibroker.topics.MetadataHandler;
 import minibroker.topics.TopicCreation;
+import minibroker.transaction.DescribeProducersHandler;
+import minibroker.transaction.Leaders;
+import minibroker.transaction.MarkerSender;
+import minibroker.transaction.MarkerWriter;
+import minibroker.transaction.PendingOffsets;
+import minibroker.transaction.TransactionAdminHandler;
+import minibroker.transaction.TransactionCoordinator;
+import minibroker.transaction.TransactionHandler;
+import minibroker.transaction.TransactionSettings;
+import minibroker.transaction.TransactionalProduce;
+import minibroker.transaction.TxnOffsetCommitHandler;
+import minibroker.transaction.Verification;
 import minibroker.wire.ApiContext;
-import minibroker.wire.ApiVersionsHandler.FinalizedFeatures;
 import minibroker.wire.ApiVersionsHandler;
+import minibroker.wire.ApiVersionsHandler.FinalizedFeatures;
 import minibroker.wire.MisroutedConnections;
 import minibroker.wire.RequestTable;
 import minibroker.wire.Responder;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.feature.Features;
+import org.apache.kafka.common.feature.SupportedVersionRange;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
@@ -67,10 +77,10 @@ final class ClientRequests {
     private final ClusterMetadata metadata;
     private final Partitions partitions;
     private final ReplicationLeader replication;
-    private final EpochComparison epochs;
+    private final LogStates states;
 
     ClientRequests(Environment env, EventLoop loop, BrokerConfig config, LogDirectory logs, ClusterMetadata metadata,
-            Partitions partitions, ReplicationLeader replication, EpochComparison epochs) {
+            Partitions partitions, ReplicationLeader replication, LogStates states) {
         this.env = env;
         this.loop = loop;
         this.config = config;
@@ -78,7 +88,7 @@ final class ClientRequests {
         this.metadata = metadata;
         this.partitions = partitions;
         this.replication = replication;
-        this.epochs = epochs;
+        this.states = states;
     }
 
     /** Returns all handlers. Some of them are told from now on when partitions change. */
@@ -89,19 +99,19 @@ final class ClientRequests {
         metadata.addPartitionListener(acksAll);
         var deletion = new DeletedEverywhere(loop, replication);
         metadata.addPartitionListener(deletion);
-        var leader = new LeaderAppend(env.clock(), partitions, AppendGate.NO_TRANSACTIONS.and(replication), acksAll);
+        var transactional = new TransactionalProduce(metadata::image);
+        var leader = new LeaderAppend(env.clock(), partitions, transactional.and(replication), acksAll);
         var fetch = new FetchHandler(loop, metadata::image, partitions, config.settings().get(FetchSettings.FETCH_MAX_BYTES),
-                replication, epochs, Broker.heapShareBytes());
+                replication, states.fetchAnnotator(), Broker.heapShareBytes());
         metadata.addPartitionListener(fetch);
         var autoCreation = new AutoTopicCreation(metadata, creation);
 
         var alterConfigs = new IncrementalAlterConfigsHandler(loop, metadata, configuration);
 
         var table = new RequestTable();
-        putGroups(table, leader, autoCreation);
+        putProducers(table, leader, transactional, putGroups(table, leader, autoCreation));
         return table
-                .put(ApiKeys.API_VERSIONS, new MisroutedConnections(logs.clusterId(), config.nodeId(),
-                        new ApiVersionsHandler(table, Features.emptySupportedFeatures(), () -> FinalizedFeatures.NONE)))
+                .put(ApiKeys.API_VERSIONS, new MisroutedConnections(logs.clusterId(), config.nodeId(), apiVersions(table)))
                 .put(ApiKeys.METADATA, new MetadataHandler(logs.clusterId(), metadata, configuration,
                         autoCreation, partitions.offline()))
                 .put(ApiKeys.DESCRIBE_CLUSTER, new DescribeClusterHandler(logs.clusterId(), metadata))
@@ -116,14 +126,20 @@ final class ClientRequests {
                 .put(ApiKeys.DELETE_ACLS, ClientRequests::withoutAuthorizer)
                 .put(ApiKeys.DESCRIBE_LOG_DIRS, new DescribeLogDirsHandler(logs,
                         () -> !partitions.offline().isEmpty()))
-                .put(ApiKeys.INIT_PRODUCER_ID, new InitProducerIdHandler(metadata::image, new ProducerIds(metadata)))
-                .put(ApiKeys.PRODUCE, new ProduceHandler(metadata::image, leader))
                 .put(ApiKeys.DELETE_RECORDS, new DeleteRecordsHandler(metadata::image, partitions, deletion))
                 .put(ApiKeys.FETCH, fetch)
-                .put(ApiKeys.OFFSET_FOR_LEADER_EPOCH, new OffsetForLeaderEpochHandler(metadata::image, partitions, epochs))
+                .put(ApiKeys.OFFSET_FOR_LEADER_EPOCH,
+                        new OffsetForLeaderEpochHandler(metadata::image, partitions, states.epochs()))
                 .put(ApiKeys.ELECT_LEADERS, new ElectLeadersHandler(loop, metadata))
                 .put(ApiKeys.LIST_OFFSETS, new AvailableOffsetsHandler(metadata::image, replication::isBehindEarlierLeaders,
                         new ListOffsetsHandler(metadata::image, partitions)));
+    }
+
+    /** All brokers of a cluster run the same release, so the level of a feature is fixed, and is not stored in the metadata. */
+    private static ApiVersionsHandler apiVersions(RequestTable table) {
+        var supported = Map.of("transaction.version", new SupportedVersionRange((short) 1, (short) 2));
+        var finalized = new FinalizedFeatures(Map.of("transaction.version", (short) 2), 1);
+        return new ApiVersionsHandler(table, Features.supportedFeatures(supported), () -> finalized);
     }
 
     /** Rejects requests about ACLs as Kafka does without an authorizer. Clients such as MirrorMaker know this error. */
@@ -131,8 +147,11 @@ final class ClientRequests {
         responder.reply(request.getErrorResponse(0, new SecurityDisabledException("No Authorizer is configured on the broker")));
     }
 
+    /** The parts of the group coordinator that transactions use. */
+    private record Groups(CoordinatorLog log, GroupCoordinator coordinator, PendingOffsets pending, OffsetsHandler commits) {}
+
     /** Consumer groups and their offsets. */
-    private void putGroups(RequestTable table, LeaderAppend leader, AutoTopicCreation creation) {
+    private Groups putGroups(RequestTable table, LeaderAppend leader, AutoTopicCreation creation) {
         var settings = config.settings();
         var nodes = config.quorum().map(quorum -> quorum.voters().size()).orElse(1);
         var log = new CoordinatorLog(OffsetSettings.TOPIC, loop, metadata::image, partitions, leader,
@@ -140,6 +159,7 @@ final class ClientRequests {
         var offsets = new OffsetCoordinator(env.clock(), log);
         var groups = new GroupCoordinator(loop, env, settings, offsets);
         offsets.begin(groups, loop, settings);
+        var pending = new PendingOffsets(log, offsets, groups);
         metadata.addPartitionListener(log);
         metadata.addPartitionListener(offsets);
 
@@ -148,7 +168,8 @@ final class ClientRequests {
         var commits = new OffsetsHandler(env.clock(), metadata::image, groups, offsets,
                 settings.get(OffsetSettings.OFFSET_METADATA_MAX_BYTES));
         table.put(ApiKeys.FIND_COORDINATOR, new FindCoordinatorHandler(metadata, creation,
-                        Map.of(CoordinatorType.GROUP, OffsetSettings.topic(settings, nodes))))
+                        Map.of(CoordinatorType.GROUP, OffsetSettings.topic(settings, nodes),
+                                CoordinatorType.TRANSACTION, TransactionSettings.topic(settings, nodes))))
                 .put(ApiKeys.JOIN_GROUP, members::join)
                 .put(ApiKeys.SYNC_GROUP, members::sync)
                 .put(ApiKeys.HEARTBEAT, members::heartbeat)
@@ -159,5 +180,38 @@ final class ClientRequests {
                 .put(ApiKeys.OFFSET_COMMIT, commits::commit)
                 .put(ApiKeys.OFFSET_FETCH, commits::fetch)
                 .put(ApiKeys.OFFSET_DELETE, commits::delete);
+        return new Groups(log, groups, pending, commits);
+    }
+
+    /** Producers and their transactions. */
+    private void putProducers(RequestTable table, LeaderAppend leader, TransactionalProduce transactional, Groups groups) {
+        var ids = new ProducerIds(metadata);
+        var log = new CoordinatorLog(TransactionSettings.TOPIC, loop, metadata::image, partitions, leader,
+                TransactionSettings.WRITE_TIMEOUT_MS);
+        var markers = new MarkerWriter(env.clock(), metadata::image, states.transactions(), leader, groups.log());
+        var coordinator = new TransactionCoordinator(loop, env.clock(), config.settings(), log, ids,
+                new MarkerSender(loop, newLeaders(), markers));
+        metadata.addPartitionListener(log);
+
+        var verification = new Verification(states.transactions(), coordinator, newLeaders());
+        var transactions = new TransactionHandler(metadata::image, coordinator,
+                config.settings().get(OffsetSettings.OFFSETS_TOPIC_NUM_PARTITIONS));
+        var admin = new TransactionAdminHandler(env.clock(), coordinator);
+        table.put(ApiKeys.INIT_PRODUCER_ID, transactions.initProducerId(new InitProducerIdHandler(metadata::image, ids)))
+                .put(ApiKeys.PRODUCE, transactional.around(new ProduceHandler(metadata::image, leader), verification))
+                .put(ApiKeys.ADD_PARTITIONS_TO_TXN, transactions::addPartitions)
+                .put(ApiKeys.ADD_OFFSETS_TO_TXN, transactions::addOffsets)
+                .put(ApiKeys.TXN_OFFSET_COMMIT, new TxnOffsetCommitHandler(env.clock(), metadata::image, groups.coordinator(),
+                        groups.commits(), groups.pending(), verification))
+                .put(ApiKeys.END_TXN, transactions::end)
+                .put(ApiKeys.WRITE_TXN_MARKERS, markers)
+                .put(ApiKeys.LIST_TRANSACTIONS, admin::list)
+                .put(ApiKeys.DESCRIBE_TRANSACTIONS, admin::describe)
+                .put(ApiKeys.DESCRIBE_PRODUCERS,
+                        new DescribeProducersHandler(metadata::image, states.producers(), states.transactions()));
+    }
+
+    private Leaders newLeaders() {
+        return new Leaders(loop, env.transport(), metadata, config.interBrokerListener());
     }
 }

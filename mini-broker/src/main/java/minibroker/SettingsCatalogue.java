@@ -13,12 +13,13 @@ import minibroker.idempotence.IdempotenceSettings;
 import minibroker.log.LogDirectorySettings;
 import minibroker.log.TopicSettings;
 import minibroker.offset.OffsetSettings;
-import minibroker.replication.ReplicationSettings;
 import minibroker.quorum.QuorumSettings;
+import minibroker.replication.ReplicationSettings;
 import minibroker.runtime.Setting;
 import minibroker.topics.Configuration;
 import minibroker.topics.SettingAlias;
 import minibroker.topics.TopicDefaults;
+import minibroker.transaction.TransactionSettings;
 import minibroker.wire.WireSettings;
 import org.apache.kafka.common.config.ConfigDef.Type;
 
@@ -41,7 +42,8 @@ final class SettingsCatalogue {
             ReplicationSettings.ALL,
             ControllerSettings.ALL,
             QuorumSettings.ALL,
-            IdempotenceSettings.ALL);
+            IdempotenceSettings.ALL,
+            TransactionSettings.ALL);
 
     /** Names for the same settings with larger units. If both are given, the smaller unit has priority. */
     static final List<SettingAlias> ALIASES = List.of(

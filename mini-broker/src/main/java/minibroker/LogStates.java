@@ -1,0 +1,44 @@
+package minibroker;
+
+import java.util.List;
+import minibroker.epoch.EpochComparison;
+import minibroker.fetch.FetchAnnotator;
+import minibroker.idempotence.IdempotenceSettings;
+import minibroker.idempotence.KnownProducers;
+import minibroker.isolation.ReadCommitted;
+import minibroker.log.DerivedStateFactory;
+import minibroker.log.LogDirectory;
+import minibroker.metadata.PartitionListener;
+import minibroker.produce.Partitions;
+import minibroker.runtime.Clock;
+import minibroker.runtime.Settings;
+import minibroker.transaction.TransactionalPartitions;
+
+/** What the layers derive from the batches of each log. */
+record LogStates(KnownProducers producers, EpochComparison epochs, TransactionalPartitions transactions,
+        ReadCommitted isolation) {
+    static LogStates of(Clock clock, Settings settings) {
+        var expirationMs = settings.get(IdempotenceSettings.PRODUCER_ID_EXPIRATION_MS);
+        return new LogStates(new KnownProducers(clock, expirationMs, Broker.heapShareBytes()), new EpochComparison(),
+                new TransactionalPartitions(), new ReadCommitted());
+    }
+
+    DerivedStateFactory forEachLog() {
+        return producers.and(epochs).and(transactions).and(isolation);
+    }
+
+    /** Sets what could not be created before the states. */
+    void begin(LogDirectory logs, Partitions partitions) {
+        epochs.begin(partitions);
+        transactions.begin(partitions);
+        isolation.begin(logs);
+    }
+
+    List<PartitionListener> listeners() {
+        return List.of(producers, epochs, transactions, isolation);
+    }
+
+    FetchAnnotator fetchAnnotator() {
+        return epochs.andThen(isolation);
+    }
+}

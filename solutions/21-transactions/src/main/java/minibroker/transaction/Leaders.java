@@ -1,0 +1,72 @@
+package minibroker.transaction;
+
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import minibroker.group.CoordinatorTopic;
+import minibroker.metadata.ClusterMetadata;
+import minibroker.metadata.MetadataRecord.PartitionRecord;
+import minibroker.runtime.EventLoop;
+import minibroker.runtime.Transport;
+import minibroker.wire.PeerClient;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+
+/**
+ * Finds the leaders of partitions, and sends them requests about transactions.
+ *
+ * <p>A connection handles one request at a time, and these wait for replication. So the producers are spread over several
+ * connections, where Kafka collects their requests into one. Each kind of request needs its own object of this class, because a
+ * request that waits for markers must not delay them. Loop thread only.
+ */
+public final class Leaders {
+    static final int NO_LEADER = -1;
+
+    private static final int CONNECTIONS = 8;
+    private static final int MAX_RESPONSE_BYTES = 8 << 20;
+    private static final long TIMEOUT_MS = TransactionSettings.WRITE_TIMEOUT_MS + 1_000;
+
+    private final ClusterMetadata metadata;
+    private final String listenerName;
+    private final List<PeerClient> clients = new ArrayList<>();
+
+    /** @param listenerName the listener that brokers use among themselves */
+    public Leaders(EventLoop loop, Transport transport, ClusterMetadata metadata, String listenerName) {
+        this.metadata = metadata;
+        this.listenerName = listenerName;
+        while (clients.size() < CONNECTIONS) {
+            clients.add(new PeerClient(loop, transport, "transactions-" + metadata.nodeId(), MAX_RESPONSE_BYTES));
+        }
+    }
+
+    /** Returns the id of the leader, which may be {@link #NO_LEADER}; empty if the partition does not exist. */
+    Optional<Integer> of(TopicPartition partition) {
+        return metadata.image().topic(partition.topic()).flatMap(topic -> topic.partition(partition.partition()))
+                .map(PartitionRecord::leader);
+    }
+
+    int coordinatorOf(String transactionalId) {
+        return metadata.image().topic(TransactionSettings.TOPIC)
+                .flatMap(topic -> topic.partition(CoordinatorTopic.partitionFor(transactionalId, topic.partitions().size())))
+                .map(PartitionRecord::leader).orElse(NO_LEADER);
+    }
+
+    boolean isThisBroker(int brokerId) {
+        return brokerId == metadata.nodeId();
+    }
+
+    /** Calls {@code then} once: with the response, or without one if the broker cannot be reached. */
+    <R extends AbstractResponse> void send(int brokerId, long producerId, AbstractRequest request, Consumer<Optional<R>> then) {
+        var endpoint = metadata.image().broker(brokerId).flatMap(broker -> broker.endpoint(listenerName));
+        if (endpoint.isEmpty()) {
+            then.accept(Optional.empty());
+            return;
+        }
+        var address = InetSocketAddress.createUnresolved(endpoint.get().host(), endpoint.get().port());
+        clients.get(Math.floorMod(producerId, CONNECTIONS)).<R>send(address, request, TIMEOUT_MS,
+                (response, failure) -> then.accept(Optional.ofNullable(response)));
+    }
+}

@@ -1,0 +1,104 @@
+package minibroker.transaction;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import minibroker.group.GroupCoordinator;
+import minibroker.offset.CoordinatorLog;
+import minibroker.offset.CoordinatorRecord.OffsetCommit;
+import minibroker.offset.OffsetCoordinator;
+import minibroker.record.BatchHeader;
+import minibroker.record.Record;
+import minibroker.record.TransactionMarker;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Holds back the offsets that open transactions have written to {@code __consumer_offsets}, until their markers arrive. All other
+ * records go directly to the {@link OffsetCoordinator}.
+ *
+ * <p><b>Invariant:</b> of two committed offsets of a partition, the later record counts, wherever the markers are. Compaction
+ * keeps that one, too. Loop thread only. Kafka: {@code OffsetMetadataManager.replayEndTransactionMarker}.
+ */
+public final class PendingOffsets implements CoordinatorLog.State {
+    private record Pending(long producerId, OffsetCommit record) {}
+
+    private final CoordinatorLog log;
+    private final OffsetCoordinator offsets;
+    private final GroupCoordinator groups;
+    private final Map<String, Map<TopicPartition, List<Pending>>> byGroup = new TreeMap<>();     // lists in the order of the log
+
+    /** Takes the place of {@code offsets} as the state of its log. */
+    public PendingOffsets(CoordinatorLog log, OffsetCoordinator offsets, GroupCoordinator groups) {
+        this.log = log;
+        this.offsets = offsets;
+        this.groups = groups;
+        log.begin(this);
+        offsets.findUnstableWith(groupId -> byGroup.getOrDefault(groupId, Map.of()).keySet());
+    }
+
+    /** Returns the number of the partition that stores the group. */
+    int partitionOf(String groupId) {
+        return log.partitionOf(groupId);
+    }
+
+    /** Writes offsets of a group as a part of the producer's transaction. */
+    void write(TransactionalProducer producer, String groupId, List<OffsetCommit> records, Consumer<Errors> then) {
+        log.append(groupId, offsets.batchOf(records).producer(producer.id(), producer.epoch(), 0).transactional(), then);
+    }
+
+    @Override
+    public void replay(BatchHeader batch, Record record, Predicate<String> keys) {
+        if (!batch.isTransactional()) {
+            replay(record);
+        } else if (batch.isControl()) {
+            var isCommit = TransactionMarker.of(record).isCommit();
+            byGroup.keySet().stream().filter(keys).map(byGroup::get).forEach(partitions -> {
+                partitions.values().forEach(pending -> end(pending, batch.producerId(), isCommit));
+                partitions.values().removeIf(List::isEmpty);
+            });
+            byGroup.values().removeIf(Map::isEmpty);
+        } else if (OffsetCoordinator.parse(record).orElse(null) instanceof OffsetCommit commit) {
+            var pending = byGroup.computeIfAbsent(commit.groupId(), id -> new LinkedHashMap<>())
+                    .computeIfAbsent(commit.partition(), partition -> new ArrayList<>());
+            pending.removeIf(each -> each.producerId() == batch.producerId());
+            pending.add(new Pending(batch.producerId(), commit));
+        }
+    }
+
+    private void end(List<Pending> pending, long producerId, boolean isCommit) {
+        var index = pending.stream().map(Pending::producerId).toList().indexOf(producerId);
+        if (index >= 0 && isCommit) {
+            offsets.replay(pending.get(index).record());
+            pending.subList(0, index + 1).clear();
+        } else if (index >= 0) {
+            pending.remove(index);
+        }
+    }
+
+    @Override
+    public void replay(Record record) {
+        offsets.replay(record);
+        if (!byGroup.isEmpty() && OffsetCoordinator.parse(record).orElse(null) instanceof OffsetCommit commit
+                && byGroup.containsKey(commit.groupId())) {
+            byGroup.get(commit.groupId()).remove(commit.partition());
+        }
+    }
+
+    @Override
+    public void loaded(Predicate<String> keys) {
+        offsets.loaded(keys);
+        byGroup.values().removeIf(Map::isEmpty);
+        byGroup.keySet().stream().filter(keys).forEach(groups::findOrCreate);
+    }
+
+    @Override
+    public void dropped(Predicate<String> keys) {
+        byGroup.keySet().removeIf(keys);
+        offsets.dropped(keys);
+    }
+}

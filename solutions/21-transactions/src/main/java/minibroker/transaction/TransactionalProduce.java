@@ -1,0 +1,136 @@
+package minibroker.transaction;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import minibroker.log.AppendOrigin;
+import minibroker.metadata.MetadataImage;
+import minibroker.produce.AppendGate;
+import minibroker.record.BatchFormat;
+import minibroker.record.BatchHeader;
+import minibroker.wire.ApiContext;
+import minibroker.wire.ApiHandler;
+import minibroker.wire.Responder;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.ProduceRequest;
+
+/**
+ * Admits the batches of transactions. Only the request names the transactional id, and only the gate can reject a single batch.
+ * So this class has two parts: it holds a Produce request until its {@link Verification} is over, and while the request is then
+ * handled as any other, it answers as the gate. Loop thread only.
+ */
+public final class TransactionalProduce implements AppendGate {
+    private static final int FIRST_VERSION_WITH_ABORTABLE = 11;
+    private static final int MAX_POSTPONED = 10_000;
+
+    private record Writer(TopicIdPartition partition, long producerId, short epoch) {}
+
+    /** A request whose verification is over. */
+    private record Verified(TransactionalProducer producer, short version, Function<TopicIdPartition, Errors> errors) {}
+
+    private final Supplier<MetadataImage> image;
+    private final Map<Writer, Integer> postponed = new LinkedHashMap<>();      // sequence numbers of first batches to be retried
+    private Verification verification;
+    private Verified current;                                                  // null unless such a request is being handled
+
+    public TransactionalProduce(Supplier<MetadataImage> image) {
+        this.image = image;
+    }
+
+    /** Returns the handler to use in place of {@code produce}, which must have this object as its first gate. */
+    public ApiHandler around(ApiHandler produce, Verification newVerification) {
+        verification = newVerification;
+        return (context, body, reply) -> {
+            var request = (ProduceRequest) body;
+            var batches = transactionalBatches(context, request);
+            if (batches.isEmpty()) {
+                produce.handle(context, request, reply);
+            } else {
+                verify(request, batches, reply, () -> produce.handle(context, request, reply));
+            }
+        };
+    }
+
+    /** Leaves out batches that will be rejected in any case. */
+    private Map<TopicIdPartition, BatchHeader> transactionalBatches(ApiContext context, ProduceRequest request) {
+        if (request.transactionalId() == null || !TransactionHandler.mayUse(context, request.transactionalId())) {
+            return Map.of();
+        }
+        var batches = new LinkedHashMap<TopicIdPartition, BatchHeader>();
+        for (var topic : request.data().topicData()) {
+            for (var each : topic.partitionData()) {
+                var partition = topic.name().isEmpty() ? image.get().partition(topic.topicId(), each.index())
+                        : image.get().partition(topic.name(), each.index());
+                if (partition.isPresent() && TransactionHandler.mayWriteTo(context, partition.get().topic())
+                        && each.records() instanceof MemoryRecords records && records.sizeInBytes() >= BatchFormat.HEADER_BYTES) {
+                    batches.put(partition.get(), BatchHeader.read(records.buffer(), records.buffer().position()));
+                }
+            }
+        }
+        batches.values().removeIf(batch -> !batch.isTransactional());
+        return batches;
+    }
+
+    private void verify(ProduceRequest request, Map<TopicIdPartition, BatchHeader> batches, Responder reply, Runnable produce) {
+        var first = batches.values().iterator().next();
+        var producer = new TransactionalProducer(request.transactionalId(), first.producerId(), first.producerEpoch());
+        reply.whenGone(batches::clear);                                        // their memory belongs to the connection
+        verification.verify(producer, batches.keySet(), ProduceRequest.isTransactionV2Requested(request.version()), errors -> {
+            current = new Verified(producer, request.version(), errors);
+            try {
+                if (!batches.isEmpty()) {
+                    produce.run();
+                }
+            } catch (RuntimeException | OutOfMemoryError e) {                  // in a later turn, it would stop the broker
+                reply.close("a transactional Produce request has failed: " + e);
+            } finally {
+                current = null;
+            }
+        });
+    }
+
+    @Override
+    public void admit(TopicIdPartition partition, BatchHeader batch, AppendOrigin origin, short acks, Consumer<Errors> then) {
+        then.accept(origin == AppendOrigin.CLIENT && batch.isTransactional() ? error(partition, batch) : Errors.NONE);
+    }
+
+    private Errors error(TopicIdPartition partition, BatchHeader batch) {
+        if (current == null) {
+            return Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;               // the request has none, or one that is forbidden
+        }
+        if (batch.producerId() != current.producer().id() || batch.producerEpoch() != current.producer().epoch()) {
+            return Errors.INVALID_PRODUCER_ID_MAPPING;
+        }
+        var error = current.errors().apply(partition);
+        return switch (error) {
+            case NONE -> overtakes(partition, batch) ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER : error;
+            case COORDINATOR_NOT_AVAILABLE -> postpone(partition, batch);
+            case TRANSACTION_ABORTABLE -> current.version() >= FIRST_VERSION_WITH_ABORTABLE ? error : Errors.INVALID_TXN_STATE;
+            default -> error;
+        };
+    }
+
+    /** Returns an error after which producers of all ages send the batch again. */
+    private Errors postpone(TopicIdPartition partition, BatchHeader batch) {
+        postponed.merge(new Writer(partition, batch.producerId(), batch.producerEpoch()), batch.baseSequence(), Math::min);
+        if (postponed.size() > MAX_POSTPONED) {
+            postponed.remove(postponed.keySet().iterator().next());
+        }
+        return Errors.NOT_ENOUGH_REPLICAS;
+    }
+
+    /** Layer 20 lets an unknown producer begin with any sequence number, so its second batch could overtake a postponed one. */
+    private boolean overtakes(TopicIdPartition partition, BatchHeader batch) {
+        var writer = new Writer(partition, batch.producerId(), batch.producerEpoch());
+        if (verification.known(current.producer(), partition).orElseThrow().isKnown()) {
+            postponed.remove(writer);
+            return false;
+        }
+        var beginsAtZero = ProduceRequest.isTransactionV2Requested(current.version());
+        return batch.baseSequence() > (beginsAtZero ? 0 : postponed.getOrDefault(writer, Integer.MAX_VALUE));
+    }
+}

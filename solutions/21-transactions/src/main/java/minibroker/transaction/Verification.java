@@ -1,0 +1,116 @@
+package minibroker.transaction;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
+import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTransaction;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AddPartitionsToTxnRequest;
+import org.apache.kafka.common.requests.AddPartitionsToTxnResponse;
+
+/**
+ * Asks the coordinator before a transaction writes to a partition for the first time (KIP-890).
+ *
+ * <p><b>Invariant:</b> a marker will follow each transactional batch. The coordinator sends markers only to the partitions that
+ * it knows. In any other, the transaction would hang, and read-committed consumers would wait for ever.
+ *
+ * <p>Loop thread only. Kafka: {@code AddPartitionsToTxnManager}, {@code VerificationGuard}.
+ */
+public final class Verification {
+    private final TransactionalPartitions partitions;
+    private final TransactionCoordinator local;
+    private final Leaders leaders;
+
+    public Verification(TransactionalPartitions partitions, TransactionCoordinator local, Leaders leaders) {
+        this.partitions = partitions;
+        this.local = local;
+        this.leaders = leaders;
+    }
+
+    /**
+     * Finds out whether the producer may write to these partitions.
+     *
+     * @param adds true for transaction version 2; older producers have added the partitions themselves
+     * @param then receives the answers, which are valid until it returns. {@code COORDINATOR_NOT_AVAILABLE} stands for all
+     *     errors after which the producer should try again
+     */
+    void verify(TransactionalProducer producer, Collection<TopicIdPartition> wanted, boolean adds,
+            Consumer<Function<TopicIdPartition, Errors>> then) {
+        var before = lastMarkers(producer, wanted);
+        Consumer<Function<TopicPartition, Errors>> answered = answers -> then.accept(partition -> known(producer, partition)
+                .map(known -> error(producer, known, answers.apply(partition.topicPartition())))
+                .orElse(Errors.COORDINATOR_NOT_AVAILABLE));
+        if (before.isEmpty()) {
+            answered.accept(partition -> Errors.COORDINATOR_NOT_AVAILABLE);
+            return;
+        }
+        ask(producer, List.copyOf(before.keySet()), adds, answers -> {
+            // A marker that has arrived meanwhile may have ended the transaction about which the coordinator has answered.
+            // With version 2, its epoch shows that.
+            var after = lastMarkers(producer, wanted);
+            answered.accept(each -> before.containsKey(each) && (adds || before.get(each).equals(after.get(each)))
+                    ? answers.apply(each) : Errors.COORDINATOR_NOT_AVAILABLE);
+        });
+    }
+
+    /** Returns the partitions in which the producer would begin a transaction, each with the offset of its last marker. */
+    private Map<TopicPartition, Long> lastMarkers(TransactionalProducer producer, Collection<TopicIdPartition> wanted) {
+        var offsets = new LinkedHashMap<TopicPartition, Long>();
+        wanted.forEach(partition -> known(producer, partition)
+                .filter(known -> known.epoch() <= producer.epoch() && !known.isOpenIn(producer.epoch()))
+                .ifPresent(known -> offsets.put(partition.topicPartition(), known.markerOffset())));
+        return offsets;
+    }
+
+    /** Returns what a partition contains of the producer; empty if this broker does not lead it. */
+    Optional<PartitionTransactions.Producer> known(TransactionalProducer producer, TopicIdPartition partition) {
+        return partitions.led(partition).map(led -> led.producer(producer.id()));
+    }
+
+    private static Errors error(TransactionalProducer producer, PartitionTransactions.Producer known, Errors answer) {
+        if (producer.epoch() < known.epoch()) {
+            return Errors.INVALID_PRODUCER_EPOCH;
+        }
+        if (known.isOpenIn(producer.epoch())) {
+            return Errors.NONE;
+        }
+        return switch (answer) {
+            case PRODUCER_FENCED -> Errors.INVALID_PRODUCER_EPOCH;
+            case NONE, INVALID_PRODUCER_ID_MAPPING, TRANSACTION_ABORTABLE, INVALID_REQUEST -> answer;
+            default -> Errors.COORDINATOR_NOT_AVAILABLE;
+        };
+    }
+
+    private void ask(TransactionalProducer producer, List<TopicPartition> asked, boolean adds,
+            Consumer<Function<TopicPartition, Errors>> then) {
+        var coordinator = leaders.coordinatorOf(producer.transactionalId());
+        if (leaders.isThisBroker(coordinator)) {
+            local.add(producer, asked, !adds, then);
+            return;
+        }
+        leaders.<AddPartitionsToTxnResponse>send(coordinator, producer.id(), request(producer, asked, adds), response -> {
+            var errors = response.map(all -> all.errors().get(producer.transactionalId())).orElse(Map.of());
+            then.accept(partition -> errors.getOrDefault(partition, Errors.COORDINATOR_NOT_AVAILABLE));
+        });
+    }
+
+    private static AbstractRequest request(TransactionalProducer producer, List<TopicPartition> asked, boolean adds) {
+        var transaction = new AddPartitionsToTxnTransaction().setTransactionalId(producer.transactionalId())
+                .setProducerId(producer.id()).setProducerEpoch(producer.epoch()).setVerifyOnly(!adds);
+        TransactionRecordCodec.byTopic(asked).forEach((topic, numbers) ->
+                transaction.topics().add(new AddPartitionsToTxnTopic().setName(topic).setPartitions(numbers)));
+        var data = new AddPartitionsToTxnRequestData();
+        data.transactions().add(transaction);
+        return new AddPartitionsToTxnRequest(data, ApiKeys.ADD_PARTITIONS_TO_TXN.latestVersion());
+    }
+}

@@ -1,0 +1,12 @@
+/**
+ * Read committed: a consumer waits for open transactions, and skips aborted ones.
+ *
+ * <pre>
+ *   batches and markers ──▶ IsolationState ──▶ TransactionIndex ──▶ last stable offset ──▶ Fetch, ListOffsets, compaction
+ *                           snapshots                  └──▶ aborted transactions ──▶ ReadCommitted ──▶ Fetch response
+ * </pre>
+ *
+ * <p>The broker does not remove aborted records from a response, because the kernel copies them from the file to the socket. It
+ * adds a list of the aborted transactions, and the consumer skips them. Begin with {@link minibroker.isolation.TransactionIndex}.
+ */
+package minibroker.isolation;
