@@ -16,12 +16,13 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.Topology;
 import wordcount.WordCountApplication;
 
 /**
  * Lines of text go into a topic, a Kafka Streams application counts their words, and a broker is killed halfway. At the end no
- * acknowledged line may be missing, and no word may be counted too few times. Only stock clients are used.
+ * acknowledged line may be missing, and the count of each word must be exact. Only stock clients are used.
  */
 public final class Demo {
     /** With fewer, the broker could not be killed halfway. */
@@ -63,7 +64,7 @@ public final class Demo {
         }
 
         public boolean isGood() {
-            return findings.isEmpty() && tooFew() == 0;
+            return findings.isEmpty() && tooFew() == 0 && tooMany() == 0;
         }
     }
 
@@ -108,7 +109,9 @@ public final class Demo {
 
     /** Starts the word count, and returns when it has its partitions, because the broker must be killed while it counts. */
     private KafkaStreams startApplication(Path stateFolder) throws InterruptedException {
-        var streams = new KafkaStreams(wordCount, WordCountApplication.settings(cluster.bootstrapServers(), stateFolder));
+        var settings = WordCountApplication.settings(cluster.bootstrapServers(), stateFolder);
+        settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
+        var streams = new KafkaStreams(wordCount, settings);
         var running = new CountDownLatch(1);
         streams.setStateListener((state, before) -> {
             if (state == KafkaStreams.State.RUNNING) {
@@ -120,7 +123,7 @@ public final class Demo {
             streams.close();
             throw new LabException("the word count did not start within 60 s; its state is " + streams.state());
         }
-        terminal.tell("word count", "a Kafka Streams application; its counts are in the state store %s",
+        terminal.tell("word count", "a Kafka Streams application with exactly_once_v2; its counts are in the state store %s",
             WordCountApplication.STORE);
         return streams;
     }

@@ -51,13 +51,12 @@ public record DemoReport(Repository repository, BrokerCluster cluster, boolean m
     private void tellCounts(Demo.Outcome outcome) {
         if (outcome.tooFew() > 0) {
             terminal.tell("BROKEN", "%d occurrences of words were not counted", outcome.tooFew());
-        } else {
-            terminal.tell("words", "no word is counted too few times, compared with a count without Kafka");
         }
         if (outcome.tooMany() > 0) {
-            terminal.tell("", "%d occurrences are counted more than once. Kafka Streams guarantees at-least-once processing "
-                + "by default:", outcome.tooMany());
-            terminal.tell("", "after a failure, it reads records again that it had counted but not committed");
+            terminal.tell("BROKEN", "%d occurrences of words were counted more than once", outcome.tooMany());
+        }
+        if (outcome.tooFew() == 0 && outcome.tooMany() == 0) {
+            terminal.tell("words", "the count of each word is exact, compared with a count without Kafka");
         }
     }
 

@@ -40,6 +40,9 @@ public final class WholeBroker {
             if (outcome.tooFew() > 0) {
                 problems.add("%d occurrences of words were not counted".formatted(outcome.tooFew()));
             }
+            if (outcome.tooMany() > 0) {
+                problems.add("%d occurrences of words were counted more than once".formatted(outcome.tooMany()));
+            }
             return problems;
         } catch (LabException | BrokerFailure e) {
             return List.of(e.getMessage());

@@ -25,7 +25,7 @@ import wordcount.WordCountTopology;
 
 @Command(name = "demo", description = {
     "Counts the words of this repository's texts with Kafka Streams, and kills a broker halfway.",
-    "Fails if an acknowledged line is lost, duplicated or out of order, or if a word is counted too few times."})
+    "Fails if an acknowledged line is lost, duplicated or out of order, or if the count of a word is not exact."})
 public final class DemoCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

@@ -45,13 +45,13 @@ class DemoReportTest {
     }
 
     @Test
-    @DisplayName("tells words that are missing in the counts from words that are counted twice, which at-least-once allows")
+    @DisplayName("reports words that are missing in the counts, and words that are counted twice")
     void counts() {
         assertThat(report(List.of(), Map.of("two", 3L, "words", 3L)))
-            .anyMatch(line -> line.contains("no word is counted too few times"))
+            .anyMatch(line -> line.contains("the count of each word is exact"))
             .noneMatch(line -> line.contains("more than once"));
-        assertThat(report(List.of(), Map.of("two", 5L, "words", 3L))).noneMatch(line -> line.contains("BROKEN"))
-            .anyMatch(line -> line.contains("2 occurrences are counted more than once"));
+        assertThat(report(List.of(), Map.of("two", 5L, "words", 3L))).noneMatch(line -> line.contains("is exact"))
+            .anyMatch(line -> line.matches(" *BROKEN +2 occurrences of words were counted more than once"));
         assertThat(report(List.of(), Map.of("two", 5L, "words", 2L)))
             .anyMatch(line -> line.matches(" *BROKEN +1 occurrences of words were not counted"));
     }
