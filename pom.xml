@@ -33,6 +33,8 @@
     <module>solutions/17-raft-election</module>
     <module>solutions/18-raft-log</module>
     <module>solutions/20-idempotence</module>
+    <module>solutions/21-transactions</module>
+    <module>solutions/22-read-committed</module>
     <module>solutions/23-tables-and-windows</module>
     <module>solutions/24-stream-engine</module>
     <module>solutions/25-exactly-once</module>
@@ -176,6 +178,16 @@
       </dependency>
       <dependency>
         <groupId>brokerfromscratch</groupId>
+        <artifactId>solution-21-transactions</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>solution-22-read-committed</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
         <artifactId>solution-23-tables-and-windows</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -298,6 +310,11 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>1.8</version>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>
