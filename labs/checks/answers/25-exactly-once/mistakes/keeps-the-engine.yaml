@@ -5,7 +5,7 @@ replace: "close();\n            if"
 with: "if"
 caughtBy: SupervisorCheck.replacesEngine
 message: "Close it."
-breaks: "Start again. After a failure, the program continues from what is committed, or it stops."
+breaks: "Start again. A turn that was not committed is repeated, or the program stops."
 evidence: |
   The total 120 was never committed, and its turn was not repeated. The engine has continued with its old position, after this
   reading.

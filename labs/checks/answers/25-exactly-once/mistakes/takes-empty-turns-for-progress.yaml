@@ -5,5 +5,5 @@ replace: "turn() > 0"
 with: "turn() >= 0"
 caughtBy: SupervisorCheck.givesUp
 message: "An empty turn is no progress"
-breaks: "Start again. After a failure, the program continues from what is committed, or it stops."
+breaks: "Start again. A turn that was not committed is repeated, or the program stops."
 evidence: null

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 @Moment
 @PublicProtocol
-@ClusterTest(settings = "group.initial.rebalance.delay.ms=0")
+@ClusterTest(settings = {"group.initial.rebalance.delay.ms=0", "transaction.state.log.num.partitions=1"})
 @DisplayName("Your transactions, on a broker")
 class MomentCheck {
     @Test
