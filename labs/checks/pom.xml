@@ -84,6 +84,9 @@
                 <source>../17-raft-election/src/test/java</source>
                 <source>../19-high-availability/src/test/java</source>
                 <source>../20-idempotence/src/test/java</source>
+                <source>../23-tables-and-windows/src/test/java</source>
+                <source>../24-stream-engine/src/test/java</source>
+                <source>../25-exactly-once/src/test/java</source>
                 <source>../26-kubernetes/src/test/java</source>
               </sources>
             </configuration>
@@ -110,6 +113,7 @@
           <systemPropertyVariables>
             <mini-broker.jar>${project.basedir}/../../mini-broker/target/mini-broker.jar</mini-broker.jar>
             <cluster>${checks.cluster}</cluster>
+            <moment.kills>1</moment.kills>
             <apache.kafka.libs>${apache.kafka.libs}</apache.kafka.libs>
           </systemPropertyVariables>
         </configuration>
