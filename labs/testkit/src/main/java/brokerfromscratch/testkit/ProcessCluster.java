@@ -31,8 +31,7 @@ public final class ProcessCluster extends OneProcessCluster {
     }
 
     /**
-     * Returns the command line of a broker for its server.properties. It compiles less than {@code lab run}, because most tests
-     * are short.
+     * Returns the command line of a broker for its server.properties.
      *
      * @param finished whether it uses none of the learner's classes
      */
