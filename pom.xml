@@ -30,12 +30,14 @@
     <module>solutions/13-replication</module>
     <module>solutions/14-leader-epochs</module>
     <module>solutions/15-controller</module>
+    <module>solutions/16-zookeeper</module>
     <module>solutions/17-raft-election</module>
     <module>solutions/18-raft-log</module>
     <module>solutions/20-idempotence</module>
     <module>solutions/26-kubernetes</module>
     <module>mini-broker</module>
     <module>labs/brokers</module>
+    <module>labs/zookeeper</module>
     <module>labs/testkit</module>
     <module>labs/containers</module>
     <module>labs/command</module>
@@ -158,6 +160,11 @@
       </dependency>
       <dependency>
         <groupId>brokerfromscratch</groupId>
+        <artifactId>solution-16-zookeeper</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
         <artifactId>solution-17-raft-election</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -195,6 +202,20 @@
         <groupId>brokerfromscratch</groupId>
         <artifactId>brokers</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>zookeeper-server</artifactId>
+        <version>${project.version}</version>
+        <!-- only so that its jar is built before the tests that start it -->
+        <type>pom</type>
+        <scope>test</scope>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>brokerfromscratch</groupId>

@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-16-zookeeper</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
       <artifactId>solution-18-raft-log</artifactId>
     </dependency>
     <dependency>

@@ -29,6 +29,11 @@
     </dependency>
     <dependency>
       <groupId>brokerfromscratch</groupId>
+      <artifactId>zookeeper-server</artifactId>
+      <type>pom</type>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
       <artifactId>testkit</artifactId>
       <scope>test</scope>
     </dependency>

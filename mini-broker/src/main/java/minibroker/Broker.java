@@ -46,6 +46,8 @@ import minibroker.wire.ApiVersionsHandler;
 import minibroker.wire.ListenerInfo;
 import minibroker.wire.RequestServer;
 import minibroker.wire.RequestTable;
+import minibroker.zookeeper.DirectoryOwner;
+import minibroker.zookeeper.ZooKeeperCoordination;
 import org.apache.kafka.common.feature.Features;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -69,6 +71,7 @@ public final class Broker {
     private final EventLoop loop;
     private final BrokerConfig config;
     private final LogDirectory logs;
+    private final ZooKeeperCoordination zooKeeper;                 // null unless coordination=zookeeper
     private final MetadataJournal journal;
     private final ClusterMetadata metadata;
     private final BrokerLifecycle lifecycle;
@@ -174,8 +177,9 @@ public final class Broker {
     private static LogDirectory openLogs(Environment env, EventLoop loop, BrokerConfig config, DerivedStateFactory epochs)
             throws IOException {
         var expirationMs = config.settings().get(IdempotenceSettings.PRODUCER_ID_EXPIRATION_MS).longValue();
-        var clusterId = config.quorum().isPresent() ? "" : null;                // the others may have one already
+        var clusterId = config.mostBrokers() > 1 ? "" : null;                   // the others may have one already
         var settings = LogDirectorySettings.from(config.settings(), config.nodeId(), clusterId);
+        DirectoryOwner.require(env.storage(), config.zooKeeper().isPresent());
         OldMetadata.convert(env, settings, metadataRecords());
         return LogDirectory.open(env, loop, settings,
                 ProducerState.forEachLog(env.clock(), () -> expirationMs, heapShareBytes()).and(epochs));
@@ -196,8 +200,10 @@ public final class Broker {
 
         // metadata: a single broker decides alone
         var records = metadataRecords();
-        this.journal = config.quorum().isPresent()
-                ? QuorumJournal.open(logs, records, config.quorum().get(), env, loop)
+        this.zooKeeper = config.zooKeeper()
+                .map(servers -> new ZooKeeperCoordination(env, loop, servers, config.nodeId(), logs, records)).orElse(null);
+        this.journal = zooKeeper != null ? zooKeeper.journal()
+                : config.quorum().isPresent() ? QuorumJournal.open(logs, records, config.quorum().get(), env, loop)
                 : LocalJournal.open(logs, records, env, loop);
         this.metadata = new ClusterMetadata(config.nodeId(), journal);
         this.lifecycle = new BrokerLifecycle(loop, metadata, this::mayLoseRecords);
@@ -259,7 +265,10 @@ public final class Broker {
                 return;
             }
             if (journal instanceof QuorumJournal quorum) {
-                watchCluster(quorum, endpoints);
+                watchCluster(seenBy(quorum), endpoints);
+            } else if (zooKeeper != null) {
+                zooKeeper.start(metadata, endpoints, this::mayLoseRecords);
+                watchCluster(zooKeeper, endpoints);
             }
             log.info("ready on {} with data in {}, cluster {}", endpoints, logs.storage().location(), logs.clusterId());
             whenReady.accept(this);
@@ -267,10 +276,14 @@ public final class Broker {
     }
 
     /** Takes part in deciding who leads, now as one of several brokers, and perhaps later as the controller. */
-    private void watchCluster(QuorumJournal quorum, Map<String, Endpoint> endpoints) {
+    private void watchCluster(Controller.Quorum quorum, Map<String, Endpoint> endpoints) {
         lifecycle.stayRegistered(endpoints, config.rack());
         lifecycle.resignFrom(partitions::offline);
-        new Controller(loop, metadata, new Controller.Quorum() {
+        new Controller(loop, metadata, quorum, config.settings(), this::mayLoseRecords).start();
+    }
+
+    private static Controller.Quorum seenBy(QuorumJournal quorum) {
+        return new Controller.Quorum() {
             @Override
             public boolean isController() {
                 return quorum.isLeader();
@@ -285,7 +298,7 @@ public final class Broker {
             public boolean isConnected(int brokerId) {
                 return quorum.isConnected(brokerId);
             }
-        }, config.settings(), this::mayLoseRecords).start();
+        };
     }
 
     /** Returns the address of the first listener. Any thread may call this. */
@@ -317,7 +330,7 @@ public final class Broker {
             then.run();
         } else {
             loop.schedule(LONGEST_LEAVE_MS, then);
-            lifecycle.stop(error -> then.run());
+            lifecycle.stop(zooKeeper == null ? error -> then.run() : error -> zooKeeper.stop(then));
         }
     }
 

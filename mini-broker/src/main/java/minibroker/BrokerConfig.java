@@ -22,6 +22,7 @@ import minibroker.quorum.QuorumSettings;
 import minibroker.runtime.Settings;
 import minibroker.topics.Configuration;
 import minibroker.wire.WireSettings;
+import minibroker.zookeeper.ZooKeeperConfig;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
@@ -41,6 +42,7 @@ public final class BrokerConfig {
     private final int nodeId;
     private final String logDir;
     private final Optional<QuorumConfig> quorum;
+    private final CoordinationConfig coordination;
     private final ListenerConfig listeners;
     private final Configuration configuration;
     private final Settings settings;
@@ -51,7 +53,8 @@ public final class BrokerConfig {
         this.source = source;
         this.nodeId = nodeIdOf(properties);
         this.configuration = SettingsCatalogue.configuration(nodeId, properties);
-        this.unused = UnusedProperties.among(Settings.unknownNames(configuration.brokerSettings(), properties));
+        this.coordination = CoordinationConfig.of(properties);
+        this.unused = UnusedProperties.among(Settings.unknownNames(configuration.brokerSettings(), coordination.others()));
         this.settings = configuration.broker(MetadataImage.EMPTY);
         requireBrokerRole();
         this.logDir = onlyLogDir();
@@ -141,6 +144,16 @@ public final class BrokerConfig {
         return quorum;
     }
 
+    /** Returns where ZooKeeper is, or empty if this broker does not use it. */
+    Optional<ZooKeeperConfig> zooKeeper() {
+        return coordination.zooKeeper();
+    }
+
+    /** Returns how many brokers the cluster can have. With ZooKeeper, any number of them can join. */
+    int mostBrokers() {
+        return zooKeeper().isPresent() ? Integer.MAX_VALUE : quorum.map(nodes -> nodes.voters().size()).orElse(1);
+    }
+
     /** Returns the address for the other nodes of the quorum. */
     ListenerAddress controllerListener() {
         return listeners.controller();
@@ -195,6 +208,7 @@ public final class BrokerConfig {
         if (!unused.unknown().isEmpty()) {
             sentences.add("unknown to this broker and to Apache Kafka: " + String.join(", ", unused.unknown()));
         }
+        sentences.addAll(coordination.notes());
         sentences.addAll(listeners.notes());
         return sentences.isEmpty() ? Optional.empty() : Optional.of("in " + source + ": " + String.join("; ", sentences));
     }

@@ -134,7 +134,7 @@ final class ClientRequests {
     /** Consumer groups and their offsets. */
     private void putGroups(RequestTable table, LeaderAppend leader, AutoTopicCreation creation) {
         var settings = config.settings();
-        var nodes = config.quorum().map(quorum -> quorum.voters().size()).orElse(1);
+        var nodes = config.mostBrokers();
         var log = new CoordinatorLog(OffsetSettings.TOPIC, loop, metadata::image, partitions, leader,
                 settings.get(OffsetSettings.OFFSETS_COMMIT_TIMEOUT_MS));
         var offsets = new OffsetCoordinator(env.clock(), log);

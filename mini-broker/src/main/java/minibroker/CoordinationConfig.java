@@ -1,0 +1,51 @@
+package minibroker;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import minibroker.quorum.QuorumSettings;
+import minibroker.runtime.Setting;
+import minibroker.runtime.Settings;
+import minibroker.zookeeper.ZooKeeperConfig;
+import org.apache.kafka.common.config.ConfigDef.Type;
+import org.apache.kafka.common.config.ConfigDef.ValidString;
+import org.apache.kafka.common.config.ConfigException;
+
+/**
+ * The choice between the brokers' own metadata log and ZooKeeper. Only {@code coordination=zookeeper} chooses ZooKeeper, because
+ * many old files have a {@code zookeeper.connect} that nobody needs any more.
+ *
+ * @param others the properties that have nothing to do with this choice
+ * @param notes  remarks about settings without effect
+ */
+record CoordinationConfig(Optional<ZooKeeperConfig> zooKeeper, Map<String, String> others, List<String> notes) {
+    private static final Setting<String> COORDINATION = Setting.of("coordination", Type.STRING, "raft",
+            ValidString.in("raft", "zookeeper"), "Where the metadata is. Kafka does not have this setting.");
+
+    static CoordinationConfig of(Map<String, String> properties) {
+        var others = new TreeMap<>(properties);
+        var choice = Settings.of(List.of(COORDINATION), take(List.of(COORDINATION), others)).get(COORDINATION);
+        var texts = take(ZooKeeperConfig.ALL, others);
+        if (choice.equals("raft")) {
+            return new CoordinationConfig(Optional.empty(), others, texts.isEmpty() ? List.of()
+                    : List.of("without effect unless coordination=zookeeper: " + String.join(", ", texts.keySet())));
+        }
+        var voters = others.getOrDefault(QuorumSettings.VOTERS.name(), "");
+        if (!voters.isBlank()) {
+            throw new ConfigException(QuorumSettings.VOTERS.name(), voters,
+                    "With coordination=zookeeper there is no quorum of brokers; remove one of the two settings");
+        }
+        var settings = Settings.of(ZooKeeperConfig.ALL, texts);
+        var servers = ZooKeeperConfig.of(settings.get(ZooKeeperConfig.CONNECT), settings.get(ZooKeeperConfig.SESSION_TIMEOUT_MS));
+        return new CoordinationConfig(Optional.of(servers), others, List.of());
+    }
+
+    /** Removes these settings from the properties, and returns them. */
+    private static Map<String, String> take(List<Setting<?>> settings, Map<String, String> properties) {
+        var taken = new TreeMap<String, String>();
+        settings.stream().map(Setting::name).filter(properties::containsKey)
+                .forEach(name -> taken.put(name, properties.remove(name)));
+        return taken;
+    }
+}
