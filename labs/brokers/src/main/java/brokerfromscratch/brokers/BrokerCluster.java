@@ -54,6 +54,27 @@ public final class BrokerCluster {
             .mapToObj(i -> new Broker(folder.resolve("broker-" + (i + 1)), command, settings(i + 1, ports, more))).toList());
     }
 
+    /** Three brokers that use ZooKeeper in place of a quorum. They need no controller ports. */
+    public static BrokerCluster withZooKeeper(Path folder, int port, Function<Path, List<String>> command, String connect)
+            throws IOException {
+        var ports = port == 0 ? freePorts(2 * THREE) : ports(port);
+        return new BrokerCluster(IntStream.rangeClosed(1, THREE).mapToObj(id ->
+                new Broker(folder.resolve("broker-" + id), command, settings(id, ports.get(2 * id - 2), connect))).toList());
+    }
+
+    /** Returns the settings of one of three brokers that use ZooKeeper. */
+    public static Map<String, String> settings(int id, int port, String zooKeeperConnect) {
+        return Map.of(
+                "node.id", Integer.toString(id),
+                "listeners", "PLAINTEXT://127.0.0.1:" + port,
+                "coordination", "zookeeper",
+                "zookeeper.connect", zooKeeperConnect,
+                "zookeeper.session.timeout.ms", "6000",
+                "default.replication.factor", "3",
+                "min.insync.replicas", "2",
+                "offsets.topic.replication.factor", "3");
+    }
+
     /** The ports that three brokers use: for clients and for the quorum, broker by broker. */
     public static List<Integer> ports(int first) {
         return IntStream.range(0, THREE).map(i -> first + BETWEEN_BROKERS * i).boxed()

@@ -78,6 +78,11 @@ public record Repository(Path root) {
         return root.resolve("target/cluster");
     }
 
+    /** The same for {@code lab run --coordination zookeeper}. */
+    public Path zooKeeperData() {
+        return root.resolve("target/cluster-zookeeper");
+    }
+
     /** Returns a path relative to the repository if that is the current directory; otherwise the absolute path. */
     public String show(Path path) {
         var absolute = path.toAbsolutePath().normalize();

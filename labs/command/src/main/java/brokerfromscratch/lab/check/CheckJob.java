@@ -34,6 +34,7 @@ public record CheckJob(LabFile lab, Path sources, Path finished, Path checks, Pa
     public static CheckJob of(CourseLab lab) {
         var home = lab.home();
         var file = lab.file();
+        lab.requireDownloads();
         return new CheckJob(file, home.resolve("src/main/java"),
             lab.solution().resolve("src/main/java"), home.resolve("src/test/java"), home.resolve("signatures.txt"),
             home.resolve("target/lab"), Set.of(), Set.of(), When.AFTER_GREEN_CORE, false, null);

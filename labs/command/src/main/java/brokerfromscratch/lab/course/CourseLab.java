@@ -2,6 +2,7 @@ package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.ZooKeeperJar;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -88,6 +89,13 @@ public record CourseLab(Repository repository, String lab, String name, String p
                 Course.of(repository).existing()));
         }
         return LabFile.read(yaml());
+    }
+
+    /** Downloads what only the checks and programs of this lab need, unless it is there. */
+    public void requireDownloads() {
+        if (name.equals("zookeeper")) {
+            ZooKeeperJar.require(repository);
+        }
     }
 
     private Path yaml() {

@@ -64,6 +64,7 @@ public final class BreakCommand implements Callable<Integer> {
     /** Runs a program of the lab on the finished layer with this mistake. Null means without one. */
     static int run(Repository repository, CourseLab lab, String main, CataloguedMistake mistake)
             throws IOException, InterruptedException {
+        lab.requireDownloads();
         var layer = FaultyLayer.write(lab, mistake, repository.root().resolve("target/lab/layer-" + lab.lab()));
         return LabProgram.withLayer(layer, repository, "break-" + lab.lab(), lab.programs()).run(main, SECONDS);
     }

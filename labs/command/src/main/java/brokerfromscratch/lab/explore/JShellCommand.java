@@ -77,6 +77,7 @@ public final class JShellCommand implements Callable<Integer> {
     private static List<Path> startup(Repository repository, CourseLab lab, Path work) throws IOException {
         var startup = new ArrayList<>(List.of(repository.root().resolve("labs/testkit/src/main/jshell/verbs.jsh")));
         if (lab != null) {
+            lab.requireDownloads();
             Files.createDirectories(work);
             startup.add(Files.writeString(work.resolve("lab.jsh"), "import " + lab.packageName() + ".*\n"));
             var own = startup.get(0).resolveSibling(lab.packageName() + ".jsh");          // a lab may have commands of its own

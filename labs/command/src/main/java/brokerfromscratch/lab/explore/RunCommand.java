@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -56,11 +57,15 @@ public final class RunCommand implements Callable<Integer> {
         description = "Use your code of all steps that are green, in each broker, and the finished code for everything else.")
     private boolean mine;
 
+    @Mixin
+    private Coordination coordination = new Coordination();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (port < 0 || port > 65_535) {
             throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, but was " + port);
         }
+        brokers = coordination.brokers(brokers, spec.commandLine().getParseResult().hasMatchedOption("--brokers"));
         if (brokers != 1 && brokers != BrokerCluster.THREE) {
             throw new ParameterException(spec.commandLine(), "--brokers must be 1 or 3, but was " + brokers);
         }
@@ -71,7 +76,11 @@ public final class RunCommand implements Callable<Integer> {
         }
         var command = mine ? BrokerJar.of(LearnerCode.classPath(repository, System.err::println))
             : BrokerJar.of(repository.brokerJar());
+        if (coordination.isZooKeeper()) {
+            return coordination.run(repository, directory(data != null ? data : repository.zooKeeperData()), port, command);
+        }
         var directory = directory(data != null ? data : brokers == 1 ? repository.runData() : repository.clusterData());
+        Coordination.requireNoZooKeeper(directory);
         if (brokers > 1) {
             return new ClusterRun(repository, BrokerCluster.ofThree(directory, port, command), Terminal.ofThisProcess()).run();
         }

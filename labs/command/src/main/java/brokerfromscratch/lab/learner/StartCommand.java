@@ -33,6 +33,7 @@ public final class StartCommand extends LearnerCommand {
         var file = lab.file();
         context.progress().started(lab.lab());
         LayerSources.install(context);
+        lab.requireDownloads();
         if (step != null) {
             fillInStepsBefore(file.step(step).number(), lab, context);
         }

@@ -17,6 +17,7 @@ import brokerfromscratch.lab.explore.DoctorCommand;
 import brokerfromscratch.lab.explore.JShellCommand;
 import brokerfromscratch.lab.explore.KafkaCommand;
 import brokerfromscratch.lab.explore.LookCommand;
+import brokerfromscratch.lab.explore.ZooKeeperCommand;
 import brokerfromscratch.lab.learner.CourseOverview;
 import brokerfromscratch.lab.learner.HintCommand;
 import brokerfromscratch.lab.learner.ImportCommand;
@@ -53,6 +54,7 @@ import picocli.CommandLine;
         RunCommand.class,
         LookCommand.class,
         KafkaCommand.class,
+        ZooKeeperCommand.class,
         CompareCommand.class,
         BreakCommand.class,
         DiagnoseCommand.class,
@@ -115,6 +117,7 @@ final class Lab implements Callable<Integer> {
         lab.setUsageHelpWidth(130);
         CommandGroups.arrange(lab);
         lab.getSubcommands().get("kafka").setStopAtPositional(true);        // everything after the tool's name is for the tool
+        lab.getSubcommands().get("zookeeper").setStopAtPositional(true);
         lab.setExecutionStrategy(Lab::run);
         lab.setParameterExceptionHandler(Lab::wrongUse);
         lab.setExecutionExceptionHandler(Lab::failed);
