@@ -48,6 +48,12 @@ public record ZooKeeperEnsemble(List<ZooKeeperServer> servers) implements AutoCl
         return hasThree ? 3 : Files.exists(folder.resolve("zookeeper")) ? 1 : 0;
     }
 
+    /** Returns true if a majority of the servers has data. Otherwise the empty ones could elect a leader, and empty the rest. */
+    public static boolean hasDataIn(Path folder) {
+        return Stream.of("", "-1", "-2", "-3").filter(id -> Files.exists(folder.resolve("zookeeper" + id + "/data/version-2")))
+                .count() > sizeIn(folder) / 2;
+    }
+
     static boolean isFree(int port) {
         try (var probe = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
             return probe.isBound();

@@ -12,8 +12,8 @@ public final class Shell {
         try {
             ZooKeeperMain.main(arguments);
         } catch (IOException | IllegalArgumentException e) {
-            System.err.printf("lab: no session with ZooKeeper at %s (%s). Does a majority of its servers run? "
-                    + "--server chooses another address%n", arguments[1], e.getMessage());
+            System.err.printf("lab: no session with ZooKeeper at %s. Does a majority of its servers run? "
+                    + "--server chooses another address%n", arguments[1]);
             System.exit(1);
         }
     }

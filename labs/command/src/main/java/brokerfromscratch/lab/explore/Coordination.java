@@ -82,8 +82,8 @@ final class Coordination {
 
     private int sizeFor(Path folder) {
         var before = ZooKeeperEnsemble.sizeIn(folder);
-        if (before == 0 && anyBrokerHas(folder, "metadata-in-zookeeper")) {
-            throw refused(folder, "has its metadata in a ZooKeeper whose data is not in this folder",
+        if (!ZooKeeperEnsemble.hasDataIn(folder) && anyBrokerHas(folder, "metadata-in-zookeeper")) {
+            throw refused(folder, "has its metadata in a ZooKeeper whose data is missing in this folder",
                 "Put that data back, name its servers with --zookeeper-connect");
         }
         if (before != 0 && servers != null && servers != before) {
