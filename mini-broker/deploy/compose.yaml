@@ -5,6 +5,11 @@
 #
 # Clients connect to localhost:19092,localhost:29092,localhost:39092. With "--profile registry" before "up", there are also a schema
 # registry (http://localhost:8081) and a REST proxy (http://localhost:8082).
+#
+# The profile "zookeeper" is another cluster: three brokers and three ZooKeeper servers. Its clients connect to
+# localhost:19192,localhost:29192,localhost:39192. Name its brokers, or the first cluster starts, too:
+#
+#   docker compose -f mini-broker/deploy/compose.yaml --profile zookeeper up --build zk-broker-1 zk-broker-2 zk-broker-3
 
 x-broker: &broker
   image: mini-broker
@@ -30,6 +35,29 @@ x-settings: &settings
   KAFKA_INTER_BROKER_LISTENER_NAME: PLAINTEXT
   KAFKA_DEFAULT_REPLICATION_FACTOR: 3
   KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 3
+  KAFKA_MIN_INSYNC_REPLICAS: 2
+
+x-zookeeper: &zookeeper
+  profiles: [zookeeper]
+  image: zookeeper:3.9
+  restart: unless-stopped
+
+x-ensemble: &ensemble
+  ZOO_SERVERS: server.1=zookeeper-1:2888:3888;2181 server.2=zookeeper-2:2888:3888;2181 server.3=zookeeper-3:2888:3888;2181
+  ZOO_ADMINSERVER_ENABLED: "false"
+  ZOO_AUTOPURGE_PURGEINTERVAL: 1
+
+x-zk-broker: &zk-broker
+  <<: *broker
+  profiles: [zookeeper]
+  depends_on: [zookeeper-1, zookeeper-2, zookeeper-3]
+
+x-zk-settings: &zk-settings
+  KAFKA_COORDINATION: zookeeper
+  KAFKA_ZOOKEEPER_CONNECT: zookeeper-1:2181,zookeeper-2:2181,zookeeper-3:2181
+  KAFKA_LISTENERS: PLAINTEXT://0.0.0.0:9092,OUTSIDE://0.0.0.0:9094
+  KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,OUTSIDE:PLAINTEXT
+  KAFKA_DEFAULT_REPLICATION_FACTOR: 3
   KAFKA_MIN_INSYNC_REPLICAS: 2
 
 services:
@@ -90,7 +118,67 @@ services:
       KARAPACE_PORT: 8082
       KARAPACE_REGISTRY_HOST: schema-registry
 
+  zookeeper-1:
+    <<: *zookeeper
+    hostname: zookeeper-1
+    volumes: ["zookeeper-1:/data", "zookeeper-1-log:/datalog"]
+    environment:
+      <<: *ensemble
+      ZOO_MY_ID: 1
+
+  zookeeper-2:
+    <<: *zookeeper
+    hostname: zookeeper-2
+    volumes: ["zookeeper-2:/data", "zookeeper-2-log:/datalog"]
+    environment:
+      <<: *ensemble
+      ZOO_MY_ID: 2
+
+  zookeeper-3:
+    <<: *zookeeper
+    hostname: zookeeper-3
+    volumes: ["zookeeper-3:/data", "zookeeper-3-log:/datalog"]
+    environment:
+      <<: *ensemble
+      ZOO_MY_ID: 3
+
+  zk-broker-1:
+    <<: *zk-broker
+    ports: ["127.0.0.1:19192:9094"]
+    volumes: ["zk-broker-1:/var/lib/mini-broker"]
+    environment:
+      <<: *zk-settings
+      KAFKA_NODE_ID: 1
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://zk-broker-1:9092,OUTSIDE://localhost:19192
+
+  zk-broker-2:
+    <<: *zk-broker
+    ports: ["127.0.0.1:29192:9094"]
+    volumes: ["zk-broker-2:/var/lib/mini-broker"]
+    environment:
+      <<: *zk-settings
+      KAFKA_NODE_ID: 2
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://zk-broker-2:9092,OUTSIDE://localhost:29192
+
+  zk-broker-3:
+    <<: *zk-broker
+    ports: ["127.0.0.1:39192:9094"]
+    volumes: ["zk-broker-3:/var/lib/mini-broker"]
+    environment:
+      <<: *zk-settings
+      KAFKA_NODE_ID: 3
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://zk-broker-3:9092,OUTSIDE://localhost:39192
+
 volumes:
   broker-1:
   broker-2:
   broker-3:
+  zookeeper-1:
+  zookeeper-1-log:
+  zookeeper-2:
+  zookeeper-2-log:
+  zookeeper-3:
+  zookeeper-3-log:
+  zk-broker-1:
+  zk-broker-2:
+  zk-broker-3:
