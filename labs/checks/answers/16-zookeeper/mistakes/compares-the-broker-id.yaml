@@ -1,0 +1,8 @@
+seen: "the node is ours if it has our id"
+step: 1
+file: ControllerElection.java
+replace: "controller.owner() == zooKeeper.sessionId()"
+with: "Nodes.brokerIdIn(controller) == brokerId"
+caughtBy: ControllerElectionCheck.restarted
+message: "Compare the sessions"
+breaks: "Only the owner decides. A broker that has read /controller acts as the controller exactly if its session owns the node."

@@ -1,0 +1,8 @@
+seen: "the old list is used until the new one arrives"
+step: 2
+file: BrokerWatch.java
+replace: "alive = null;"
+with: ""
+caughtBy: BrokerWatchCheck.outdated
+message: "your list is out of date"
+breaks: "Gone means fenced. The controller fences the brokers without a node, and no others."
