@@ -45,6 +45,7 @@ public final class ControllerElection {
     // lesson-member::step1[]
 
     // tag::election[]
+    // tag::look[]
     private void look() {
         zooKeeper.read(Nodes.CONTROLLER, this::look, controller -> {
             var before = epoch;
@@ -57,6 +58,7 @@ public final class ControllerElection {
             }
         });
     }
+    // end::look[]
 
     private void claim(int last) {
         var create = Op.createEphemeral(Nodes.CONTROLLER, Nodes.controllerText(brokerId, last + 1));
