@@ -30,6 +30,11 @@
     </dependency>
     <dependency>
       <groupId>brokerfromscratch</groupId>
+      <artifactId>zookeeper-server</artifactId>
+      <type>pom</type>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
       <artifactId>testkit</artifactId>
       <scope>test</scope>
     </dependency>
@@ -81,6 +86,7 @@
                 <source>../12-word-count/src/test/java</source>
                 <source>../13-replication/src/test/java</source>
                 <source>../14-leader-epochs/src/test/java</source>
+                <source>../16-zookeeper/src/test/java</source>
                 <source>../17-raft-election/src/test/java</source>
                 <source>../19-high-availability/src/test/java</source>
                 <source>../20-idempotence/src/test/java</source>

@@ -12,6 +12,7 @@ import brokerfromscratch.lab.classroom.GradeCommand;
 import brokerfromscratch.lab.classroom.HandInCommand;
 import brokerfromscratch.lab.explore.DemoCommand;
 import brokerfromscratch.lab.explore.RunCommand;
+import brokerfromscratch.lab.explore.ZooKeeperCommand;
 import brokerfromscratch.lab.explore.BreakCommand;
 import brokerfromscratch.lab.explore.CompareCommand;
 import brokerfromscratch.lab.explore.ConsoleCommand;
@@ -57,6 +58,7 @@ import picocli.CommandLine;
         ConsoleCommand.class,
         LookCommand.class,
         KafkaCommand.class,
+        ZooKeeperCommand.class,
         CompareCommand.class,
         BreakCommand.class,
         DiagnoseCommand.class,
@@ -121,6 +123,7 @@ final class Lab implements Callable<Integer> {
         lab.setUsageHelpWidth(130);
         CommandGroups.arrange(lab);
         lab.getSubcommands().get("kafka").setStopAtPositional(true);        // everything after the tool's name is for the tool
+        lab.getSubcommands().get("zookeeper").setStopAtPositional(true);
         lab.setExecutionStrategy(Lab::run);
         lab.setParameterExceptionHandler(Lab::wrongUse);
         lab.setExecutionExceptionHandler(Lab::failed);
