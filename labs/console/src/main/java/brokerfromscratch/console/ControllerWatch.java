@@ -53,8 +53,8 @@ final class ControllerWatch implements AutoCloseable {
             if (!(e.getCause() instanceof UnsupportedVersionException)) {
                 throw e;
             }
-            var node = admin.describeCluster().controller().get();
-            return node == null ? null : new Controller(node.id(), null);
+            var nodes = admin.describeCluster().nodes().get();       // with ZooKeeper, each of our brokers would name itself
+            return nodes.size() == 1 ? new Controller(nodes.iterator().next().id(), null) : null;
         }
     }
 
