@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,6 +42,13 @@ record Catalogue(LabPlaces places, Map<String, Mistake> mistakes, List<String> u
         return IntStream.rangeClosed(1, lastEdition).mapToObj(places::alternatives)
             .flatMap(folder -> children(folder, Files::isDirectory).stream())
             .filter(answer -> !children(answer, file -> file.toString().endsWith(".java")).isEmpty()).toList();
+    }
+
+    /** Returns the name of one mistake for each step. */
+    Collection<String> oneMistakeOfEachStep() {
+        var byStep = new TreeMap<Integer, String>();
+        mistakes.forEach((name, mistake) -> byStep.putIfAbsent(mistake.step(), name));
+        return byStep.values();
     }
 
     /** Returns the finished layer with one mistake. */

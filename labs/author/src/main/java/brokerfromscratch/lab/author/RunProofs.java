@@ -1,8 +1,8 @@
 package brokerfromscratch.lab.author;
 
 import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.check.CheckJob.When;
 import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.CheckJob.When;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.Status;
@@ -89,6 +89,17 @@ final class RunProofs {
     private static void requireChecks(LabReport report, List<String> against) {
         if (report.problem() == null && report.checks().isEmpty()) {
             against.add("no check was found");
+        }
+    }
+
+    /** Runs nothing: the text that the mistake replaces must still be in the finished layer. */
+    Proof mistakeFits(String name) {
+        var sentence = "the mistake %s fits the finished layer".formatted(name);
+        try {
+            catalogue.with(name, finished);
+            return new Proof(sentence, List.of());
+        } catch (LabException e) {
+            return new Proof(sentence, List.of(e.getMessage()));
         }
     }
 

@@ -1,8 +1,8 @@
 package brokerfromscratch.lab.author;
 
 import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.check.CheckJob.When;
 import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.CheckJob.When;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ final class Verification {
     /**
      * If the starter cannot be generated, that is the only result.
      *
-     * @param build leave out what other tests of the build prove
+     * @param build leave out what other tests of the build prove, and run only one mistake of each step
      */
     void runChecks(boolean build) {
         RunProofs proofs;
@@ -59,7 +59,9 @@ final class Verification {
         if (!build) {
             tell(proofs.finishedPasses());
         }
-        catalogue.mistakes().keySet().forEach(name -> tell(proofs.mistakeIsCaught(name)));
+        var toRun = build ? catalogue.oneMistakeOfEachStep() : catalogue.mistakes().keySet();
+        catalogue.mistakes().keySet()
+                .forEach(name -> tell(toRun.contains(name) ? proofs.mistakeIsCaught(name) : proofs.mistakeFits(name)));
         catalogue.alternatives().forEach(folder -> tell(proofs.alternativePasses(folder, moment)));
     }
 

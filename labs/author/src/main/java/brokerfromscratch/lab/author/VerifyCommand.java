@@ -37,7 +37,7 @@ public final class VerifyCommand implements AuthorTool {
     private boolean textsOnly;
 
     @Option(names = "--build", description = "For the build: leave out the finished layers, which `mvn verify` checks anyway, "
-        + "and the moments of starters and alternative answers.")
+        + "and the moments of starters and alternative answers. Run one mistake of each step.")
     private boolean build;
 
     private final AtomicInteger wrong = new AtomicInteger();
