@@ -2,6 +2,7 @@ package brokerfromscratch.book;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -13,11 +14,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import jdk.jshell.tool.JavaShellToolBuilder;
 
 /** The JDK's JShell as {@code lab jshell NN --finished} starts it; it is typed into, and all it says is read. */
 final class Shell {
     private static final String PROMPT = "jshell> ";
+    private static final Pattern NOT_NEEDED = Pattern.compile("(jruby|asciidoctor|slf4j|kafka-clients).*");
 
     private final List<String> options;
 
@@ -34,15 +39,23 @@ final class Shell {
                 startup.addAll(List.of("--startup", own.toString()));
             }
         }
-        options = new ArrayList<>(List.of("--class-path", classPath(), "--feedback", "normal"));
+        var broker = root.resolve("mini-broker/target/mini-broker.jar");
+        options = new ArrayList<>(List.of("--class-path", classPath(broker), "--feedback", "normal"));
         options.addAll(startup);
         options.addAll(List.of("-R-XX:TieredStopAtLevel=1", "-R-XX:+UseSerialGC",
+            "-R-XX:SharedArchiveFile=" + broker.resolveSibling("mini-broker.jsa"), "-R-Xlog:disable",
             "-R-Dorg.slf4j.simpleLogger.log.org.apache.kafka=off"));
     }
 
-    /** Surefire may hide it in a jar of its own. */
-    private static String classPath() {
-        return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+    /**
+     * Begins with the broker's jar, so that each shell can load the broker and Kafka's clients from the class archive. Surefire
+     * may hide the rest in a jar of its own.
+     */
+    private static String classPath(Path broker) {
+        var all = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")).split(File.pathSeparator);
+        return Stream.concat(Stream.of(broker), Stream.of(all).map(Path::of))
+            .filter(jar -> !NOT_NEEDED.matcher(jar.getFileName().toString()).matches())
+            .map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 
     /** All that JShell prints, with the prompts and what was typed. */
