@@ -15,7 +15,7 @@ import time
 
 from aiokafka import AIOKafkaConsumer, AIOKafkaProducer, TopicPartition
 from aiokafka.admin import AIOKafkaAdminClient, NewTopic
-from aiokafka.errors import MessageSizeTooLargeError, TopicAlreadyExistsError, for_code
+from aiokafka.errors import MessageSizeTooLargeError, ProducerFenced, TopicAlreadyExistsError, for_code
 
 # A batch may have max.message.bytes = 1048588 bytes; 61 are its header, 11 are what one record without key and headers adds.
 LARGEST_VALUE = 1048588 - 61 - 11
@@ -52,6 +52,10 @@ async def main():
     await scenario("timestamps", same_back("timestamps", timed()))
     await scenario("idempotent", same_back("idempotent", lines(1000), enable_idempotence=True))
     await scenario("restart", restart())
+    await scenario("commit", commit())
+    await scenario("abort", abort())
+    await scenario("fencing", fencing())
+    await scenario("read-process-write", read_process_write())
 
 
 # ---- groups ----
@@ -167,6 +171,72 @@ async def wakes(topic, offset):
         raise AssertionError("received %.1f s after the record was acknowledged" % waited)
 
 
+# ---- transactions ----
+
+async def commit():
+    both = [await new_topic("commit"), await new_topic("commit-too")]
+    async with transactional(both[0]) as producer:
+        await begin(producer, lines(10), *both)
+        await producer.commit_transaction()
+    for topic in both:
+        await read_back(topic, lines(10), isolation_level="read_committed")
+
+
+async def abort():
+    topic = await new_topic("abort")
+    async with transactional(topic) as producer:
+        await begin(producer, lines(3), topic)
+        await producer.abort_transaction()
+        await begin(producer, lines(10), topic)
+        await producer.commit_transaction()
+    await read_back(topic, lines(10), isolation_level="read_committed")
+
+
+async def fencing():
+    topic = await new_topic("fencing")
+    async with transactional(topic) as old:
+        await begin(old, lines(3), topic)
+        async with transactional(topic) as successor:
+            await begin(successor, lines(10), topic)
+            await successor.commit_transaction()
+        await expect_error(ProducerFenced, old.commit_transaction())
+    await read_back(topic, lines(10), isolation_level="read_committed")
+
+
+async def read_process_write():
+    source, target = await new_topic("source"), await new_topic("target")
+    await send(source, lines(10))
+    for commits in [True, False, True]:
+        await process_five(source, target, commits)
+    await read_back(target, [{"value": line["value"].upper()} for line in lines(10)], isolation_level="read_committed")
+
+
+async def process_five(source, target, commits):
+    """Joins the group, and writes its next five records in upper case, in one transaction with their offsets."""
+    consumer = AIOKafkaConsumer(source, bootstrap_servers=BOOTSTRAP, group_id=source, auto_offset_reset="earliest",
+                                enable_auto_commit=False, isolation_level="read_committed")
+    async with transactional(target) as producer, consumer:
+        records = [await consumer.getone() for _ in range(5)]
+        await begin(producer, [{"value": record.value.upper()} for record in records], target)
+        offsets = {TopicPartition(source, 0): records[-1].offset + 1}
+        await producer.send_offsets_to_transaction(offsets, source)
+        if commits:
+            await producer.commit_transaction()
+        else:
+            await producer.abort_transaction()
+
+
+def transactional(name):
+    return AIOKafkaProducer(bootstrap_servers=BOOTSTRAP, transactional_id=name)
+
+
+async def begin(producer, records, *targets):
+    """Begins a transaction, and waits until the records are in each of these topics."""
+    await producer.begin_transaction()
+    for topic in targets:
+        await asyncio.gather(*await queue(producer, topic, records))
+
+
 # ---- what all scenarios use ----
 
 async def new_topic(name, partitions=1):
@@ -191,8 +261,8 @@ def reader(**settings):
     return AIOKafkaConsumer(bootstrap_servers=BOOTSTRAP, auto_offset_reset="none", **settings)
 
 
-async def read_back(topic, expected, seek=seek_to(0)):
-    async with reader() as consumer:
+async def read_back(topic, expected, seek=seek_to(0), **settings):
+    async with reader(**settings) as consumer:
         consumer.assign([TopicPartition(topic, 0)])
         await seek(consumer, TopicPartition(topic, 0))
         for i, sent in enumerate(expected):

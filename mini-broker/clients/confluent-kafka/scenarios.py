@@ -52,6 +52,10 @@ def main():
     scenario("timestamps", lambda: same_back("timestamps", timed()))
     scenario("idempotent", idempotent)
     scenario("restart", restart)
+    scenario("commit", commit)
+    scenario("abort", abort)
+    scenario("fencing", fencing)
+    scenario("read-process-write", read_process_write)
 
 
 # ---- groups ----
@@ -196,6 +200,73 @@ def wakes(topic, offset):
     expect("value", message and message.value(), b"wake up")
     if waited > 3:
         raise AssertionError("woken %.1f s after the record was acknowledged" % waited)
+
+
+# ---- transactions; librdkafka reads with read_committed by default ----
+
+def commit():
+    both = [new_topic("commit"), new_topic("commit-too")]
+    producer = transactional(both[0])
+    begin(producer, lines(10), *both)
+    producer.commit_transaction(PATIENCE_S)
+    for topic in both:
+        read_back(topic, OFFSET_BEGINNING, lines(10))
+
+
+def abort():
+    topic = new_topic("abort")
+    producer = transactional(topic)
+    begin(producer, lines(3), topic)
+    producer.abort_transaction(PATIENCE_S)
+    begin(producer, lines(10), topic)
+    producer.commit_transaction(PATIENCE_S)
+    read_back(topic, OFFSET_BEGINNING, lines(10))
+
+
+def fencing():
+    topic = new_topic("fencing")
+    old = transactional(topic)
+    begin(old, lines(3), topic)
+    successor = transactional(topic)
+    begin(successor, lines(10), topic)
+    successor.commit_transaction(PATIENCE_S)
+    expect("the old producer's commit", error_of(lambda: old.commit_transaction(PATIENCE_S)), KafkaError._FENCED)
+    read_back(topic, OFFSET_BEGINNING, lines(10))
+
+
+def read_process_write():
+    source, target = new_topic("source"), new_topic("target")
+    send(source, lines(10))
+    for end in [Producer.commit_transaction, Producer.abort_transaction, Producer.commit_transaction]:
+        process_five(source, target, end)
+    read_back(target, OFFSET_BEGINNING, [{"value": line["value"].upper()} for line in lines(10)])
+
+
+def process_five(source, target, end):
+    """Joins the group, and writes its next five records in upper case, in one transaction with their offsets."""
+    producer = transactional(target)
+    consumer = Consumer({"bootstrap.servers": BOOTSTRAP, "group.id": source, "auto.offset.reset": "earliest",
+                         "enable.auto.commit": False})
+    consumer.subscribe([source])
+    begin(producer, [{"value": message.value().upper()} for message in consumer.consume(5, PATIENCE_S)], target)
+    producer.send_offsets_to_transaction(consumer.position(consumer.assignment()), consumer.consumer_group_metadata(), PATIENCE_S)
+    end(producer, PATIENCE_S)
+    consumer.close()
+
+
+def transactional(name):
+    producer = producer_with(**{"transactional.id": name})
+    producer.init_transactions(PATIENCE_S)
+    return producer
+
+
+def begin(producer, records, *targets):
+    """Begins a transaction, and waits until the records are in each of these topics."""
+    answers = []
+    producer.begin_transaction()
+    for topic in targets:
+        queue(producer, topic, records, answers)
+    flush(producer, answers)
 
 
 # ---- what all scenarios use ----

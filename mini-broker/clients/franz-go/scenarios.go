@@ -73,6 +73,10 @@ func main() {
 	scenario("timestamps", timestamps)
 	scenario("idempotent", idempotent)
 	scenario("restart", restart)
+	scenario("commit", commit)
+	scenario("abort", abort)
+	scenario("fencing", fencing)
+	scenario("read-process-write", readProcessWrite)
 }
 
 // ---- groups ----
@@ -320,6 +324,87 @@ func sameBack(ctx context.Context, records ...*kgo.Record) error {
 	return firstOf(send(ctx, records), readBack(ctx, records[0].Topic, kgo.NewOffset().AtStart(), records))
 }
 
+// ---- transactions ----
+
+func commit(ctx context.Context) error {
+	return withTopic(ctx, "commit", 1, func(one string) error {
+		return withTopic(ctx, "commit-too", 1, func(other string) error {
+			producer := client(kgo.TransactionalID(one))
+			defer producer.Close()
+			return firstOf(begin(ctx, producer, append(lines(one, 10), lines(other, 10)...)),
+				producer.EndTransaction(ctx, kgo.TryCommit),
+				readCommitted(ctx, lines(one, 10)), readCommitted(ctx, lines(other, 10)))
+		})
+	})
+}
+
+func abort(ctx context.Context) error {
+	return withTopic(ctx, "abort", 1, func(topic string) error {
+		producer := client(kgo.TransactionalID(topic))
+		defer producer.Close()
+		return firstOf(begin(ctx, producer, lines(topic, 3)), producer.EndTransaction(ctx, kgo.TryAbort),
+			begin(ctx, producer, lines(topic, 10)), producer.EndTransaction(ctx, kgo.TryCommit),
+			readCommitted(ctx, lines(topic, 10)))
+	})
+}
+
+func fencing(ctx context.Context) error {
+	return withTopic(ctx, "fencing", 1, func(topic string) error {
+		old, successor := client(kgo.TransactionalID(topic)), client(kgo.TransactionalID(topic))
+		defer old.Close()
+		defer successor.Close()
+		if err := firstOf(begin(ctx, old, lines(topic, 3)), begin(ctx, successor, lines(topic, 10)),
+			successor.EndTransaction(ctx, kgo.TryCommit)); err != nil {
+			return err
+		}
+		if err := old.EndTransaction(ctx, kgo.TryCommit); !errors.Is(err, kerr.ProducerFenced) {
+			return fmt.Errorf("the old producer's commit: %v", err)
+		}
+		return readCommitted(ctx, lines(topic, 10))
+	})
+}
+
+func readProcessWrite(ctx context.Context) error {
+	return withTopic(ctx, "source", 1, func(source string) error {
+		return withTopic(ctx, "target", 1, func(target string) error {
+			return firstOf(send(ctx, lines(source, 10)), processFive(ctx, source, target, kgo.TryCommit),
+				processFive(ctx, source, target, kgo.TryAbort), processFive(ctx, source, target, kgo.TryCommit),
+				readCommitted(ctx, upperCase(target, lines(source, 10))))
+		})
+	})
+}
+
+// Joins the group, and writes its next five records in upper case, in one transaction with their offsets.
+// If it aborts, franz-go does not send the offsets.
+func processFive(ctx context.Context, source, target string, end kgo.TransactionEndTry) error {
+	session, err := kgo.NewGroupTransactSession(kgo.SeedBrokers(bootstrap), kgo.TransactionalID(target),
+		kgo.ConsumerGroup(source), kgo.ConsumeTopics(source), kgo.FetchIsolationLevel(kgo.ReadCommitted()))
+	if err != nil {
+		return err
+	}
+	defer session.Close()
+	fetches := session.PollRecords(ctx, 5)
+	written := firstOf(fetches.Err(), session.Begin(), session.ProduceSync(ctx, upperCase(target, fetches.Records())...).FirstErr())
+	committed, err := session.End(ctx, end)
+	return firstOf(written, err, expect("committed", committed, end == kgo.TryCommit))
+}
+
+func upperCase(topic string, records []*kgo.Record) (results []*kgo.Record) {
+	for _, record := range records {
+		results = append(results, &kgo.Record{Topic: topic, Value: bytes.ToUpper(record.Value)})
+	}
+	return results
+}
+
+// Begins a transaction, and waits until these records are in the log.
+func begin(ctx context.Context, producer *kgo.Client, records []*kgo.Record) error {
+	return firstOf(producer.BeginTransaction(), producer.ProduceSync(ctx, records...).FirstErr())
+}
+
+func readCommitted(ctx context.Context, expected []*kgo.Record) error {
+	return readBack(ctx, expected[0].Topic, kgo.NewOffset().AtStart(), expected, kgo.FetchIsolationLevel(kgo.ReadCommitted()))
+}
+
 // ---- what all scenarios use ----
 
 func client(options ...kgo.Opt) *kgo.Client {
@@ -341,8 +426,8 @@ func send(ctx context.Context, records []*kgo.Record, options ...kgo.Opt) error 
 }
 
 // Reads partition 0 until as many records have come as are expected; then none may follow.
-func readBack(ctx context.Context, topic string, offset kgo.Offset, expected []*kgo.Record) error {
-	consumer := reader(topic, offset)
+func readBack(ctx context.Context, topic string, offset kgo.Offset, expected []*kgo.Record, options ...kgo.Opt) error {
+	consumer := reader(topic, offset, options...)
 	defer consumer.Close()
 	var got []*kgo.Record
 	for len(got) < len(expected) {

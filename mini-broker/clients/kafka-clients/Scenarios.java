@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -23,6 +24,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.header.Headers;
@@ -91,6 +93,10 @@ public final class Scenarios {
         scenario("timestamps", Scenarios::timestamps);
         scenario("idempotent", Scenarios::idempotent);
         scenario("restart", Scenarios::restart);
+        scenario("commit", Scenarios::commit);
+        scenario("abort", Scenarios::abort);
+        scenario("fencing", Scenarios::fencing);
+        scenario("read-process-write", Scenarios::readProcessWrite);
         admin.close();
         System.exit(0);
     }
@@ -276,6 +282,91 @@ public final class Scenarios {
         readBack(records.get(0).topic(), 0, records);
     }
 
+    // ---- transactions ----
+
+    private static void commit() throws Exception {
+        var topics = List.of(newTopic("commit", 1), newTopic("commit-too", 1));
+        try (var producer = transactional(topics.get(0))) {
+            begin(producer, topics.stream().flatMap(topic -> lines(topic, 10).stream()).toList());
+            producer.commitTransaction();
+        }
+        topics.forEach(topic -> readBack(topic, 0, lines(topic, 10), "read_committed"));
+    }
+
+    private static void abort() throws Exception {
+        var topic = newTopic("abort", 1);
+        try (var producer = transactional(topic)) {
+            begin(producer, lines(topic, 3));
+            producer.abortTransaction();
+            begin(producer, lines(topic, 10));
+            producer.commitTransaction();
+        }
+        readBack(topic, 0, lines(topic, 10), "read_committed");
+    }
+
+    private static void fencing() throws Exception {
+        var topic = newTopic("fencing", 1);
+        try (var old = transactional(topic)) {
+            begin(old, lines(topic, 3));
+            try (var successor = transactional(topic)) {
+                begin(successor, lines(topic, 10));
+                successor.commitTransaction();
+            }
+            try {
+                old.commitTransaction();
+                throw new AssertionError("the old producer could commit");
+            } catch (ProducerFencedException expected) {
+                readBack(topic, 0, lines(topic, 10), "read_committed");
+            }
+        }
+    }
+
+    private static void readProcessWrite() throws Exception {
+        var source = newTopic("source", 1);
+        var target = newTopic("target", 1);
+        send(lines(source, 10), Map.of());
+        for (var commits : List.of(true, false, true)) {
+            processFive(source, target, commits);
+        }
+        readBack(target, 0, lines(source, 10).stream().map(line -> upperCase(target, line.value())).toList(), "read_committed");
+    }
+
+    /** Joins the group, and writes its next five records in upper case, in one transaction with their offsets. */
+    private static void processFive(String source, String target, boolean commits) throws Exception {
+        try (var producer = transactional(target); var consumer = consumer(Map.of("group.id", source, "enable.auto.commit", false,
+                "auto.offset.reset", "earliest", "isolation.level", "read_committed", "max.poll.records", 5))) {
+            consumer.subscribe(List.of(source));
+            var records = consumer.poll(Duration.ofSeconds(PATIENCE_S));
+            expect("records", records.count(), 5);
+            producer.beginTransaction();
+            records.forEach(record -> producer.send(upperCase(target, record.value())));
+            producer.flush();
+            producer.sendOffsetsToTransaction(records.nextOffsets(), consumer.groupMetadata());
+            if (commits) {
+                producer.commitTransaction();
+            } else {
+                producer.abortTransaction();
+            }
+        }
+    }
+
+    private static ProducerRecord<byte[], byte[]> upperCase(String topic, byte[] value) {
+        return new ProducerRecord<>(topic, utf8(new String(value, StandardCharsets.UTF_8).toUpperCase(Locale.ROOT)));
+    }
+
+    private static KafkaProducer<byte[], byte[]> transactional(String id) {
+        var producer = producer(Map.of("transactional.id", id));
+        producer.initTransactions();
+        return producer;
+    }
+
+    /** Begins a transaction, and waits until these records are in the log. */
+    private static void begin(KafkaProducer<byte[], byte[]> producer, List<ProducerRecord<byte[], byte[]>> records)
+            throws Exception {
+        producer.beginTransaction();
+        await(queue(producer, records));
+    }
+
     // ---- what all scenarios use ----
 
     private static Map<String, Object> settings(Map<String, Object> others) {
@@ -319,9 +410,13 @@ public final class Scenarios {
     }
 
     private static void readBack(String topic, long offset, List<ProducerRecord<byte[], byte[]>> expected) {
+        readBack(topic, offset, expected, "read_uncommitted");
+    }
+
+    private static void readBack(String topic, long offset, List<ProducerRecord<byte[], byte[]>> expected, String isolation) {
         var got = new ArrayList<ConsumerRecord<byte[], byte[]>>();
         var deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
-        try (var consumer = consumer(Map.of("auto.offset.reset", "none"))) {
+        try (var consumer = consumer(Map.of("auto.offset.reset", "none", "isolation.level", isolation))) {
             consumer.assign(List.of(new TopicPartition(topic, 0)));
             consumer.seek(new TopicPartition(topic, 0), offset);
             while (got.size() < expected.size() && System.nanoTime() < deadline) {

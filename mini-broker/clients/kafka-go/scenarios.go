@@ -76,6 +76,9 @@ func main() {
 	scenario("timestamps", func(ctx context.Context) error { return sameBack(ctx, "timestamps", timed()) })
 	fmt.Println("skipped idempotent: kafka-go has no idempotent producer")
 	scenario("restart", restart, "(without an idempotent producer, the retry may write the last records twice)")
+	for _, name := range []string{"commit", "abort", "fencing", "read-process-write"} {
+		fmt.Printf("skipped %s: kafka-go has no transactional producer\n", name)
+	}
 }
 
 // ---- groups ----

@@ -12,8 +12,8 @@ import sys
 import time
 
 import kafka
-from kafka import KafkaAdminClient, KafkaConsumer, KafkaProducer, TopicPartition
-from kafka.errors import MessageSizeTooLargeError, TopicAlreadyExistsError
+from kafka import KafkaAdminClient, KafkaConsumer, KafkaProducer, OffsetAndMetadata, TopicPartition
+from kafka.errors import MessageSizeTooLargeError, ProducerFencedError, TopicAlreadyExistsError
 
 # A batch may have max.message.bytes = 1048588 bytes; 61 are its header, 11 are what one record without key and headers adds.
 LARGEST_VALUE = 1048588 - 61 - 11
@@ -50,6 +50,10 @@ def main():
     scenario("timestamps", lambda: same_back("timestamps", timed()))
     scenario("idempotent", lambda: same_back("idempotent", lines(1000), enable_idempotence=True))
     scenario("restart", restart)
+    scenario("commit", commit)
+    scenario("abort", abort)
+    scenario("fencing", fencing)
+    scenario("read-process-write", read_process_write)
 
 
 # ---- groups ----
@@ -153,6 +157,74 @@ def wakes(topic, offset):
         raise AssertionError("received %.1f s after the record was acknowledged" % waited)
 
 
+# ---- transactions ----
+
+def commit():
+    both = [new_topic("commit"), new_topic("commit-too")]
+    with transactional(both[0]) as producer:
+        begin(producer, lines(10), *both)
+        producer.commit_transaction()
+    for topic in both:
+        read_back(topic, lines(10), isolation_level="read_committed")
+
+
+def abort():
+    topic = new_topic("abort")
+    with transactional(topic) as producer:
+        begin(producer, lines(3), topic)
+        producer.abort_transaction()
+        begin(producer, lines(10), topic)
+        producer.commit_transaction()
+    read_back(topic, lines(10), isolation_level="read_committed")
+
+
+def fencing():
+    topic = new_topic("fencing")
+    with transactional(topic) as old:
+        begin(old, lines(3), topic)
+        with transactional(topic) as successor:
+            begin(successor, lines(10), topic)
+            successor.commit_transaction()
+        expect_error(ProducerFencedError, old.commit_transaction)
+    read_back(topic, lines(10), isolation_level="read_committed")
+
+
+def read_process_write():
+    source, target = new_topic("source"), new_topic("target")
+    send(source, lines(10))
+    for commits in [True, False, True]:
+        process_five(source, target, commits)
+    read_back(target, [{"value": line["value"].upper()} for line in lines(10)], isolation_level="read_committed")
+
+
+def process_five(source, target, commits):
+    """Joins the group, and writes its next five records in upper case, in one transaction with their offsets."""
+    consumer = KafkaConsumer(source, bootstrap_servers=BOOTSTRAP, group_id=source, auto_offset_reset="earliest",
+                             enable_auto_commit=False, isolation_level="read_committed", consumer_timeout_ms=PATIENCE_S * 1000)
+    with transactional(target) as producer, consumer:
+        records = [next(consumer) for _ in range(5)]
+        begin(producer, [{"value": record.value.upper()} for record in records], target)
+        offsets = {TopicPartition(source, 0): OffsetAndMetadata(records[-1].offset + 1, "", -1)}
+        producer.send_offsets_to_transaction(offsets, consumer.group_metadata())
+        if commits:
+            producer.commit_transaction()
+        else:
+            producer.abort_transaction()
+
+
+def transactional(name):
+    producer = producer_with(transactional_id=name)
+    producer.init_transactions()
+    return producer
+
+
+def begin(producer, records, *targets):
+    """Begins a transaction, and waits until the records are in each of these topics."""
+    producer.begin_transaction()
+    for topic in targets:
+        acknowledged(queue(producer, topic, records))
+
+
 # ---- what all scenarios use ----
 
 def new_topic(name, partitions=1):
@@ -185,10 +257,10 @@ def consumer_of(topic, **settings):
     return consumer
 
 
-def read_back(topic, expected, seek=lambda consumer, at: consumer.seek(at, 0)):
+def read_back(topic, expected, seek=lambda consumer, at: consumer.seek(at, 0), **settings):
     got = []
     deadline = time.monotonic() + PATIENCE_S
-    with consumer_of(topic) as consumer:
+    with consumer_of(topic, **settings) as consumer:
         seek(consumer, TopicPartition(topic, 0))
         while len(got) < len(expected) and time.monotonic() < deadline:
             got += [record for batch in consumer.poll(200).values() for record in batch]

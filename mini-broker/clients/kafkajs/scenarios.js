@@ -53,6 +53,10 @@ async function main() {
   await scenario('timestamps', () => sameBack('timestamps', timed()));
   await scenario('idempotent', idempotent);
   await scenario('restart', restart);
+  await scenario('commit', commit);
+  await scenario('abort', abort);
+  await scenario('fencing', fencing);
+  await scenario('read-process-write', readProcessWrite);
   await admin.disconnect();
 }
 
@@ -226,6 +230,76 @@ async function sameBack(name, messages) {
   const topic = await newTopic(name);
   await send({ topic, messages });
   await readBack(topic, 0, messages);
+}
+
+// ---- transactions; kafkajs reads with read_committed by default ----
+
+async function commit() {
+  const both = [await newTopic('commit'), await newTopic('commit-too')];
+  await transactional(both[0], async producer => (await begin(producer, lines(10), ...both)).commit());
+  for (const topic of both) {
+    await readCommitted(topic, lines(10));
+  }
+}
+
+async function abort() {
+  const topic = await newTopic('abort');
+  await transactional(topic, async producer => {
+    await (await begin(producer, lines(3), topic)).abort();
+    await (await begin(producer, lines(10), topic)).commit();
+  });
+  await readCommitted(topic, lines(10));
+}
+
+async function fencing() {
+  const topic = await newTopic('fencing');
+  await transactional(topic, async old => {
+    const open = await begin(old, lines(3), topic);
+    await transactional(topic, async successor => (await begin(successor, lines(10), topic)).commit());
+    await assert.rejects(open.commit(), { type: 'INVALID_PRODUCER_EPOCH' });
+  });
+  await readCommitted(topic, lines(10));
+}
+
+async function readProcessWrite() {
+  const [source, target] = [await newTopic('source'), await newTopic('target')];
+  await send({ topic: source, messages: lines(10) });
+  for (const commits of [true, false, true]) {
+    await transactional(target, producer => processFive(producer, source, target, commits));
+  }
+  await readCommitted(target, lines(10).map(upperCase));
+}
+
+// Joins the group, and writes its next five records in upper case, in one transaction with their offsets.
+async function processFive(producer, source, target, commits) {
+  // kafkajs cannot ask for stable offsets. So it begins first, which waits for the end of the previous transaction.
+  const transaction = await producer.transaction();
+  const consumer = kafka.consumer({ groupId: source, maxWaitTimeInMs: 200 });
+  await consumer.connect();
+  await consumer.subscribe({ topics: [source], fromBeginning: true });
+  const five = await new Promise((resolve, reject) => consumer.run({ autoCommit: false,
+    eachBatch: async ({ batch }) => resolve(batch.messages.slice(0, 5)) }).catch(reject));
+  await transaction.send({ topic: target, messages: five.map(upperCase) });
+  const partitions = [{ partition: 0, offset: String(Number(five[4].offset) + 1) }];
+  await transaction.sendOffsets({ consumerGroupId: source, topics: [{ topic: source, partitions }] });
+  await (commits ? transaction.commit() : transaction.abort());
+  await consumer.disconnect();
+}
+
+const upperCase = ({ value }) => ({ value: String(value).toUpperCase() });
+const transactional = (transactionalId, use) => producing({ transactionalId, ...WITHOUT_DUPLICATES }, use);
+
+// Begins a transaction, and waits until the messages are in each of these topics.
+async function begin(producer, messages, ...targets) {
+  const transaction = await producer.transaction();
+  await transaction.sendBatch({ topicMessages: targets.map(topic => ({ topic, messages })) });
+  return transaction;
+}
+
+// Compares no offsets, because markers and aborted messages leave gaps.
+async function readCommitted(topic, expected) {
+  const got = await read(topic, 0, expected.length);
+  assert.deepEqual(got.map(message => text(message)), expected.map(message => text(message)));
 }
 
 // ---- what all scenarios use ----

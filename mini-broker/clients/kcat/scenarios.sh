@@ -100,3 +100,35 @@ exec 3>&-
 wait "$producer"
 if [ "$answer" != back ]; then echo "skipped restart: $answer"
 else same restart "$(lines 1000)" "$(read_from "$prefix-restart" beginning)$(grep 'Delivery failed' "$work/errors")"; fi
+
+# Transactions. kcat commits at the end of its input, aborts after a signal, and reads with read_committed by default.
+commit_ten() { lines 10 | run -P -t "$1" -m 30 -X "transactional.id=$1" 2> /dev/null; }
+first_ten() { run -C -t "$1" -p 0 -o beginning -c 10 -q; }
+
+# begin TOPIC: returns when the process $producer has records of an open transaction in the log; its input is descriptor 3
+begin() {
+    kcat -b "$at" -P -t "$1" -m 30 -X "transactional.id=$1" < "$work/pipe" 2> "$work/errors" & producer=$!
+    exec 3> "$work/pipe"
+    seq -f '%063.0f' 64 >&3                          # kcat reads its input in blocks
+    for _ in {1..50}; do
+        run -C -t "$1" -p 0 -o beginning -c 64 -q -X isolation.level=read_uncommitted &> /dev/null && break
+        sleep 0.1                                    # the topic does not exist yet
+    done
+}
+
+commit_ten "$prefix-commit"
+same commit "$(lines 10)" "$(first_ten "$prefix-commit")" | sed 's/^ok.*/& (kcat writes to one topic only)/'
+
+begin "$prefix-abort"
+kill "$producer"
+exec 3>&-
+wait "$producer"
+commit_ten "$prefix-abort"
+same abort "Aborting transaction $(lines 10)" "$(grep -o 'Aborting transaction' "$work/errors") $(first_ten "$prefix-abort")"
+
+begin "$prefix-fencing"
+commit_ten "$prefix-fencing"
+exec 3>&-
+wait "$producer"
+same fencing "fenced $(lines 10)" "$(grep -o fenced "$work/errors" | head -n 1) $(first_ten "$prefix-fencing")"
+echo 'skipped read-process-write: kcat cannot add offsets to a transaction'

@@ -69,6 +69,10 @@ func main() {
 	scenario("timestamps", timestamps)
 	scenario("idempotent", idempotent)
 	scenario("restart", restart)
+	scenario("commit", commit)
+	scenario("abort", abort)
+	scenario("fencing", fencing)
+	scenario("read-process-write", readProcessWrite)
 }
 
 // ---- groups ----
@@ -384,6 +388,110 @@ func sameBack(records []*sarama.ProducerMessage, options ...option) error {
 	return readBack(records[0].Topic, at(sarama.OffsetOldest), records)
 }
 
+// ---- transactions ----
+
+func commit() error {
+	return withTopic("commit", 1, func(one string) error {
+		return withTopic("commit-too", 1, func(other string) error {
+			return transactional(one, func(producer sarama.SyncProducer) error {
+				return firstOf(begin(producer, append(lines(one, 10), lines(other, 10)...)), producer.CommitTxn(),
+					readCommitted(lines(one, 10)), readCommitted(lines(other, 10)))
+			})
+		})
+	})
+}
+
+func abort() error {
+	return withTopic("abort", 1, func(topic string) error {
+		return transactional(topic, func(producer sarama.SyncProducer) error {
+			return firstOf(begin(producer, lines(topic, 3)), producer.AbortTxn(),
+				begin(producer, lines(topic, 10)), producer.CommitTxn(), readCommitted(lines(topic, 10)))
+		})
+	})
+}
+
+func fencing() error {
+	return withTopic("fencing", 1, func(topic string) error {
+		return transactional(topic, func(old sarama.SyncProducer) error {
+			if err := firstOf(begin(old, lines(topic, 3)), transactional(topic, func(successor sarama.SyncProducer) error {
+				return firstOf(begin(successor, lines(topic, 10)), successor.CommitTxn())
+			})); err != nil {
+				return err
+			}
+			if err := old.CommitTxn(); !errors.Is(err, sarama.ErrProducerFenced) {
+				return fmt.Errorf("the old producer's commit: %v", err)
+			}
+			return readCommitted(lines(topic, 10))
+		})
+	})
+}
+
+func readProcessWrite() error {
+	return withTopic("source", 1, func(source string) error {
+		return withTopic("target", 1, func(target string) error {
+			var expected []*sarama.ProducerMessage
+			for _, line := range lines(source, 10) {
+				expected = append(expected, upperCase(target, encoded(line.Value)))
+			}
+			commits, aborts := sarama.SyncProducer.CommitTxn, sarama.SyncProducer.AbortTxn
+			return firstOf(send(lines(source, 10)), processFive(source, target, commits), processFive(source, target, aborts),
+				processFive(source, target, commits), readCommitted(expected))
+		})
+	})
+}
+
+// Writes the next five records of a group in upper case, in one transaction with their offsets.
+func processFive(source, target string, end func(sarama.SyncProducer) error) error {
+	return transactional(target, func(producer sarama.SyncProducer) error {
+		return reading(source, committedOffset, func(records <-chan *sarama.ConsumerMessage) error {
+			var last *sarama.ConsumerMessage
+			var results []*sarama.ProducerMessage
+			for len(results) < 5 {
+				last = <-records
+				results = append(results, upperCase(target, last.Value))
+			}
+			return firstOf(begin(producer, results), producer.AddMessageToTxn(last, source, nil), end(producer))
+		})
+	})
+}
+
+// Returns the offset of the group that has the name of the topic, or 0 if it has none.
+func committedOffset(_ sarama.Client, topic string) (offset int64, err error) {
+	err = withAdmin(func(admin sarama.ClusterAdmin) error {
+		found, err := admin.ListConsumerGroupOffsets(topic, map[string][]int32{topic: {0}})
+		if err == nil {
+			offset = max(0, found.GetBlock(topic, 0).Offset)
+		}
+		return err
+	})
+	return offset, err
+}
+
+func upperCase(topic string, value []byte) *sarama.ProducerMessage {
+	return &sarama.ProducerMessage{Topic: topic, Value: sarama.ByteEncoder(bytes.ToUpper(value))}
+}
+
+func transactional(id string, use func(producer sarama.SyncProducer) error) error {
+	made := settings(withoutDuplicates)
+	made.Producer.Transaction.ID = id
+	producer, err := sarama.NewSyncProducer([]string{bootstrap}, made)
+	if err != nil {
+		return err
+	}
+	defer producer.Close()
+	return use(producer)
+}
+
+// Begins a transaction, and waits until these records are in the log.
+func begin(producer sarama.SyncProducer, records []*sarama.ProducerMessage) error {
+	return firstOf(producer.BeginTxn(), producer.SendMessages(records))
+}
+
+func readCommitted(expected []*sarama.ProducerMessage) error {
+	return readBack(expected[0].Topic, at(sarama.OffsetOldest), expected,
+		func(settings *sarama.Config) { settings.Consumer.IsolationLevel = sarama.ReadCommitted })
+}
+
 // ---- what all scenarios use ----
 
 // Sarama speaks as an old client does unless it is told how new the broker is.
@@ -454,7 +562,7 @@ func reading(topic string, from start, use func(records <-chan *sarama.ConsumerM
 }
 
 // Reads until as many records have come as are expected; then none may follow.
-func readBack(topic string, from start, expected []*sarama.ProducerMessage) error {
+func readBack(topic string, from start, expected []*sarama.ProducerMessage, options ...option) error {
 	return reading(topic, from, func(records <-chan *sarama.ConsumerMessage) error {
 		for i := range expected {
 			if err := expect("record "+strconv.Itoa(i), received(<-records, expected[i]), sent(expected[i])); err != nil {
@@ -467,7 +575,7 @@ func readBack(topic string, from start, expected []*sarama.ProducerMessage) erro
 		case <-time.After(100 * time.Millisecond):
 			return nil
 		}
-	})
+	}, options...)
 }
 
 // All that must come back as it was sent; a time of its own if it was given one.

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What is tried with each client. Not yet: transactions. */
+/** What is tried with each client. */
 enum Scenario {
     METADATA("the broker's address, a topic's partitions"),
     TOPICS("create a topic, reject a second one with its name, list it, delete it"),
@@ -32,7 +32,11 @@ enum Scenario {
     GROUP_SHARE("three members of a group share six partitions; each partition belongs to exactly one"),
     GROUP_JOIN("a fourth member joins the running group and gets a share"),
     GROUP_KILL("a member is killed (SIGKILL) without leaving the group; the others take over its partitions"),
-    GROUP_RESUME("a member commits and leaves; the next one continues with the record after the committed one");
+    GROUP_RESUME("a member commits and leaves; the next one continues with the record after the committed one"),
+    COMMIT("a transaction writes to two topics; a `read_committed` consumer reads both"),
+    ABORT("a producer aborts one transaction and commits the next; only the second one is read"),
+    FENCING("a second producer starts with the same transactional id; the first cannot commit, and its records are skipped"),
+    READ_PROCESS_WRITE("three runs write results and offsets in a transaction, and the second aborts: each result is read once");
 
     /** For a person: a sentence in Markdown. */
     final String about;
