@@ -29,6 +29,8 @@
     <module>14-leader-epochs</module>
     <module>17-raft-election</module>
     <module>20-idempotence</module>
+    <module>21-transactions</module>
+    <module>22-read-committed</module>
     <module>26-kubernetes</module>
   </modules>
 

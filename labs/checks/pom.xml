@@ -83,6 +83,8 @@
                 <source>../17-raft-election/src/test/java</source>
                 <source>../19-high-availability/src/test/java</source>
                 <source>../20-idempotence/src/test/java</source>
+                <source>../21-transactions/src/test/java</source>
+                <source>../22-read-committed/src/test/java</source>
                 <source>../26-kubernetes/src/test/java</source>
               </sources>
             </configuration>

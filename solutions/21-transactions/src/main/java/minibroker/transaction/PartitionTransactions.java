@@ -39,16 +39,20 @@ final class PartitionTransactions extends TransactionalLogState {
         }
 
         /** Rejects a delayed marker, because it would end a later transaction than its own (KIP-1228). */
+        // tag::markerError[]
         Errors markerError(TxnMarkerEntry marker) {
             if (id < 0 || marker.producerEpoch() < 0) {
                 return Errors.INVALID_REQUEST;
             }
             var hasNextEpoch = marker.transactionVersion() >= StoredTransaction.RAISES_EPOCH;
+            // lesson::step2[todo="compare the epochs of the marker with those in the log"]
             if (marker.producerEpoch() < epoch || hasNextEpoch && isOpenIn(marker.producerEpoch())) {
                 return Errors.INVALID_PRODUCER_EPOCH;
             }
             return marker.coordinatorEpoch() < coordinatorEpoch ? Errors.TRANSACTION_COORDINATOR_FENCED : Errors.NONE;
+            // end::step2
         }
+        // end::markerError[]
     }
 
     private final Map<Long, Producer> open = new LinkedHashMap<>();

@@ -1,0 +1,82 @@
+lab: "21"
+name: transactions
+title: Transactions
+packageName: minibroker.transaction
+minutes: 115
+learn: how records in several partitions count together or not at all, and how a zombie is fenced
+moment: A monitor freezes during a transaction, your broker is killed, and the monitor comes back. Each result is committed once.
+
+steps:
+  - number: 1
+    title: Decide a transaction
+    kind: core
+    minutes: 40
+    file: TransactionStateMachine.java
+    member: TransactionStateMachine
+    yours: true
+    hints:
+      - level: question
+        text: |
+          For each method, go through three cases. No transaction is open; one is ongoing; one is decided, and its markers are
+          being written. In which of them may the method change something?
+      - level: idea
+        text: |
+          You need no fields. In add and end, compare the epochs first, and then look at the state. If a request is rejected,
+          return the transaction that you were given. Only start can change the transaction and return an error, too: it does
+          what a timeout does, and lets the new producer wait.
+      - level: code
+        text: |
+          start:           ONGOING or prepared: timedOut(now), CONCURRENT_TRANSACTIONS. Otherwise the next epoch, EMPTY, NONE
+          add, end:        epoch != now.epoch(): new Decision(now, Errors.PRODUCER_FENCED)
+          add:             prepared: now, CONCURRENT_TRANSACTIONS. Otherwise ONGOING with more partitions, NONE
+          end:             ONGOING: PREPARE_COMMIT or PREPARE_ABORT, NONE
+                           otherwise now, with NONE if (commit ? isCommitted() : isAborted()), or else INVALID_TXN_STATE
+          timedOut:        ONGOING: the next epoch and PREPARE_ABORT. Otherwise now
+          markersWritten:  COMPLETE_COMMIT or COMPLETE_ABORT, without partitions
+
+  - number: 2
+    title: Reject a late marker
+    kind: core
+    minutes: 15
+    file: PartitionTransactions.java
+    member: markerError
+    hints:
+      - level: question
+        text: |
+          The open transaction has epoch 3. Which epoch does its own marker have with hasNextEpoch, and which without?
+      - level: idea
+        text: |
+          Compare the two epochs of the marker with those that the log has. Smaller is late, and larger is fine. Equal is fine,
+          too, with one exception: the marker should be one epoch ahead of the open transaction, and is not.
+      - level: code
+        text: |
+          marker.producerEpoch() < epoch                       INVALID_PRODUCER_EPOCH
+          hasNextEpoch && isOpenIn(marker.producerEpoch())     INVALID_PRODUCER_EPOCH
+          marker.coordinatorEpoch() < coordinatorEpoch         TRANSACTION_COORDINATOR_FENCED
+          otherwise                                            NONE
+
+  - number: 3
+    title: Commit the offset, too
+    kind: core
+    minutes: 20
+    file: PendingCommits.java
+    member: end
+    hints:
+      - level: question
+        text: |
+          The list has offsets of A, B and C, in this order. Which of them can still count after B has committed? And after B
+          has aborted?
+      - level: idea
+        text: |
+          Find the position of the producer's entry; there is at most one. An abort removes this entry. A commit also removes
+          all entries before it.
+      - level: code
+        text: |
+          no entry with this producerId:   return Optional.empty()
+          var ended = pending.remove(index);
+          abort:    return Optional.empty()
+          commit:   pending.subList(0, index).clear(), and return Optional.of(ended.commit())
+
+breaks:
+  main: minibroker.transaction.ItBreaks
+  mistake: null

@@ -1,0 +1,84 @@
+package minibroker.transaction;
+
+import static brokerfromscratch.testkit.check.Expect.expect;
+import static org.apache.kafka.common.protocol.Errors.INVALID_PRODUCER_EPOCH;
+import static org.apache.kafka.common.protocol.Errors.NONE;
+import static org.apache.kafka.common.protocol.Errors.TRANSACTION_COORDINATOR_FENCED;
+
+import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.Step;
+import java.util.List;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.TransactionResult;
+import org.apache.kafka.common.requests.WriteTxnMarkersRequest.TxnMarkerEntry;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@Step(2)
+@DisplayName("Reject a late marker")
+class LateMarkerCheck {
+    private static final long ID = 7;
+    private static final long FAR = 3_000_000_000L;
+    private static final PartitionTransactions.Producer OPEN = new PartitionTransactions.Producer(ID, (short) 3, 8, 9, FAR, 0);
+    private static final PartitionTransactions.Producer ENDED = new PartitionTransactions.Producer(ID, (short) 3, 8, FAR, -1, 0);
+
+    @Test
+    @DisplayName("a marker with an older epoch of the producer is rejected")
+    @Must("old-producer")
+    void oldProducer() {
+        for (var known : List.of(OPEN, ENDED)) {
+            expectError(known, 2, 8, false, INVALID_PRODUCER_EPOCH, "The log has epoch 3, so what epoch 2 wrote has ended.");
+            expectError(known, 2, 9, true, INVALID_PRODUCER_EPOCH, "The log has epoch 3, whichever coordinator sends this.");
+        }
+    }
+
+    @Test
+    @DisplayName("a marker that has the next epoch does not end a transaction of this epoch")
+    @Must("old-transaction")
+    void oldTransaction() {
+        var why = "This marker ends the transaction of epoch 2. The open one is the next transaction, and is not decided yet.";
+        expectError(OPEN, 3, 8, true, INVALID_PRODUCER_EPOCH, why);
+        expectError(new PartitionTransactions.Producer(ID, (short) 3, -1, -1, 0, 0), 3, 8, true, INVALID_PRODUCER_EPOCH, why);
+    }
+
+    @Test
+    @DisplayName("a marker of an earlier coordinator is rejected")
+    @Must("old-coordinator")
+    void oldCoordinator() {
+        for (var known : List.of(OPEN, ENDED)) {
+            expectError(known, 3, 7, false, TRANSACTION_COORDINATOR_FENCED, "The sender of this marker has been replaced.");
+            expectError(known, 4, 7, true, TRANSACTION_COORDINATOR_FENCED, "A newer epoch of the producer does not change that.");
+        }
+    }
+
+    @Test
+    @DisplayName("the marker of the open transaction is accepted")
+    @Must("accepted")
+    void accepted() {
+        expectError(OPEN, 3, 8, false, NONE,
+            "An equal epoch is not old: a coordinator sends many markers, and this producer keeps its epoch.");
+        expectError(OPEN, 4, 8, true, NONE, "With hasNextEpoch, the marker for the records of epoch 3 has epoch 4.");
+        expectError(OPEN, 4, 11, true, NONE, "A new coordinator completes what the old one has decided.");
+    }
+
+    @Test
+    @DisplayName("a marker is accepted if no transaction is open")
+    @Must("accepted")
+    void nothingOpen() {
+        expectError(ENDED, 3, 9, true, NONE, "A new coordinator repeats the marker. Nothing is open, so it does no harm.");
+        expectError(new PartitionTransactions.Producer(ID, (short) -1, -1, -1, -1, -1), 0, 0, false, NONE,
+            "The producer has added this partition, and has not written to it.");
+    }
+
+    private static void expectError(PartitionTransactions.Producer known, int epoch, int coordinatorEpoch, boolean hasNextEpoch,
+            Errors expected, String suspicion) {
+        var what = "a marker with producer epoch %d, coordinator epoch %d, hasNextEpoch %b; the log has %d, %d, and %s".formatted(
+            epoch, coordinatorEpoch, hasNextEpoch, known.epoch(), known.coordinatorEpoch(),
+            known.firstOffset() < 0 ? "nothing open" : "an open transaction");
+        var version = hasNextEpoch ? StoredTransaction.RAISES_EPOCH : 0;
+        for (var result : TransactionResult.values()) {
+            var marker = new TxnMarkerEntry(ID, (short) epoch, coordinatorEpoch, result, List.of(), version);
+            expect(what, known.markerError(marker)).toBe(expected, suspicion);
+        }
+    }
+}

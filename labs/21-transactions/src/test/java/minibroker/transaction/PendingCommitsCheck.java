@@ -1,0 +1,92 @@
+package minibroker.transaction;
+
+import static brokerfromscratch.testkit.check.Expect.expect;
+
+import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import minibroker.offset.CoordinatorRecord.OffsetCommit;
+import minibroker.offset.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@Step(3)
+@DisplayName("Commit the offset, too")
+class PendingCommitsCheck {
+    private static final long A = 3_000_000_002L;
+    private static final long B = 1_001;
+    private static final long C = 2_000;
+    private static final Map<Long, String> NAMES = Map.of(A, "A", B, "B", C, "C");
+    private static final String NOTHING = "empty";
+
+    private final PendingCommits commits = new PendingCommits();
+    private final List<String> calls = new ArrayList<>();
+
+    @Test
+    @DisplayName("a commit returns the offset, once")
+    @Must("offset-counts")
+    void commit() {
+        add(A, 40);
+        expectEnd(A, true, "offset 40", "The results are committed, so the group continues after their input.");
+        expectEnd(A, true, NOTHING, "The marker is repeated. Did you remove the entry? Consumers wait while it is there.");
+    }
+
+    @Test
+    @DisplayName("an abort drops the offset")
+    @Must("offset-counts")
+    void abort() {
+        add(A, 40);
+        expectEnd(A, false, NOTHING, "The results are aborted. If the offset counts, nobody processes their input again.");
+        expectEnd(A, true, NOTHING, "This marker is of A's next transaction. The aborted offset must be gone by now.");
+    }
+
+    @Test
+    @DisplayName("the marker of a producer without an offset changes nothing")
+    @Must("offset-own")
+    void stranger() {
+        add(A, 40);
+        expectEnd(B, true, NOTHING, "B has written no offset for this partition, and A's transaction is still open.");
+        expectEnd(C, false, NOTHING, "C has written no offset for this partition.");
+        expectEnd(A, true, "offset 40", "The markers of B and C must not remove A's offset.");
+    }
+
+    @Test
+    @DisplayName("an abort keeps all other offsets, and a commit keeps the later ones")
+    @Must("offset-own")
+    void others() {
+        add(A, 40);
+        add(B, 50);
+        add(C, 60);
+        expectEnd(B, false, NOTHING, "B has aborted.");
+        expectEnd(A, true, "offset 40", "B has aborted, so its offset has not replaced that of A.");
+        expectEnd(C, true, "offset 60", "C has written after A, so its offset still counts when it commits.");
+    }
+
+    @Test
+    @DisplayName("an offset never replaces one that was written later")
+    @Must("offset-order")
+    void order() {
+        add(A, 40);
+        add(B, 50);
+        add(C, 10);
+        expectEnd(C, true, "offset 10", "C has written last. Its offset may be smaller: a group can go back on purpose.");
+        expect("isEmpty() after " + String.join(", ", calls), commits.isEmpty()).toBe(true,
+            "A and B have written before C, so their offsets can never count now. Remove both.");
+        expectEnd(B, true, NOTHING, "B has written before C, so its offset is out of date.");
+    }
+
+    private void add(long producerId, long offset) {
+        calls.add("add(%s, %d)".formatted(NAMES.get(producerId), offset));
+        var value = new OffsetAndMetadata(offset, -1, "", 0);
+        commits.add(producerId, new OffsetCommit("monitors", new TopicPartition("sensors", 0), value));
+    }
+
+    private void expectEnd(long producerId, boolean isCommit, String expected, String suspicion) {
+        calls.add("end(%s, %b)".formatted(NAMES.get(producerId), isCommit));
+        var result = commits.end(producerId, isCommit).map(commit -> "offset " + commit.value().offset()).orElse(NOTHING);
+        expect("the last of " + String.join(", ", calls), result).toBe(expected, suspicion);
+    }
+}

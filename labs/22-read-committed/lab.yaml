@@ -1,0 +1,80 @@
+lab: "22"
+name: read-committed
+title: Read committed
+packageName: minibroker.isolation
+minutes: 115
+learn: how far a consumer may read while transactions are open, and how it skips the aborted ones
+moment: Monitors commit, abort and freeze, and your broker is killed. An unmodified consumer reads only the committed alarms.
+
+steps:
+  - number: 1
+    title: Find the last stable offset
+    kind: core
+    minutes: 40
+    file: TransactionIndex.java
+    member: TransactionIndex
+    yours: true
+    without: [2]
+    hints:
+      - level: question
+        text: |
+          A transaction is open, then it has a marker that is not replicated, and then it is stable. What must you know about it
+          in each of these phases? How many transactions of one producer can be in each?
+      - level: idea
+        text: |
+          Use three fields: the first offset of each open transaction by producer id, a list of the transactions that have ended
+          and may still wait for the high watermark, and an AbortedTransactions. The last stable offset is a minimum over the
+          first two and the high watermark.
+      - level: code
+        text: |
+          appended:           open.putIfAbsent(producerId, baseOffset)
+          ended:              Long first = open.remove(producerId); return if it is null
+                              add a TransactionRange to the list, and after an abort also to the AbortedTransactions
+          lastStableOffset:   list.removeIf(range -> range.markerOffset() < highWatermark)
+                              return the smallest of highWatermark, open.values() and the first offsets in the list
+          aborted:            overlapping(from, to) of the AbortedTransactions
+
+  - number: 2
+    title: Name what to skip
+    kind: core
+    minutes: 20
+    file: AbortedTransactions.java
+    member: add
+    hints:
+      - level: question
+        text: |
+          There are many ways in which two ranges overlap, but only two in which they do not. Which?
+      - level: idea
+        text: |
+          Leave out a transaction if its marker is before from, or if it begins at to or later. Most consumers read near the end
+          of the log, so with the marker offset as the key, tailMap leaves out nearly everything without looking at it.
+      - level: code
+        text: |
+          add:           byOffset.put(range.markerOffset(), range)
+          overlapping:   of byOffset.tailMap(from, true).values(), those with firstOffset() < to
+
+  - number: 3
+    title: Start from a snapshot
+    kind: core
+    minutes: 15
+    file: IndexSnapshot.java
+    member: restore
+    without: [1, 2]
+    hints:
+      - level: question
+        text: |
+          Which calls did the old index get for these transactions, and in which order?
+      - level: idea
+        text: |
+          An aborted transaction is two calls, and an open one is one call. Each call has an offset, and no two have the same.
+          Collect them, sort them by this offset, and then make them.
+      - level: code
+        text: |
+          var events = new TreeMap<Long, Runnable>();
+          for each transaction:    events.put(firstOffset, () -> index.appended(producerId, firstOffset))
+          unless it is OPEN:       events.put(markerOffset, () -> index.ended(producerId, markerOffset, false))
+          events.values().forEach(Runnable::run);
+
+breaks:
+  main: minibroker.isolation.ItBreaks
+  mistake: null

@@ -1,0 +1,8 @@
+seen: "each marker needs a larger epoch of the coordinator"
+step: 2
+file: PartitionTransactions.java
+replace: "marker.coordinatorEpoch() < coordinatorEpoch"
+with: "marker.coordinatorEpoch() <= coordinatorEpoch"
+caughtBy: LateMarkerCheck.accepted
+message: "a coordinator sends many markers"
+breaks: "It ends. A decided transaction gets a marker in each partition to which it has written."

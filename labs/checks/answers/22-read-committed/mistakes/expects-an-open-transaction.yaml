@@ -1,0 +1,8 @@
+seen: "each marker is expected to have records"
+step: 1
+file: TransactionIndex.java
+replace: "if (firstOffset == null)"
+with: "if (false)"
+caughtBy: TransactionIndexCheck.markerAlone
+message: "A marker can be repeated"
+breaks: "It goes on. When all transactions have replicated markers, a consumer can read up to the high watermark."

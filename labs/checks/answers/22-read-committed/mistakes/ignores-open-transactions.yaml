@@ -1,0 +1,10 @@
+seen: "only transactions with a marker are compared with the high watermark"
+step: 1
+file: TransactionIndex.java
+replace: "stable = Math.min(stable, firstOffset);"
+with: ""
+caughtBy: TransactionIndexCheck.oldest
+message: "C began first"
+breaks: "Not too early. A consumer delivers no record of a transaction before its marker is replicated."
+evidence: |
+  The consumer delivered the offsets 0 and 1 while the transaction of B was open. B committed later, but it could have aborted.

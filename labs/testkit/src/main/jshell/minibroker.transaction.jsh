@@ -1,0 +1,1 @@
+import org.apache.kafka.common.TopicPartition
