@@ -46,7 +46,7 @@ final class ProducerEntry {
             batches = new ProducerBatches(epoch);
         }
         endOffset = batch.nextOffset();
-        lastTimestampMs = batch.maxTimestamp();
+        lastTimestampMs = batch.isTransactional() && !batch.isControl() ? Long.MAX_VALUE : batch.maxTimestamp();
         if (!batch.isControl()) {
             hasForgottenBatches |= batches.batches().size() == ProducerBatches.MAX_BATCHES;
             batches.appended(BatchMetadata.of(batch));
@@ -102,7 +102,7 @@ final class ProducerEntry {
         return (known.isEmpty() ? endOffset : known.get(known.size() - 1).endOffset()) - 1;
     }
 
-    /** Returns the timestamp of the last batch, set by the producer or the broker. */
+    /** Returns the timestamp of the last batch. In an open transaction it is the largest possible, so that it does not expire. */
     long lastTimestampMs() {
         return lastTimestampMs;
     }
