@@ -41,7 +41,7 @@ class BrokerConfigTest {
         assertThat(config.advertised(NO_PORTS)).isEqualTo(Map.of("PLAINTEXT", new Endpoint("localhost", 9092)));
         assertThat(config.warning().orElseThrow())
                 .contains("so without effect: controller.quorum.bootstrap.servers, num.io.threads, num.network.threads")
-                .contains("transaction.state.log.replication.factor")
+                .contains("share.coordinator.state.topic.replication.factor")
                 .contains("listener CONTROLLER://:9093 is not opened")
                 .contains("PLAINTEXT://:9092 has no host, so it is bound to 127.0.0.1 only")
                 .doesNotContain("unknown").doesNotContain("\n");

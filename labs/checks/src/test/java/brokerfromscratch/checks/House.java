@@ -21,7 +21,8 @@ final class House {
             "minibroker.runtime", "minibroker.record", "minibroker.segment", "minibroker.log", "minibroker.wire",
             "minibroker.metadata", "minibroker.topics", "minibroker.produce", "minibroker.fetch", "minibroker.group",
             "minibroker.assignment", "minibroker.offset", "minibroker.compaction", "minibroker.replication", "minibroker.epoch",
-            "minibroker.controller", "minibroker.election", "minibroker.quorum", "minibroker.idempotence");
+            "minibroker.controller", "minibroker.election", "minibroker.quorum", "minibroker.idempotence",
+            "minibroker.transaction", "minibroker.isolation");
 
     /** What the doors lead to: the only classes that touch the world. */
     private static final Set<String> DOORS = Set.of(

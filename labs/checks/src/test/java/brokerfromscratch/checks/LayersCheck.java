@@ -31,7 +31,9 @@ class LayersCheck {
             "AdminResponse", "AuthorizedOperations", "AutoTopicCreation", "ClusterView", "ConfigAlteration", "ConfigEntries",
             "EpochComparison", "FetchAnnotator", "FetchReader", "FetchResponseBuilder", "FollowerRange", "ManualAssignment",
             "PendingFetch", "ProduceResponder", "QuorumRequests", "ReplicaFetcher", "ReplicaFetchers", "ReplicaPlacer",
-            "StripedReplicaPlacer", "TopicCreation");
+            "StripedReplicaPlacer", "TopicCreation",
+            "Leaders", "MarkerSender", "MarkerWriter", "ReadCommitted", "TransactionalProduce", "TransactionRecordCodec",
+            "Verification");
 
     @Test
     @DisplayName("knows only the layers before it")

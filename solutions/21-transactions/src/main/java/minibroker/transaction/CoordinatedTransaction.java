@@ -12,7 +12,6 @@ import minibroker.record.BatchBuilder;
 import minibroker.runtime.Clock;
 import minibroker.runtime.EventLoop;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
 
 /**
  * Carries out the decisions about one transactional id, one at a time.

@@ -70,9 +70,18 @@ public final class MarkerWriter implements ApiHandler {
                         () -> whenDone.accept(Errors.UNKNOWN_TOPIC_OR_PARTITION)), then);
     }
 
-    private void append(TxnMarkerEntry marker, TopicIdPartition partition, Consumer<Errors> then) {
-        var error = partitions.led(partition).map(led -> led.producer(marker.producerId()).markerError(marker))
+    private Errors refusal(TxnMarkerEntry marker, TopicIdPartition partition) {
+        if (marker.producerId() < 0 || marker.producerEpoch() < 0) {
+            return Errors.INVALID_REQUEST;
+        }
+        var hasNextEpoch = marker.transactionVersion() >= StoredTransaction.RAISES_EPOCH;
+        return partitions.led(partition).map(led -> led.producer(marker.producerId()))
+                .map(producer -> producer.markerError(marker.producerEpoch(), marker.coordinatorEpoch(), hasNextEpoch))
                 .orElse(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    private void append(TxnMarkerEntry marker, TopicIdPartition partition, Consumer<Errors> then) {
+        var error = refusal(marker, partition);
         if (error != Errors.NONE) {
             then.accept(error);
             return;

@@ -11,7 +11,6 @@ import minibroker.record.BatchHeader;
 import minibroker.record.TransactionMarker;
 import minibroker.runtime.Storage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.WriteTxnMarkersRequest.TxnMarkerEntry;
 
 /**
  * The transactional producers of one log: who has a transaction open, and which epochs are fenced. A snapshot has one entry for
@@ -38,16 +37,16 @@ final class PartitionTransactions extends TransactionalLogState {
             return firstOffset >= 0 && epoch == producerEpoch;
         }
 
-        /** Rejects a delayed marker, because it would end a later transaction than its own (KIP-1228). */
-        Errors markerError(TxnMarkerEntry marker) {
-            if (id < 0 || marker.producerEpoch() < 0) {
-                return Errors.INVALID_REQUEST;
-            }
-            var hasNextEpoch = marker.transactionVersion() >= StoredTransaction.RAISES_EPOCH;
-            if (marker.producerEpoch() < epoch || hasNextEpoch && isOpenIn(marker.producerEpoch())) {
+        /**
+         * Rejects a delayed marker, because it would end a later transaction than its own (KIP-1228).
+         *
+         * @param hasNextEpoch true if the end of its transaction has raised the epoch, so that the batches have a lower one
+         */
+        Errors markerError(short markerEpoch, int markerCoordinatorEpoch, boolean hasNextEpoch) {
+            if (markerEpoch < epoch || hasNextEpoch && isOpenIn(markerEpoch)) {
                 return Errors.INVALID_PRODUCER_EPOCH;
             }
-            return marker.coordinatorEpoch() < coordinatorEpoch ? Errors.TRANSACTION_COORDINATOR_FENCED : Errors.NONE;
+            return markerCoordinatorEpoch < coordinatorEpoch ? Errors.TRANSACTION_COORDINATOR_FENCED : Errors.NONE;
         }
     }
 

@@ -1,6 +1,5 @@
 package minibroker.transaction;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,12 +24,10 @@ import org.apache.kafka.common.protocol.Errors;
  * keeps that one, too. Loop thread only. Kafka: {@code OffsetMetadataManager.replayEndTransactionMarker}.
  */
 public final class PendingOffsets implements CoordinatorLog.State {
-    private record Pending(long producerId, OffsetCommit record) {}
-
     private final CoordinatorLog log;
     private final OffsetCoordinator offsets;
     private final GroupCoordinator groups;
-    private final Map<String, Map<TopicPartition, List<Pending>>> byGroup = new TreeMap<>();     // lists in the order of the log
+    private final Map<String, Map<TopicPartition, PendingCommits>> byGroup = new TreeMap<>();
 
     /** Takes the place of {@code offsets} as the state of its log. */
     public PendingOffsets(CoordinatorLog log, OffsetCoordinator offsets, GroupCoordinator groups) {
@@ -58,25 +55,13 @@ public final class PendingOffsets implements CoordinatorLog.State {
         } else if (batch.isControl()) {
             var isCommit = TransactionMarker.of(record).isCommit();
             byGroup.keySet().stream().filter(keys).map(byGroup::get).forEach(partitions -> {
-                partitions.values().forEach(pending -> end(pending, batch.producerId(), isCommit));
-                partitions.values().removeIf(List::isEmpty);
+                partitions.values().forEach(pending -> pending.end(batch.producerId(), isCommit).ifPresent(offsets::replay));
+                partitions.values().removeIf(PendingCommits::isEmpty);
             });
             byGroup.values().removeIf(Map::isEmpty);
         } else if (OffsetCoordinator.parse(record).orElse(null) instanceof OffsetCommit commit) {
-            var pending = byGroup.computeIfAbsent(commit.groupId(), id -> new LinkedHashMap<>())
-                    .computeIfAbsent(commit.partition(), partition -> new ArrayList<>());
-            pending.removeIf(each -> each.producerId() == batch.producerId());
-            pending.add(new Pending(batch.producerId(), commit));
-        }
-    }
-
-    private void end(List<Pending> pending, long producerId, boolean isCommit) {
-        var index = pending.stream().map(Pending::producerId).toList().indexOf(producerId);
-        if (index >= 0 && isCommit) {
-            offsets.replay(pending.get(index).record());
-            pending.subList(0, index + 1).clear();
-        } else if (index >= 0) {
-            pending.remove(index);
+            byGroup.computeIfAbsent(commit.groupId(), id -> new LinkedHashMap<>())
+                    .computeIfAbsent(commit.partition(), partition -> new PendingCommits()).add(batch.producerId(), commit);
         }
     }
 

@@ -2,7 +2,6 @@ package minibroker.transaction;
 
 import java.util.OptionalInt;
 import java.util.Set;
-import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
 
 /**
  * All that {@code __transaction_state} holds about one transactional id.
@@ -56,7 +55,7 @@ record StoredTransaction(long producerId, long previousProducerId, long nextProd
 
     /** Returns the producer's epoch, counted as if the id had not changed; empty if it does not have one of our ids. */
     OptionalInt epochOf(TransactionalProducer producer) {
-        if (producer.id() == NO_ID || producer.epoch() < 0) {
+        if (producer.id() == NO_ID || producer.epoch() < 0 || producer.epoch() == Short.MAX_VALUE) {
             return OptionalInt.empty();
         }
         if (producer.id() == previousProducerId) {

@@ -2,9 +2,9 @@ package minibroker.transaction;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -27,7 +27,7 @@ import org.apache.kafka.common.resource.ResourceType;
 /** Answers ListTransactions and DescribeTransactions, which show tools the state of the coordinator (KIP-664). */
 public final class TransactionAdminHandler {
     private static final int MAX_PATTERN_LENGTH = 1_000;
-    private static final Set<String> STATES_OF_KAFKA_ONLY = Set.of("Dead", "PrepareEpochFence");
+    private static final List<String> STATES_OF_KAFKA_ONLY = List.of("Dead", "PrepareEpochFence");
 
     private final Clock clock;
     private final TransactionCoordinator coordinator;

@@ -20,7 +20,6 @@ import minibroker.runtime.EventLoop;
 import minibroker.runtime.Settings;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.utils.internals.ProducerIdAndEpoch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -73,7 +73,7 @@ public final class TransactionHandler {
             coordinator.start(producer, request.transactionTimeoutMs(), (error, next) ->
                     reply.reply(new InitProducerIdResponse(new InitProducerIdResponseData()
                             .setErrorCode(inVersion(context, FIRST_INIT_VERSION_WITH_FENCED, error).code())
-                            .setProducerId(next.producerId).setProducerEpoch(next.epoch))));
+                            .setProducerId(next.producerId()).setProducerEpoch(next.epoch()))));
         };
     }
 
@@ -151,7 +151,7 @@ public final class TransactionHandler {
         coordinator.end(producer, request.committed(), context.apiVersion() >= FIRST_END_VERSION_WITH_EPOCH, (error, next) ->
                 reply.reply(new EndTxnResponse(new EndTxnResponseData()
                         .setErrorCode(inVersion(context, FIRST_VERSION_WITH_FENCED, error).code())
-                        .setProducerId(next.producerId).setProducerEpoch(next.epoch))));
+                        .setProducerId(next.producerId()).setProducerEpoch(next.epoch()))));
     }
 
     private static void reject(AbstractRequest request, Errors error, Responder reply) {

@@ -80,8 +80,10 @@ final class TransactionRecordCodec {
 
     /** A tagged field is left out if it has its default value. */
     private static Map<Integer, Object> tags(StoredTransaction stored) {
-        var tags = new TreeMap<Integer, Object>(Map.of(PREVIOUS_ID, stored.previousProducerId(), NEXT_ID, stored.nextProducerId(),
-                TRANSACTION_VERSION, stored.version()));
+        var tags = new TreeMap<Integer, Object>();
+        tags.put(PREVIOUS_ID, stored.previousProducerId());
+        tags.put(NEXT_ID, stored.nextProducerId());
+        tags.put(TRANSACTION_VERSION, stored.version());
         tags.remove(PREVIOUS_ID, StoredTransaction.NO_ID);
         tags.remove(NEXT_ID, StoredTransaction.NO_ID);
         tags.remove(TRANSACTION_VERSION, (short) 0);

@@ -1,7 +1,7 @@
 package minibroker.transaction;
 
 import java.util.List;
-import java.util.Map;
+import java.util.TreeMap;
 import minibroker.group.CoordinatorTopic;
 import minibroker.runtime.Setting;
 import minibroker.runtime.Settings;
@@ -56,7 +56,9 @@ public final class TransactionSettings {
      */
     public static CoordinatorTopic topic(Settings broker, int nodes) {
         var replicas = Math.min(broker.get(REPLICATION_FACTOR), nodes);
-        return new CoordinatorTopic(TOPIC, broker.get(NUM_PARTITIONS), replicas, broker.get(SEGMENT_BYTES), Map.of(
-                "min.insync.replicas", "" + Math.min(broker.get(MIN_ISR), replicas), "unclean.leader.election.enable", "false"));
+        var settings = new TreeMap<String, String>();
+        settings.put("min.insync.replicas", "" + Math.min(broker.get(MIN_ISR), replicas));
+        settings.put("unclean.leader.election.enable", "false");
+        return new CoordinatorTopic(TOPIC, broker.get(NUM_PARTITIONS), replicas, broker.get(SEGMENT_BYTES), settings);
     }
 }

@@ -2,12 +2,12 @@ package minibroker.isolation;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import minibroker.log.AbortedTransaction;
@@ -31,7 +31,6 @@ import minibroker.transaction.TransactionalLogState;
  * snapshot does not show that; therefore the log itself is checked. Loop thread only.
  */
 final class IsolationState extends TransactionalLogState {
-    private static final long OPEN = -1;
     private static final int BYTES_PER_TRANSACTION = 3 * Long.BYTES;
     private static final int RECENT_OFFSETS = 10_000;
 
@@ -125,7 +124,7 @@ final class IsolationState extends TransactionalLogState {
         var all = aborted(0, Long.MAX_VALUE).toList();
         var kept = all.stream().filter(this::isInLog).toList();
         var open = index.open().entrySet().stream().sorted(Map.Entry.comparingByValue())
-                .map(each -> new TransactionRange(each.getKey(), each.getValue(), OPEN)).toList();
+                .map(each -> new TransactionRange(each.getKey(), each.getValue(), IndexSnapshot.OPEN)).toList();
         var out = ByteBuffer.allocate((kept.size() + open.size()) * BYTES_PER_TRANSACTION);
         Stream.concat(kept.stream(), open.stream())
                 .forEach(range -> out.putLong(range.producerId()).putLong(range.firstOffset()).putLong(range.markerOffset()));
@@ -141,23 +140,12 @@ final class IsolationState extends TransactionalLogState {
                 : range.markerOffset() >= known.segments().get(0).baseOffset()).orElse(true);
     }
 
-    /** Repeats the first batches and the markers in the order of the log. */
     @Override
     protected void restore(ByteBuffer in) {
-        index = new TransactionIndex();
-        var events = new TreeMap<Long, TransactionRange>();
+        var ranges = new ArrayList<TransactionRange>();
         while (in.hasRemaining()) {
-            var range = new TransactionRange(in.getLong(), in.getLong(), in.getLong());
-            events.put(range.firstOffset(), range);
-            events.put(range.markerOffset(), range);
+            ranges.add(new TransactionRange(in.getLong(), in.getLong(), in.getLong()));
         }
-        events.remove(OPEN);
-        events.forEach((offset, range) -> {
-            if (offset == range.firstOffset()) {
-                index.appended(range.producerId(), offset);
-            } else {
-                index.ended(range.producerId(), offset, false);
-            }
-        });
+        index = new IndexSnapshot(ranges).restore();
     }
 }
