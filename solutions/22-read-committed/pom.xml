@@ -17,5 +17,15 @@
       <groupId>brokerfromscratch</groupId>
       <artifactId>solution-21-transactions</artifactId>
     </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-11-compaction</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>simulator</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -25,8 +26,13 @@ import minibroker.simulator.SimNode;
 import minibroker.simulator.Simulation;
 import minibroker.simulator.SimulationFailure;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +91,30 @@ class OldDataTest {
             assertThat(admin.listConsumerGroupOffsets("dashboard").partitionsToOffsetAndMetadata().get()).isEqualTo(Map.of(
                     new TopicPartition("readings", 0), new OffsetAndMetadata(7),
                     new TopicPartition("readings", 2), new OffsetAndMetadata(12, "half")));
+        }
+    }
+
+    @Test
+    @DisplayName("gets transactions in its old topics")
+    void getsTransactions(@TempDir Path folder) throws Exception {
+        unpack("87c3dfb", "", new DirectoryStorage(folder));
+        var config = BrokerConfig.of(Map.of("node.id", "1", "listeners", "PLAINTEXT://127.0.0.1:0",
+                "log.dirs", folder.toString(), "transaction.state.log.num.partitions", "1"));
+        var partition = new TopicPartition("readings", 0);
+        try (var broker = EmbeddedBroker.start(config)) {
+            var settings = Map.<String, Object>of("bootstrap.servers", "127.0.0.1:" + broker.port(),
+                    "transactional.id", "billing", "group.id", "dashboard", "isolation.level", "read_committed");
+            try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+                    var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+                producer.initTransactions();
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>("readings", 0, "key", "new")).get();
+                producer.sendOffsetsToTransaction(Map.of(partition, new OffsetAndMetadata(8)), consumer.groupMetadata());
+                assertThat(consumer.endOffsets(List.of(partition))).containsEntry(partition, 20L);
+                producer.commitTransaction();
+                assertThat(consumer.committed(Set.of(partition))).containsEntry(partition, new OffsetAndMetadata(8));
+                assertThat(consumer.endOffsets(List.of(partition))).containsEntry(partition, 22L);
+            }
         }
     }
 

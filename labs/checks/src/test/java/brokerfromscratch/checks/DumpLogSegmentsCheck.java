@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Needs Apache Kafka's jars: {@code mvn verify -pl labs/checks -am -Papache-tools -Dapache.kafka.libs=FOLDER}. */
 @MiniBrokerOnly("here Kafka's own tool judges our files")
 @Tag("needs-apache")
-@ClusterTest(on = PROCESS, settings = "offsets.topic.num.partitions=1")
+@ClusterTest(on = PROCESS, settings = {"offsets.topic.num.partitions=1", "transaction.state.log.num.partitions=1"})
 @DisplayName("Apache Kafka's DumpLogSegments")
 class DumpLogSegmentsCheck {
     private static final int RECORDS = 3_000;
@@ -111,6 +111,23 @@ class DumpLogSegmentsCheck {
 
         assertThat(records).anyMatch(line -> line.contains("\"group\":\"readers\"") && line.contains("\"offset\":" + RECORDS));
         assertThat(records).anyMatch(line -> line.contains("\"subscription\":{\"topics\":[\"dumped\"]"));
+    }
+
+    @Test
+    @DisplayName("reads the states of transactions, and their markers")
+    void transactions(Cluster cluster, Clients clients) throws Exception {
+        clients.createTopic("bills", 1);
+        var producer = clients.producer(Map.of("transactional.id", "billing"));
+        producer.initTransactions();
+        producer.beginTransaction();
+        producer.send(new ProducerRecord<>("bills", "one"));
+        producer.commitTransaction();
+
+        partition = cluster.dataOf(cluster.onlyBroker()).resolve("__transaction_state-0");
+        assertThat(dump(files(".log").get(0), "--transaction-log-decoder"))
+                .anyMatch(line -> line.matches(".*\"billing\".*\"transactionStatus\":2.*\"bills\".*"));
+        partition = partition.resolveSibling("bills-0");
+        assertThat(dump(files(".log").get(0), "--print-data-log")).anyMatch(line -> line.contains("endTxnMarker: COMMIT"));
     }
 
     private List<Path> files(String ending) throws IOException {

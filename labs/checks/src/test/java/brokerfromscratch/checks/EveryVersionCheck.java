@@ -86,10 +86,11 @@ class EveryVersionCheck {
 
     @Test
     @MiniBrokerOnly("Kafka has more APIs than we")
-    @DisplayName("is one that this check asks, or the one for groups")
+    @DisplayName("is one that this check asks, or those for groups and transactions")
     void isAskedHere() throws Exception {
         var asked = new ArrayList<>(new RequestsOfEveryVersion(NOBODYS_ID).apis());
         asked.addAll(GroupVersionsCheck.APIS);
+        asked.addAll(TransactionVersionsCheck.APIS);
 
         assertThat(advertised()).extracting(range -> ApiKeys.forId(range.apiKey())).containsExactlyInAnyOrderElementsOf(asked);
     }

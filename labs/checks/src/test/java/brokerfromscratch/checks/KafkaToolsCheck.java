@@ -22,6 +22,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import minibroker.group.CoordinatorTopic;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -188,6 +190,29 @@ class KafkaToolsCheck {
     }
 
     @Test
+    @DisplayName("list and describe transactions, and find and abort one that hangs")
+    void transactions(Cluster cluster, Clients clients) throws Exception {
+        clients.createTopic("hanging", 1);
+        var producer = clients.producer(Map.of("transactional.id", "billing", "transaction.timeout.ms", 600_000));
+        producer.initTransactions();
+        producer.beginTransaction();
+        producer.send(new ProducerRecord<>("hanging", 0, System.currentTimeMillis() - 3_600_000, "key", "value")).get();
+        assertThat(kafka("transactions list")).anyMatch(line -> line.matches("billing 1 \\d+ Ongoing"));
+        assertThat(kafka("transactions describe --transactional-id billing"))
+                .anyMatch(line -> line.matches("1 billing .* Ongoing 600000 .* hanging-0"));
+
+        cluster.kill(1);                     // the coordinator loses its records, as it can in a power loss
+        var coordinator = cluster.dataOf(1).resolve("__transaction_state-" + CoordinatorTopic.partitionFor("billing", 50));
+        Files.write(coordinator.resolve("00000000000000000000.log"), new byte[0]);
+        cluster.restart(1);
+
+        assertThat(kafka("transactions find-hanging --broker-id 1")).anyMatch(line -> line.startsWith("hanging 0 "));
+        kafka("transactions abort --topic hanging --partition 0 --start-offset 0");
+        assertThat(kafka("transactions describe-producers --topic hanging --partition 0"))
+                .anyMatch(line -> line.endsWith(" None"));
+    }
+
+    @Test
     @DisplayName("see the group of another client, kcat")
     void kcat() throws Exception {
         var path = Stream.of(System.getenv("PATH").split(File.pathSeparator));
@@ -217,7 +242,9 @@ class KafkaToolsCheck {
         var libs = System.getProperty("apache.kafka.libs");
         var command = java("-Dlab.root=" + ROOT, "-jar", LAB.toString(), "kafka", "--libs", libs);
         command.addAll(List.of(words.split(" ")));
-        command.addAll(List.of("--bootstrap-server", broker));
+        var beforeSubcommand = words.startsWith("transactions ");
+        command.addAll(beforeSubcommand ? command.indexOf("transactions") + 1 : command.size(),
+                List.of("--bootstrap-server", broker));
         return run(text, command);
     }
 

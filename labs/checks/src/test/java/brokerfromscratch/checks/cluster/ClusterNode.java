@@ -29,6 +29,7 @@ final class ClusterNode {
                 "listeners", "PLAINTEXT" + host + CLIENT_PORT + ",CONTROLLER" + host + CONTROLLER_PORT,
                 "controller.listener.names", "CONTROLLER",
                 "offsets.topic.num.partitions", "1",
+                "transaction.state.log.num.partitions", "2",
                 "min.insync.replicas", "2",
                 "log.dirs", "on-a-simulated-disk",
                 "broker.session.timeout.ms", "3000",

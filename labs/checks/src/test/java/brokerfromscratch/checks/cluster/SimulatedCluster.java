@@ -13,7 +13,6 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.simulator.SimNode;
 import minibroker.simulator.Simulation;
@@ -55,7 +54,8 @@ final class SimulatedCluster {
         this.nodes = IntStream.rangeClosed(1, 3).mapToObj(id -> new ClusterNode(id, simulation.addNode("broker-" + id))).toList();
         this.clients = simulation.addNode("clients");
         nodes.forEach(ClusterNode::bootIfDown);
-        clients.boot(node -> newClient().askUntil(ApiKeys.CREATE_TOPICS, (short) 7, topic(), CreateTopicsResponse.class::cast,
+        clients.boot(node -> newClient().askUntil(ApiKeys.CREATE_TOPICS, (short) 7, topic(PARTITION.topic(), 1),
+                CreateTopicsResponse.class::cast,
                 response -> response.errorCounts().containsKey(Errors.NONE)
                         || response.errorCounts().containsKey(Errors.TOPIC_ALREADY_EXISTS), created -> {
                     producer = new SimProducer(newClient(), node.env(), PARTITION);
@@ -65,11 +65,11 @@ final class SimulatedCluster {
                 }));
     }
 
-    private static CreateTopicsRequestData topic() {
+    static CreateTopicsRequestData topic(String topicName, int partitions) {
         var configs = new CreatableTopicConfigCollection();
         SETTINGS.forEach((name, value) -> configs.add(new CreatableTopicConfig().setName(name).setValue(value)));
-        var topic = new CreatableTopic().setName(PARTITION.topic()).setConfigs(configs)
-                .setNumPartitions(1).setReplicationFactor((short) 3);
+        var topic = new CreatableTopic().setName(topicName).setConfigs(configs)
+                .setNumPartitions(partitions).setReplicationFactor((short) 3);
         return new CreateTopicsRequestData().setTimeoutMs(3_000)
                 .setTopics(new CreatableTopicCollection(List.of(topic).iterator()));
     }
@@ -126,18 +126,20 @@ final class SimulatedCluster {
 
     /** Returns the newest state of the partition that any running broker knows; empty until the topic exists. */
     Optional<PartitionRecord> partition() {
-        return newest(PARTITION.topic());
+        return newest(PARTITION.topic(), 0);
     }
 
-    private Optional<PartitionRecord> newest(String topicName) {
+    private Optional<PartitionRecord> newest(String topicName, int partition) {
         return nodes.stream().filter(ClusterNode::isReady).map(node -> node.broker().image())
-                .flatMap(image -> image.topic(topicName).flatMap(topic -> topic.partition(0)).stream())
+                .flatMap(image -> image.topic(topicName).flatMap(topic -> topic.partition(partition)).stream())
                 .max(Comparator.comparingInt(PartitionRecord::partitionEpoch));
     }
 
     /** Returns true if all brokers run, and each has all acknowledged records. */
     boolean isInSync() {
-        return nodes.stream().allMatch(ClusterNode::isReady) && Stream.of(PARTITION.topic(), OFFSETS)
-                .allMatch(topic -> newest(topic).filter(now -> now.isr().size() == nodes.size()).isPresent());
+        return nodes.stream().allMatch(ClusterNode::isReady) && newest(PARTITION.topic(), 0).isPresent()
+                && newest(OFFSETS, 0).isPresent()
+                && nodes.stream().flatMap(node -> node.broker().partitions().names().stream()).distinct()
+                        .allMatch(each -> newest(each.topic(), each.partition()).orElseThrow().isr().size() == nodes.size());
     }
 }

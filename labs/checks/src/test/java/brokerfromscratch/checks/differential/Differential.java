@@ -27,11 +27,13 @@ final class Differential implements AutoCloseable {
     private static final Map<String, String> QUIET = Map.of("log.retention.ms", "-1", "offsets.topic.num.partitions", "2",
             "log.retention.check.interval.ms", "9000000000000");
 
-    /** Groups have state of their own, and GroupVersionsCheck asks about them. Replicas and leaders need several brokers. */
+    /** Groups and transactions have state of their own, and checks of their own. Replicas and leaders need several brokers. */
     private static final Set<ApiKeys> ASKED_ELSEWHERE = EnumSet.of(ApiKeys.FIND_COORDINATOR, ApiKeys.JOIN_GROUP,
             ApiKeys.SYNC_GROUP, ApiKeys.HEARTBEAT, ApiKeys.LEAVE_GROUP, ApiKeys.LIST_GROUPS, ApiKeys.DESCRIBE_GROUPS,
             ApiKeys.DELETE_GROUPS, ApiKeys.OFFSET_COMMIT, ApiKeys.OFFSET_FETCH, ApiKeys.OFFSET_DELETE,
-            ApiKeys.OFFSET_FOR_LEADER_EPOCH, ApiKeys.ELECT_LEADERS);
+            ApiKeys.OFFSET_FOR_LEADER_EPOCH, ApiKeys.ELECT_LEADERS, ApiKeys.ADD_PARTITIONS_TO_TXN, ApiKeys.ADD_OFFSETS_TO_TXN,
+            ApiKeys.END_TXN, ApiKeys.TXN_OFFSET_COMMIT, ApiKeys.WRITE_TXN_MARKERS, ApiKeys.DESCRIBE_TRANSACTIONS,
+            ApiKeys.LIST_TRANSACTIONS, ApiKeys.DESCRIBE_PRODUCERS);
 
     private final Side kafka;
     private final Side ours;

@@ -20,12 +20,14 @@
 # ---- ApiVersions ----
 - apis: [API_VERSIONS]
   path: body.apiKeys[*]
-  kafka: '\{"apiKey":(?!(0|1|2|3|18|19|20|21|22|29|30|31|32|33|35|37|44|60),).*'
+  kafka: '\{"apiKey":(?!(0|1|2|3|18|19|20|21|22|24|25|26|27|28|29|30|31|32|33|35|37|44|60|61|65|66),).*'
   ours: absent
   reason: Kafka has APIs that labs 07 to 30 add here. The ones that we advertise must be the same, with the same versions.
-- {apis: [API_VERSIONS], path: body.finalizedFeatures, kafka: '\[.*', ours: absent, reason: 'Features are versions of metadata, groups and transactions; we have none until lab 18.'}
-- {apis: [API_VERSIONS], path: body.finalizedFeaturesEpoch, kafka: '\d+', ours: absent, reason: 'Features are versions of metadata, groups and transactions; we have none until lab 18.'}
-- {apis: [API_VERSIONS], path: body.supportedFeatures, kafka: '\[.*', ours: absent, reason: 'Features are versions of metadata, groups and transactions; we have none until lab 18.'}
+- {apis: [API_VERSIONS], path: 'body.finalizedFeatures[*]', kafka: '\{"name":"(?!transaction).*', ours: absent, reason: 'Our only feature is transaction.version.'}
+- {apis: [API_VERSIONS], path: 'body.supportedFeatures[*]', kafka: '\{"name":"(?!transaction).*', ours: absent, reason: 'Our only feature is transaction.version.'}
+- {apis: [API_VERSIONS], path: body.finalizedFeaturesEpoch, kafka: '\d+', ours: '1', reason: 'The level of our feature never changes; Kafka sends an offset of its metadata.'}
+- {apis: [API_VERSIONS], path: 'body.supportedFeatures[*].minVersion', kafka: '0', ours: '1', reason: 'We do not write the records of transaction version 0.'}
+- {apis: [API_VERSIONS], path: 'body.supportedFeatures[*]', kafka: absent, ours: '\{"name":"transaction.*', reason: 'Before version 4, Kafka leaves out features whose lowest level is 0. Ours is 1.'}
 
 # ---- Produce ----
 - apis: [PRODUCE]
@@ -44,7 +46,7 @@
   kafka: '53'
   ours: '\d+'
   when: '"transactional"'
-  reason: Kafka refuses the whole request if one batch is transactional and no transactional id is given. We know no transactions until lab 21.
+  reason: Kafka refuses the whole request if one batch is transactional and no transactional id is given. We refuse that batch alone.
   ends: true
 - {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].baseOffset', kafka: '-1', ours: '\d+', when: '"transactional"', reason: 'Kafka refuses the whole request if one batch is transactional and no transactional id is given.', ends: true}
 - apis: [PRODUCE]
@@ -102,9 +104,9 @@
 - {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].recordErrors[*]', kafka: '\{.*', ours: absent, when: '"epoch":-', reason: 'A producer id without an epoch is a malformed batch for us; Kafka looks at the records, and stores them.', rare: true}
 - {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].baseOffset', kafka: '\d+', ours: '-1', when: '"epoch":-', reason: 'A producer id without an epoch is a malformed batch for us; Kafka stores it.', ends: true}
 
-- {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].errorCode', kafka: '0', ours: '48', when: '"transactional"', reason: 'A transactional batch is stored by Kafka if the request has a transactional id, even an empty one. We know no transactions until lab 21.', ends: true, rare: true}
-- {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].baseOffset', kafka: '\d+', ours: '-1', when: '"transactional"', reason: 'A transactional batch is stored by Kafka if the request has a transactional id, even an empty one. We know no transactions until lab 21.', ends: true, rare: true}
-- {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].logStartOffset', kafka: '\d+', ours: '-1', when: '"transactional"', reason: 'A transactional batch is stored by Kafka if the request has a transactional id, even an empty one. We know no transactions until lab 21.', ends: true, rare: true}
+- {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].errorCode', kafka: '0', ours: '19|49|53', when: '"transactional"', reason: 'A transactional batch is stored by Kafka if the request has a transactional id, even an empty one. We store none without the consent of its coordinator.', ends: true, rare: true}
+- {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].baseOffset', kafka: '\d+', ours: '-1', when: '"transactional"', reason: 'A transactional batch is stored by Kafka if the request has a transactional id, even an empty one. We store none without the consent of its coordinator.', ends: true, rare: true}
+- {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].logStartOffset', kafka: '\d+', ours: '-1', when: '"transactional"', reason: 'A transactional batch is stored by Kafka if the request has a transactional id, even an empty one. We store none without the consent of its coordinator.', ends: true, rare: true}
 
 - {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].errorCode', kafka: '32', ours: '0', when: '"at":-', reason: 'Every negative timestamp means that there is none, for us; for Kafka -1 alone does, and others are held against message.timestamp.before.max.ms.', ends: true, rare: true}
 - {apis: [PRODUCE], path: 'body.responses[*].partitionResponses[*].baseOffset', kafka: '-1', ours: '\d+', when: '"at":-', reason: 'Every negative timestamp means that there is none, for us; for Kafka -1 alone does, and others are held against message.timestamp.before.max.ms.', ends: true, rare: true}
@@ -160,9 +162,6 @@
 - {apis: [FETCH], path: 'body.responses[*].partitions[*].errorCode', kafka: '\d+|-1', ours: '42', when: '"isolationLevel":(-|[2-9]|\d\d)', reason: 'An isolation level that does not exist is INVALID_REQUEST here. Kafka''s handler throws when it first looks at it, if it does, and says UNKNOWN_SERVER_ERROR.'}
 - {apis: [FETCH], path: 'body.responses[*]', kafka: '\{.*', ours: absent, when: '"isolationLevel":(-|[2-9]|\d\d)', reason: 'An isolation level that does not exist is INVALID_REQUEST here. Kafka''s handler throws when it first looks at it, if it does, and says UNKNOWN_SERVER_ERROR.'}
 
-# ---- producer ids ----
-- {apis: [INIT_PRODUCER_ID], path: body.errorCode, kafka: '\d+', ours: '35', when: '"transactionalId":"', reason: 'Transactional ids come with lab 21.'}
-
 # ---- topics ----
 - {apis: [METADATA], path: body.errorCode, kafka: '-1', ours: '42', when: '"name":null', reason: 'A topic with neither name nor id is INVALID_REQUEST here; Kafka fails over it, with UNKNOWN_SERVER_ERROR.'}
 - {apis: [METADATA], path: 'body.topics[*].errorCode', kafka: '-1', ours: '42', when: '"name":null', reason: 'A topic with neither name nor id is INVALID_REQUEST here; Kafka fails over it, with UNKNOWN_SERVER_ERROR.'}
@@ -189,7 +188,7 @@
 - {apis: [DESCRIBE_CONFIGS], path: 'body.results[*].configs[*].synonyms[log.flush.interval.ms*|log.retention.ms*|log.roll.jitter.ms*|log.roll.ms*]', kafka: absent, ours: '\{.*', reason: 'In Kafka these settings of a broker have no default of their own, because the same setting in another unit has one. We name theirs.'}
 - {apis: [DESCRIBE_CONFIGS], path: 'body.results[4( 0?1)?( again .)?].configs[*].synonyms[*].source', kafka: '4|5', ours: '4|5', reason: 'Both were started with different server.properties, and their brokers have different defaults.'}
 - {apis: [DESCRIBE_CONFIGS], path: 'body.results[4( 0?1)?( again .)?].configs[*].synonyms[*].value', kafka: '".*"|null', ours: '".*"|null', reason: 'Both were started with different server.properties, and their brokers have different defaults.'}
-- {apis: [DESCRIBE_CONFIGS], path: 'body.results[4( 0?1)?( again .)?].configs[broker.id|controller.listener.names|controller.quorum.voters|offsets.topic.replication.factor|listener.security.protocol.map|process.roles|listeners|log.dir*|log.cleaner.enable].configSource', kafka: '[45]', ours: '[45]', reason: 'Both were started with different server.properties, and their brokers have different defaults.'}
+- {apis: [DESCRIBE_CONFIGS], path: 'body.results[4( 0?1)?( again .)?].configs[broker.id|controller.listener.names|controller.quorum.voters|offsets.topic.replication.factor|transaction.state.log.*|listener.security.protocol.map|process.roles|listeners|log.dir*|log.cleaner.enable].configSource', kafka: '[45]', ours: '[45]', reason: 'Both were started with different server.properties, and their brokers have different defaults.'}
 - {apis: [DESCRIBE_CONFIGS], path: 'body.results[4( 0?1)?( again .)?].configs[broker.id|controller*|listener*|log.dir*|log.flush*|log.r*|offsets.topic*|*cleaner*].value', kafka: '".*"|null', ours: '".*"|null', reason: 'Both were started with different server.properties, and their brokers have different defaults.'}
 - {apis: [DESCRIBE_CONFIGS], path: 'body.results[4( 0?1)?( again .)?].configs[listener*|log.cleaner*|producer.id.expiration.ms].readOnly', kafka: 'false', ours: 'true', reason: 'These settings cannot be changed while our broker runs.'}
 - {apis: [DESCRIBE_CONFIGS], path: 'body.results[*].configs[*].synonyms[broker.id*|compression.*.level|controller.quorum.voters*|log.cleaner.enable*|offsets.topic.replication.factor*|listener*|log.local*|log.remote*|log*hours|log*minutes|log.dir|log.roll*|max.decompressed*]', kafka: '\{.*', ours: absent, reason: 'Kafka has these settings of brokers, for several units, for tiered storage or for compression; we have none of them.'}

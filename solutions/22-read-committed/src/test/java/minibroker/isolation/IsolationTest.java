@@ -1,0 +1,123 @@
+package minibroker.isolation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import minibroker.log.AbortedTransaction;
+import minibroker.simulator.SeededRuns;
+import minibroker.simulator.Simulation;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A log with transactions")
+class IsolationTest {
+    private record Written(long producerId, int key, long offset) {}
+
+    @Test
+    @DisplayName("shows exactly what is committed, through kills, truncations and compactions")
+    void showsWhatIsCommitted() {
+        SeededRuns.of("solutions/22-read-committed", IsolationTest.class).check(10, run -> {
+            var log = new TransactionalLog(run.simulation());
+            var open = new ArrayList<Written>();
+            var committed = new ArrayList<Written>();
+            for (int step = 0; step < 200; step++) {
+                writeOrEnd(log, run.random(), open, committed);
+                log.replicate();
+                run.simulation().runFor(run.random().nextInt(30));
+                sometimesFail(log, run.random());
+
+                var stable = open.isEmpty() ? log.offsets().highWatermark() : open.get(0).offset();
+                assertThat(log.offsets().lastStableOffset()).isEqualTo(stable);
+                assertThat(log.readCommitted()).isEqualTo(committed.stream().filter(each -> each.offset() < stable)
+                        .collect(Collectors.toMap(Written::key, Written::offset, Math::max)));
+            }
+        });
+    }
+
+    private static void writeOrEnd(TransactionalLog log, SplittableRandom random, List<Written> open, List<Written> committed) {
+        var producerId = random.nextInt(3);
+        if (random.nextBoolean()) {
+            var key = random.nextInt(12);
+            open.add(new Written(producerId, key, log.write(producerId, key)));
+        } else {
+            var commit = random.nextBoolean();
+            log.end(producerId, commit);
+            open.stream().filter(each -> commit && each.producerId() == producerId).forEach(committed::add);
+            open.removeIf(each -> each.producerId() == producerId);
+        }
+    }
+
+    private static void sometimesFail(TransactionalLog log, SplittableRandom random) {
+        if (random.nextInt(20) == 0) {
+            log.killAndStart();
+        } else if (random.nextInt(20) == 0) {
+            log.end(random.nextInt(3), false);
+            log.write(random.nextInt(3), 0);
+            log.truncateToHighWatermark();
+        }
+    }
+
+    @Test
+    @DisplayName("holds back a transaction until its marker is replicated")
+    void waitsForTheMarker() {
+        var log = new TransactionalLog(new Simulation(1));
+        log.write(1, 0);
+        log.replicate();
+        log.end(1, true);
+        assertThat(log.offsets().lastStableOffset()).isZero();
+        log.replicate();
+        assertThat(log.offsets().lastStableOffset()).isEqualTo(2);
+    }
+
+    @Test
+    @DisplayName("forgets an aborted transaction when compaction has removed its records, and later its marker")
+    void forgets() {
+        var simulation = new Simulation(1);
+        var log = new TransactionalLog(simulation);
+        log.write(1, 0);
+        log.end(1, false);
+        assertThat(log.aborted()).containsExactly(new AbortedTransaction(1, 0));
+        for (int i = 0; i < 30; i++) {
+            log.write(1, 1);
+            log.end(1, true);
+            log.replicate();
+            simulation.runFor(100);
+        }
+        assertThat(log.aborted()).isEmpty();
+        assertThat(log.readCommitted()).isEqualTo(Map.of(1, 60L));
+    }
+
+    @Test
+    @DisplayName("is read from its start if it has no snapshots, and has them afterwards")
+    void withoutSnapshots() {
+        var log = new TransactionalLog(new Simulation(1));
+        IntStream.range(0, 30).forEach(key -> log.write(key % 2, key));
+        log.end(1, false);
+        var before = log.snapshots();
+        log.deleteSnapshots();
+        log.killAndStart();
+
+        assertThat(log.aborted()).containsExactly(new AbortedTransaction(1, 1));
+        assertThat(log.snapshots()).isNotEmpty().isEqualTo(before);
+    }
+
+    @Test
+    @DisplayName("keeps the format of its snapshots")
+    void format() {
+        var sample = ByteBuffer.wrap(HexFormat.of().parseHex("0000000000000007" + "0000000000000002" + "0000000000000005"
+                + "0000000000000008" + "0000000000000004" + "ffffffffffffffff"));
+        var state = new IsolationState(null, "readings-0", Optional::empty);
+        state.restore(sample.duplicate());
+        assertThat(state.firstUnstableOffset(5)).hasValue(2);
+        assertThat(state.firstUnstableOffset(6)).hasValue(4);
+        assertThat(state.snapshot()).isEqualTo(sample);
+    }
+}
