@@ -50,10 +50,10 @@ steps:
           too, with one exception: the marker should be one epoch ahead of the open transaction, and is not.
       - level: code
         text: |
-          marker.producerEpoch() < epoch                       INVALID_PRODUCER_EPOCH
-          hasNextEpoch && isOpenIn(marker.producerEpoch())     INVALID_PRODUCER_EPOCH
-          marker.coordinatorEpoch() < coordinatorEpoch         TRANSACTION_COORDINATOR_FENCED
-          otherwise                                            NONE
+          markerEpoch < epoch                           INVALID_PRODUCER_EPOCH
+          hasNextEpoch && isOpenIn(markerEpoch)         INVALID_PRODUCER_EPOCH
+          markerCoordinatorEpoch < coordinatorEpoch     TRANSACTION_COORDINATOR_FENCED
+          otherwise                                     NONE
 
   - number: 3
     title: Commit the offset, too

@@ -1,7 +1,7 @@
 seen: "only a smaller epoch counts as old"
 step: 2
 file: PartitionTransactions.java
-replace: " || hasNextEpoch && isOpenIn(marker.producerEpoch())"
+replace: " || hasNextEpoch && isOpenIn(markerEpoch)"
 with: ""
 caughtBy: LateMarkerCheck.oldTransaction
 message: "is not decided yet"

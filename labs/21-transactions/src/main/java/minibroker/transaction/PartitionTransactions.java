@@ -13,7 +13,6 @@ import minibroker.record.BatchHeader;
 import minibroker.record.TransactionMarker;
 import minibroker.runtime.Storage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.WriteTxnMarkersRequest.TxnMarkerEntry;
 
 /**
  * The transactional producers of one log: who has a transaction open, and which epochs are fenced. A snapshot has one entry for
@@ -40,12 +39,12 @@ final class PartitionTransactions extends TransactionalLogState {
             return firstOffset >= 0 && epoch == producerEpoch;
         }
 
-        /** Rejects a delayed marker, because it would end a later transaction than its own (KIP-1228). */
-        Errors markerError(TxnMarkerEntry marker) {
-            if (id < 0 || marker.producerEpoch() < 0) {
-                return Errors.INVALID_REQUEST;
-            }
-            var hasNextEpoch = marker.transactionVersion() >= StoredTransaction.RAISES_EPOCH;
+        /**
+         * Rejects a delayed marker, because it would end a later transaction than its own (KIP-1228).
+         *
+         * @param hasNextEpoch true if the end of its transaction has raised the epoch, so that the batches have a lower one
+         */
+        Errors markerError(short markerEpoch, int markerCoordinatorEpoch, boolean hasNextEpoch) {
             throw todo("Lab 21, step 2: compare the epochs of the marker with those in the log");
         }
     }

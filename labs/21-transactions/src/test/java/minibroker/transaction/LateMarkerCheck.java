@@ -9,8 +9,6 @@ import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.Step;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.TransactionResult;
-import org.apache.kafka.common.requests.WriteTxnMarkersRequest.TxnMarkerEntry;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -75,10 +73,6 @@ class LateMarkerCheck {
         var what = "a marker with producer epoch %d, coordinator epoch %d, hasNextEpoch %b; the log has %d, %d, and %s".formatted(
             epoch, coordinatorEpoch, hasNextEpoch, known.epoch(), known.coordinatorEpoch(),
             known.firstOffset() < 0 ? "nothing open" : "an open transaction");
-        var version = hasNextEpoch ? StoredTransaction.RAISES_EPOCH : 0;
-        for (var result : TransactionResult.values()) {
-            var marker = new TxnMarkerEntry(ID, (short) epoch, coordinatorEpoch, result, List.of(), version);
-            expect(what, known.markerError(marker)).toBe(expected, suspicion);
-        }
+        expect(what, known.markerError((short) epoch, coordinatorEpoch, hasNextEpoch)).toBe(expected, suspicion);
     }
 }
