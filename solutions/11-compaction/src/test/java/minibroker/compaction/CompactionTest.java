@@ -8,10 +8,10 @@ import java.util.stream.IntStream;
 import minibroker.log.AbortedTransaction;
 import minibroker.log.AppendOrigin;
 import minibroker.record.BatchBuilder;
+import minibroker.record.TransactionMarker;
 import minibroker.simulator.Simulation;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.ControlRecordType;
-import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.DisplayName;
@@ -120,6 +120,7 @@ class CompactionTest {
         roll();
         assertThat(offsetsBelow(9)).as("an aborted record does not displace others").containsExactly(2L, 4L, 6L, 7L, 8L);
 
+        roll();                                                  // finds no records before these markers, so their time begins
         world.pass(600);
         roll();
         assertThat(offsetsBelow(9)).as("the markers at 4 and 6 have nothing to end").containsExactly(2L, 7L, 8L);
@@ -136,7 +137,7 @@ class CompactionTest {
     private void transaction(long producer, String value, ControlRecordType end) {
         world.append(MemoryRecords.withTransactionalRecords(Compression.NONE, producer, (short) 0, 0,
                 new SimpleRecord(world.nowMs(), bytes(end == ControlRecordType.ABORT ? "key" : "other"), bytes(value))).buffer());
-        var marker = MemoryRecords.withEndTransactionMarker(producer, (short) 0, new EndTransactionMarker(end, 0)).buffer();
+        var marker = new TransactionMarker(end == ControlRecordType.COMMIT, 0).toBatch(producer, (short) 0, world.nowMs());
         world.call(() -> world.log.append(marker, AppendOrigin.COORDINATOR, 0, world.nowMs()));
     }
 
