@@ -1,6 +1,5 @@
 package brokerfromscratch.checks;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.testkit.Clients;
