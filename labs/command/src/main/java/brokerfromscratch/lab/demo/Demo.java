@@ -15,6 +15,7 @@ import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.Topology;
@@ -111,6 +112,7 @@ public final class Demo {
     private KafkaStreams startApplication(Path stateFolder) throws InterruptedException {
         var settings = WordCountApplication.settings(cluster.bootstrapServers(), stateFolder);
         settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
+        settings.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 60_000);    // on a busy computer, a restart can take over 10 s
         var streams = new KafkaStreams(wordCount, settings);
         var running = new CountDownLatch(1);
         streams.setStateListener((state, before) -> {
