@@ -125,7 +125,7 @@ class DumpLogSegmentsCheck {
 
         partition = cluster.dataOf(cluster.onlyBroker()).resolve("__transaction_state-0");
         assertThat(dump(files(".log").get(0), "--transaction-log-decoder"))
-                .anyMatch(line -> line.matches(".*\"billing\".*\"transactionStatus\":2.*\"bills\".*"));
+                .anyMatch(line -> line.matches(".*\"billing\".*\"PrepareCommit\".*\"bills\".*"));
         partition = partition.resolveSibling("bills-0");
         assertThat(dump(files(".log").get(0), "--print-data-log")).anyMatch(line -> line.contains("endTxnMarker: COMMIT"));
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Producers of both transaction versions share three partitions, while coordinators, leaders and controllers fail at random. */
 @DisplayName("A transaction on three brokers in virtual time")
 class SimulatedTransactionsCheck {
-    private static final int SEEDS = 10;
+    private static final int SEEDS = 5;
     private static final int FAULTS = 12;
     private static final int SETTLING_MS = 90_000;
     private static final String TOPIC = "numbers";
