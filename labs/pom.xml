@@ -31,6 +31,8 @@
     <module>16-zookeeper</module>
     <module>17-raft-election</module>
     <module>20-idempotence</module>
+    <module>21-transactions</module>
+    <module>22-read-committed</module>
     <module>23-tables-and-windows</module>
     <module>24-stream-engine</module>
     <module>25-exactly-once</module>

@@ -90,6 +90,8 @@
                 <source>../17-raft-election/src/test/java</source>
                 <source>../19-high-availability/src/test/java</source>
                 <source>../20-idempotence/src/test/java</source>
+                <source>../21-transactions/src/test/java</source>
+                <source>../22-read-committed/src/test/java</source>
                 <source>../23-tables-and-windows/src/test/java</source>
                 <source>../24-stream-engine/src/test/java</source>
                 <source>../25-exactly-once/src/test/java</source>
