@@ -12,8 +12,6 @@ import minibroker.metadata.Endpoint;
 import minibroker.metadata.MetadataChange;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
-import minibroker.metadata.MetadataRecord.BrokerRegistrationChangeRecord;
-import minibroker.metadata.MetadataRecord.RegisterBrokerRecord;
 import minibroker.runtime.EventLoop;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -55,7 +53,7 @@ public final class BrokerLifecycle {
     /** Fences this broker, and lets others lead its partitions. For a process that begins, before it looks at its partitions. */
     public void leave(Consumer<Errors> then) {
         hasLeft = true;
-        metadata.change(image -> new MetadataChange(leaving(image), then));
+        metadata.change(image -> new MetadataChange(registration(image).leave(), then));
     }
 
     /**
@@ -64,27 +62,17 @@ public final class BrokerLifecycle {
      */
     public void stop(Consumer<Errors> then) {
         hasLeft = true;
-        metadata.change(image -> new MetadataChange(isLast(image) ? List.of() : leaving(image), then));
+        metadata.change(image -> new MetadataChange(isLast(image) ? List.of() : registration(image).leave(), then));
     }
 
     private boolean isLast(MetadataImage image) {
         return image.brokers().values().stream().allMatch(broker -> broker.fenced() || broker.id() == metadata.nodeId());
     }
 
-    private List<MetadataRecord> leaving(MetadataImage image) {
-        var fenced = image.broker(metadata.nodeId()).filter(broker -> !broker.fenced())
-                .map(broker -> new BrokerRegistrationChangeRecord(broker.id(), broker.epoch(), true)).stream().toList();
-        return fenced.isEmpty() ? List.of() : after(image, fenced);
-    }
-
     /** Registers this broker in a new broker epoch. From now on it may lead partitions. */
     public void register(Map<String, Endpoint> endpoints, String rack, Consumer<Errors> then) {
         hasLeft = false;
-        metadata.change(image -> {
-            var epoch = image.broker(metadata.nodeId()).map(earlier -> earlier.epoch() + 1).orElse(0L);
-            var registered = new RegisterBrokerRecord(metadata.nodeId(), epoch, endpoints, rack);
-            return new MetadataChange(after(image, List.of(registered)), then);
-        });
+        metadata.change(image -> new MetadataChange(registration(image).join(endpoints, rack), then));
     }
 
     /** Registers this broker again whenever the controller has fenced it. Call this after {@link #register}. */
@@ -117,9 +105,10 @@ public final class BrokerLifecycle {
 
     private List<MetadataRecord> resignations(MetadataImage image, Collection<TopicIdPartition> offline) {
         var records = new ArrayList<MetadataRecord>();
+        var withoutThis = new PartitionElection(replica -> replica != metadata.nodeId() && image.isAvailable(replica));
         for (var partition : offline) {
             var now = image.partition(partition).orElseThrow();
-            var next = LeaderElection.next(now, replica -> replica != metadata.nodeId() && image.isAvailable(replica), false);
+            var next = withoutThis.clean(now);
             if (now.leader() == metadata.nodeId() && next.leader() != LeaderElection.NOBODY) {
                 records.add(next);
             }
@@ -127,7 +116,7 @@ public final class BrokerLifecycle {
         return records;
     }
 
-    private List<MetadataRecord> after(MetadataImage image, List<? extends MetadataRecord> first) {
-        return LeaderElection.after(first, image, topic -> uncleanAllowed.test(image, topic));
+    private BrokerRegistration registration(MetadataImage image) {
+        return new BrokerRegistration(metadata.nodeId(), image, topic -> uncleanAllowed.test(image, topic));
     }
 }

@@ -24,13 +24,11 @@ import org.slf4j.LoggerFactory;
  *   every five minutes                                   ──▶ preferred leaders
  * </pre>
  *
- * <p>It keeps no state of its own, so a new controller simply continues. Loop thread only. Kafka: {@code QuorumController} and
- * {@code BrokerHeartbeatManager}.
+ * <p>It keeps no state of its own, so a new controller simply continues. Loop thread only. Kafka: {@code QuorumController}.
  */
 public final class Controller {
     private static final Logger LOG = LoggerFactory.getLogger(Controller.class);
     private static final long CHECK_INTERVAL_MS = 500;
-    private static final int LONGEST_RECONNECT_MS = 3_000;
 
     /** The quorum that elects the controller. */
     public interface Quorum {
@@ -93,19 +91,12 @@ public final class Controller {
             return List.of();
         }
         var fenced = new ArrayList<MetadataRecord>();
-        for (var broker : image.brokers().values()) {
-            if (!broker.fenced() && broker.id() != metadata.nodeId() && isLost(broker.id())) {
-                LOG.warn("broker {} is fenced, because it was not heard for {} ms", broker.id(), quorum.silentMs(broker.id()));
-                fenced.add(new BrokerRegistrationChangeRecord(broker.id(), broker.epoch(), true));
-            }
+        var sessions = new BrokerSessions(quorum, metadata.nodeId(), settings.get(ControllerSettings.BROKER_SESSION_TIMEOUT_MS));
+        for (int id : sessions.expired(image)) {
+            LOG.warn("broker {} is fenced, because it was not heard for {} ms", id, quorum.silentMs(id));
+            fenced.add(new BrokerRegistrationChangeRecord(id, image.broker(id).orElseThrow().epoch(), true));
         }
         return LeaderElection.after(fenced, image, topic -> uncleanAllowed.test(image, topic));
-    }
-
-    /** A process that was killed closes its connections, so its partitions need not wait for the whole timeout as in Kafka. */
-    private boolean isLost(int broker) {
-        var timeoutMs = settings.get(ControllerSettings.BROKER_SESSION_TIMEOUT_MS);
-        return quorum.silentMs(broker) > (quorum.isConnected(broker) ? timeoutMs : Math.min(timeoutMs, LONGEST_RECONNECT_MS));
     }
 
     // ---- preferred leaders ----
@@ -120,8 +111,8 @@ public final class Controller {
     private static List<MetadataRecord> preferredLeaders(MetadataImage image) {
         var records = new ArrayList<MetadataRecord>();
         image.topics().values().forEach(topic -> topic.partitions().values().forEach(now -> {
-            var next = LeaderElection.preferred(now, image::isAvailable);
-            if (next != now) {
+            var next = new PartitionElection(image::isAvailable).preferred(now);
+            if (!next.equals(now)) {
                 records.add(next);
             }
         }));

@@ -70,9 +70,8 @@ public final class ElectLeadersHandler implements ApiHandler {
         if (unclean ? now.leader() != LeaderElection.NOBODY : now.leader() == now.replicas().get(0)) {
             throw Errors.ELECTION_NOT_NEEDED.exception();
         }
-        var next = unclean
-                ? LeaderElection.next(now, image::isAvailable, true)
-                : LeaderElection.preferred(now, image::isAvailable);
+        var election = new PartitionElection(image::isAvailable);
+        var next = unclean ? election.unclean(now) : election.preferred(now);
         if (next.leader() == now.leader()) {
             throw (unclean ? Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE : Errors.PREFERRED_LEADER_NOT_AVAILABLE).exception();
         }

@@ -2,11 +2,13 @@
  * Layer 15: decides which brokers are available, and which of them lead partitions.
  *
  * <pre>
- *   BrokerLifecycle  each broker: I start, I am ready, I stop ──┐
- *   Controller       one broker: nobody hears broker 2 ─────────┼──▶ LeaderElection ──▶ records ──▶ metadata journal
- *   ElectLeaders     a person: give me the preferred leaders ───┘
+ *   BrokerLifecycle ──▶ BrokerRegistration   this broker joins or leaves ──┐
+ *   Controller ───────▶ BrokerSessions       broker 2 is silent ───────────┴──▶ LeaderElection      all partitions
+ *                                                                                     ▼
+ *   ElectLeadersHandler                      a person asks ───────────────────▶ PartitionElection   one partition
  * </pre>
  *
- * <p>{@link minibroker.controller.LeaderElection} contains the idea: which replica should lead follows from the metadata alone.
+ * <p>{@link minibroker.controller.PartitionElection} contains the idea: which replica should lead follows from the metadata
+ * alone. The three classes on the left propose the resulting records to the metadata journal. The others only decide.
  */
 package minibroker.controller;

@@ -95,10 +95,10 @@ class LeaderElectionTest {
         fence(1);
         var notInSync = start(1);
         assertThat(notInSync.leader()).isEqualTo(2);
-        assertThat(LeaderElection.preferred(notInSync, image::isAvailable)).isSameAs(notInSync);
+        assertThat(new PartitionElection(image::isAvailable).preferred(notInSync)).isSameAs(notInSync);
 
         var inSync = notInSync.withIsr(List.of(2, 3, 1));
-        assertThat(LeaderElection.preferred(inSync, image::isAvailable).leader()).isEqualTo(1);
+        assertThat(new PartitionElection(image::isAvailable).preferred(inSync).leader()).isEqualTo(1);
     }
 
     @Test
