@@ -37,7 +37,7 @@ final class CommittedMetadata {
     private final SnapshotCodec codec;
     private final Environment env;
     private final int bytesBetweenSnapshots;
-    private final Consumer<BatchHeader> whenApplied;
+    private Consumer<BatchHeader> whenApplied;
     private Consumer<MetadataImage> replace;
     private BiConsumer<MetadataRecord, Long> apply;
     private MetadataImage image = MetadataImage.EMPTY;
@@ -45,15 +45,13 @@ final class CommittedMetadata {
     private long bytesSinceSnapshot;
     private boolean busy;                               // records are being applied
 
-    /** @param whenApplied is called after all records of a batch were applied, also for batches without metadata */
-    CommittedMetadata(QuorumLog log, SnapshotFiles snapshots, SnapshotCodec codec, Environment env, int bytesBetweenSnapshots,
-            Consumer<BatchHeader> whenApplied) throws IOException {
+    CommittedMetadata(QuorumLog log, SnapshotFiles snapshots, SnapshotCodec codec, Environment env, int bytesBetweenSnapshots)
+            throws IOException {
         this.log = log;
         this.snapshots = snapshots;
         this.codec = codec;
         this.env = env;
         this.bytesBetweenSnapshots = bytesBetweenSnapshots;
-        this.whenApplied = whenApplied;
         if (snapshots.latest().offset() > 0) {
             applied = snapshots.latest();
             image = codec.decode(snapshots.read(applied));
@@ -64,8 +62,13 @@ final class CommittedMetadata {
         }
     }
 
-    /** Sets the receivers of snapshots and records. The first one gets the current image immediately. */
-    void subscribe(Consumer<MetadataImage> replace, BiConsumer<MetadataRecord, Long> apply) {
+    /**
+     * Sets the receivers of snapshots and records. The first one gets the current image immediately.
+     *
+     * @param whenApplied is called after all records of a batch were applied, also for batches without metadata
+     */
+    void subscribe(Consumer<MetadataImage> replace, BiConsumer<MetadataRecord, Long> apply, Consumer<BatchHeader> whenApplied) {
+        this.whenApplied = whenApplied;
         this.replace = replace;
         this.apply = apply;
         replace.accept(image);

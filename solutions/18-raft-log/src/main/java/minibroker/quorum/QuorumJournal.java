@@ -1,7 +1,6 @@
 package minibroker.quorum;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +14,6 @@ import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataJournal;
 import minibroker.metadata.MetadataRecord;
 import minibroker.metadata.MetadataRecordCodec;
-import minibroker.record.BatchBuilder;
-import minibroker.record.BatchHeader;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Settings;
@@ -28,26 +25,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The journal of a cluster with several brokers: a record is committed when it is on the disks of a majority.
- *
- * <pre>
- *   propose ──▶ batch for offset n ──▶ leader: does the log end at n? ──▶ log ──▶ committed at n: this batch or another one?
- *                                                                                     │                    │
- *   whenCommitted ◀───────────────────────────────────────────────────────────────── NONE       INVALID_UPDATE_VERSION
- * </pre>
- *
- * <p><b>Invariant:</b> a proposal is decided when the log is committed at the offset for which it was made. Either it is there,
- * or another batch is, and then it can never be. So a proposal may be sent again whenever a connection or a leader fails: the
- * log accepts only one of the copies.
+ * {@link Proposer} brings changes into the log, {@link RaftNode} replicates it, and {@link CommittedMetadata} applies it.
  *
  * <p>Loop thread only. Kafka: {@code RaftClient.prepareAppend} and {@code QuorumController}.
  */
 public final class QuorumJournal implements MetadataJournal {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumJournal.class);
-    private static final int RETRY_MS = 50;
-    private static final int TIMEOUT_MS = 10_000;
-
-    /** The change that this broker wants. The batch carries the two numbers, so that it is recognised in the log. */
-    private record Proposal(long offset, int number, List<MetadataRecord> records, Consumer<Errors> whenCommitted) {}
 
     private final QuorumConfig config;
     private final Environment env;
@@ -56,16 +39,11 @@ public final class QuorumJournal implements MetadataJournal {
     private final RaftNode node;
     private final CommittedMetadata committed;
     private final QuorumHandler handler;
-    private final long proposerId;                      // differs in each process
+    private final Proposer proposer;
     private final List<Runnable> whenCaughtUp = new ArrayList<>();
     private final List<Runnable> leaderListeners = new ArrayList<>();
     private Consumer<MetadataImage> replace;
     private long joinOffset = LeaderState.UNKNOWN;      // the high watermark when this node joined
-    private Proposal proposal;                          // null if there is none
-    private EventLoop.Timer timeout;
-    private int proposals;
-    private int sentInEpoch;
-    private boolean waiting;                            // for the changes of other nodes
     private int reportedLeader = QuorumState.NOBODY;
     private int reportedEpoch;
 
@@ -75,16 +53,15 @@ public final class QuorumJournal implements MetadataJournal {
         this.env = env;
         this.loop = loop;
         this.codec = codec;
-        this.proposerId = env.random().nextLong() & Long.MAX_VALUE;
         var directory = LocalJournal.PARTITION.topicPartition().toString();
         var snapshots = new SnapshotFiles(env.storage(), directory);
         var partition = logs.createIntact(LocalJournal.PARTITION, settings(config));
         var start = snapshots.endingAt(partition.offsets().logStartOffset());
         var log = new QuorumLog(partition, start, env, loop, this::settle);
-        this.committed = new CommittedMetadata(log, snapshots, new SnapshotCodec(codec), env, config.bytesBetweenSnapshots(),
-                this::batchApplied);
+        this.committed = new CommittedMetadata(log, snapshots, new SnapshotCodec(codec), env, config.bytesBetweenSnapshots());
         this.node = new RaftNode(config, new QuorumRequests(config, logs::clusterId, env, loop),
                 new QuorumStateFile(env.storage(), directory), log, snapshots, committed::install, env, loop, this::progress);
+        this.proposer = new Proposer(node, loop, env.random().nextLong() & Long.MAX_VALUE);
         this.handler = new QuorumHandler(logs::clusterId, node, log, snapshots,
                 new DescribeQuorumHandler(node, config, env.clock(), false));
     }
@@ -182,7 +159,7 @@ public final class QuorumJournal implements MetadataJournal {
     /** Sets the receiver of the committed records. There can be only one, and it must be set before {@link #start}. */
     @Override
     public void onCommitted(BiConsumer<MetadataRecord, Long> apply) {
-        committed.subscribe(replace, apply);
+        committed.subscribe(replace, apply, proposer::batchApplied);
     }
 
     @Override
@@ -202,94 +179,18 @@ public final class QuorumJournal implements MetadataJournal {
             whenCaughtUp.clear();
             waiting.forEach(Runnable::run);
         }
-        if (proposal != null && proposal.offset() < committed.appliedOffset()) {
-            answer(Errors.REQUEST_TIMED_OUT);           // a snapshot covers its offset, so nobody knows
-        }
         reportLeader();
-        sendProposal();
-    }
-
-    /** Decides the proposal, if this batch is at its offset or after it. */
-    private void batchApplied(BatchHeader header) {
-        if (proposal != null && proposal.offset() < header.nextOffset()) {
-            var isOurs = header.producerId() == proposerId && header.baseSequence() == proposal.number();
-            answer(isOurs ? Errors.NONE : Errors.INVALID_UPDATE_VERSION);
-        }
+        proposer.progress(committed.appliedOffset());
     }
 
     // ---- proposals ----
 
     @Override
     public void propose(int controllerEpoch, List<MetadataRecord> atomically, Consumer<Errors> whenCommitted) {
-        if (controllerEpoch != epoch()) {
+        if (controllerEpoch == epoch()) {
+            proposer.propose(committed.appliedOffset(), atomically.stream().map(codec::encode).toList(), whenCommitted);
+        } else {
             loop.submit(() -> whenCommitted.accept(Errors.NOT_CONTROLLER));
-            return;
-        }
-        if (proposal != null) {
-            throw new IllegalStateException("broken invariant: a second proposal before the first one was answered");
-        }
-        proposal = new Proposal(committed.appliedOffset(), proposals++, atomically, whenCommitted);
-        sentInEpoch = -1;
-        loop.submit(this::sendProposal);
-        timeout = loop.schedule(TIMEOUT_MS, () -> answer(Errors.REQUEST_TIMED_OUT));          // there is no majority
-    }
-
-    private void answer(Errors error) {
-        var answered = proposal;
-        proposal = null;
-        timeout.cancel();
-        answered.whenCommitted().accept(error);
-    }
-
-    /** Sends the proposal to the leader, once in each epoch and again after a failure. */
-    private void sendProposal() {
-        if (proposal == null || waiting || sentInEpoch == epoch() || leaderId() == QuorumState.NOBODY) {
-            return;
-        }
-        if (node.turnOfOthersMs() > 0) {
-            waiting = true;
-            loop.schedule(node.turnOfOthersMs(), () -> {
-                waiting = false;
-                sendProposal();
-            });
-            return;
-        }
-        sentInEpoch = epoch();
-        var sent = proposal;
-        var batch = batch(sent);
-        if (node.leader() != null) {
-            answered(sent, node.append(sentInEpoch, sent.offset(), batch));
-        } else {
-            node.requests().propose(leaderId(), batch, error -> answered(sent, error));
-        }
-    }
-
-    private ByteBuffer batch(Proposal sent) {
-        var nowMs = env.clock().wallMs();
-        var batch = BatchBuilder.startingAt(sent.offset()).leaderEpoch(sentInEpoch)
-                .producer(proposerId, (short) 0, sent.number());
-        sent.records().forEach(record -> batch.append(nowMs, null, codec.encode(record)));
-        return batch.build();
-    }
-
-    /** @param error null if there was no response */
-    private void answered(Proposal sent, Errors error) {
-        if (sent != proposal || error == Errors.NONE || error == Errors.INVALID_UPDATE_VERSION) {
-            return;                                     // what is committed at its offset will decide
-        }
-        if (error == null || error == Errors.NOT_LEADER_OR_FOLLOWER) {
-            loop.schedule(RETRY_MS, () -> {
-                if (sent == proposal) {
-                    sentInEpoch = -1;
-                    sendProposal();
-                }
-            });
-        } else {
-            loop.submit(() -> {
-                if (sent == proposal) {
-                    answer(error);
-                }
-            });
         }
     }
 }

@@ -169,8 +169,8 @@ final class QuorumRequests {
     }
 
     /**
-     * Sends a batch to the leader; its header contains the expected offset and epoch. {@code whenDone} gets null for no
-     * response.
+     * Sends a batch to the leader; its header contains the expected offset and epoch. {@code whenDone} gets
+     * {@code NETWORK_EXCEPTION} if there is no response.
      */
     void propose(int leader, ByteBuffer batch, Consumer<Errors> whenDone) {
         var records = new PartitionProduceData().setIndex(0).setRecords(MemoryRecords.readableRecords(batch));
@@ -178,7 +178,7 @@ final class QuorumRequests {
         data.topicData().add(
                 new TopicProduceData().setTopicId(LocalJournal.PARTITION.topicId()).setPartitionData(List.of(records)));
         this.<ProduceResponse>send(proposals, leader, ProduceRequest.builder(data), ApiKeys.PRODUCE, (response, failure) ->
-                whenDone.accept(failure != null ? null : Errors.forCode(
+                whenDone.accept(failure != null ? Errors.NETWORK_EXCEPTION : Errors.forCode(
                         response.data().responses().iterator().next().partitionResponses().get(0).errorCode())));
     }
 
