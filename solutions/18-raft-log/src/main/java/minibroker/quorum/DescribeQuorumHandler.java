@@ -55,15 +55,16 @@ final class DescribeQuorumHandler implements ApiHandler {
 
     private PartitionData describe(Leader leader) {
         return new PartitionData().setPartitionIndex(0).setLeaderId(node.nodeId()).setLeaderEpoch(leader.epoch())
-                .setHighWatermark(leader.highWatermark())
-                .setCurrentVoters(leader.voters().stream().map(this::describe).toList());
+                .setHighWatermark(leader.state().highWatermark())
+                .setCurrentVoters(voters.keySet().stream().map(id -> describe(leader, id)).toList());
     }
 
-    private ReplicaState describe(LeaderState.Voter voter) {
-        var isLeader = voter.id() == node.nodeId();
-        return new ReplicaState().setReplicaId(voter.id()).setLogEndOffset(voter.endOffset())
-                .setLastFetchTimestamp(isLeader ? clock.wallMs() : wallMs(voter.endOffset() < 0 ? -1 : voter.lastFetchMs()))
-                .setLastCaughtUpTimestamp(isLeader ? clock.wallMs() : wallMs(voter.lastCaughtUpMs()));
+    private ReplicaState describe(Leader leader, int id) {
+        var voter = leader.state().voter(id);
+        var isLeader = id == node.nodeId();
+        return new ReplicaState().setReplicaId(id).setLogEndOffset(voter.endOffset())
+                .setLastFetchTimestamp(isLeader ? clock.wallMs() : wallMs(voter.endOffset() < 0 ? -1 : voter.lastRequestMs()))
+                .setLastCaughtUpTimestamp(isLeader ? clock.wallMs() : wallMs(leader.lastCaughtUpMs(id)));
     }
 
     /** Converts a time of {@link RaftNode#nowMs} to the time of day. */

@@ -1,6 +1,5 @@
 package minibroker.quorum;
 
-import minibroker.election.OffsetAndEpoch;
 import minibroker.election.QuorumState;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -11,12 +10,10 @@ import org.apache.kafka.common.protocol.Errors;
  * @param epoch         the epoch of the receiver
  * @param leaderId      the leader that it knows, or {@link QuorumState#NOBODY}
  * @param highWatermark {@link LeaderState#UNKNOWN} until the leader has committed a record of its own epoch
- * @param divergence    null, or the place after which the follower's log differs from the leader's
- * @param snapshot      null, or the snapshot to load first because the leader no longer has the records before it
+ * @param match         how the follower's log compares with the leader's; without meaning after an error
  */
-record FetchAnswer(Errors error, int epoch, int leaderId, long highWatermark, OffsetAndEpoch divergence,
-        OffsetAndEpoch snapshot) {
+record FetchAnswer(Errors error, int epoch, int leaderId, long highWatermark, LogMatch match) {
     static FetchAnswer refused(Errors error, QuorumState state) {
-        return new FetchAnswer(error, state.epoch(), state.leaderId(), LeaderState.UNKNOWN, null, null);
+        return new FetchAnswer(error, state.epoch(), state.leaderId(), LeaderState.UNKNOWN, LogMatch.matching());
     }
 }

@@ -2,7 +2,6 @@ package minibroker.quorum;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import minibroker.election.OffsetAndEpoch;
 import minibroker.election.QuorumState;
@@ -12,13 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The follower's part: makes this node's log equal to the leader's, by fetching.
- *
- * <pre>
- *   fetch(logEnd) ──▶ records:     append, force, fetch again. The next fetch tells the leader that they are on disk
- *                     divergence:  remove what the leader does not have, fetch again
- *                     snapshot:    load it, continue after it
- * </pre>
+ * The follower's part: sends one fetch after the other to the leader, and gives the answers to {@link FollowerRules}.
  */
 final class Follower {
     private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
@@ -32,16 +25,16 @@ final class Follower {
 
     private final RaftNode node;
     private final QuorumLog log;
-    private final QuorumRequests requests;
+    private final FollowerRules rules;
     private final SnapshotReceiver snapshots;
     private final EventLoop loop;
     private long leaderHighWatermark = LeaderState.UNKNOWN;
     private boolean busy;                               // a request, a pause or a snapshot is in progress
 
-    Follower(RaftNode node, QuorumLog log, QuorumRequests requests, SnapshotReceiver snapshots, EventLoop loop) {
+    Follower(RaftNode node, QuorumLog log, SnapshotReceiver snapshots, EventLoop loop) {
         this.node = node;
         this.log = log;
-        this.requests = requests;
+        this.rules = new FollowerRules(log, id -> loadSnapshot(node.state().leaderId(), id, new ByteArrayOutputStream()));
         this.snapshots = snapshots;
         this.loop = loop;
     }
@@ -52,26 +45,23 @@ final class Follower {
 
     /** Sends the next request, if there is a leader and everything received so far is on disk. */
     void fetch() {
-        log.force();
-        if (log.isForced()) {
-            log.commit(leaderHighWatermark);
-        }
+        var end = rules.nextFetch();
         var leaderId = node.state().leaderId();
-        if (busy || leaderId == QuorumState.NOBODY || !log.isForced()) {
+        if (busy || leaderId == QuorumState.NOBODY || end.isEmpty()) {
             return;
         }
         busy = true;
         var epoch = node.state().epoch();
-        var position = new FetchPosition(node.nodeId(), epoch, log.end(), log.highWatermark());
-        requests.fetch(leaderId, position, (answer, records) -> {
+        var position = new FetchPosition(node.nodeId(), epoch, end.get(), log.highWatermark());
+        node.requests().fetch(leaderId, position, (answer, records) -> {
             busy = false;
-            answered(epoch, leaderId, answer, records);
+            answered(epoch, answer, records);
             node.settle();
         });
     }
 
     /** @param answer null if there is none */
-    private void answered(int epoch, int leaderId, FetchAnswer answer, ByteBuffer records) {
+    private void answered(int epoch, FetchAnswer answer, ByteBuffer records) {
         var state = node.state();
         if (answer != null) {
             state.learn(answer.epoch(), answer.leaderId(), node.nowMs());
@@ -86,31 +76,18 @@ final class Follower {
         }
         state.leaderAnswered(node.nowMs());
         try {
-            follow(leaderId, answer, records);
+            rules.follow(answer.match(), records, answer.highWatermark());
+            leaderHighWatermark = Math.max(leaderHighWatermark, answer.highWatermark());
         } catch (IOException e) {
             LOG.error("cannot store the records of the metadata leader; trying again", e);
             pause();
         }
     }
 
-    private void follow(int leaderId, FetchAnswer answer, ByteBuffer records) throws IOException {
-        if (answer.snapshot() != null) {
-            busy = true;
-            loadSnapshot(leaderId, answer.snapshot(), new ByteArrayOutputStream());
-        } else if (answer.divergence() != null) {
-            var ours = log.endOf(answer.divergence().epoch()).map(OffsetAndEpoch::offset).orElse(0L);
-            log.truncateTo(Math.min(ours, answer.divergence().offset()));
-        } else {
-            if (records.hasRemaining()) {
-                log.replicate(records);
-            }
-            leaderHighWatermark = Math.max(leaderHighWatermark, answer.highWatermark());
-        }
-    }
-
     /** Fetches the rest of a snapshot. If that fails, the next fetch begins again, perhaps with a newer one. */
     private void loadSnapshot(int leaderId, OffsetAndEpoch id, ByteArrayOutputStream received) {
-        requests.fetchSnapshot(leaderId, node.state().epoch(), id, received.size(), (bytes, totalBytes) -> {
+        busy = true;
+        node.requests().fetchSnapshot(leaderId, node.state().epoch(), id, received.size(), (bytes, totalBytes) -> {
             if (bytes == null || !bytes.hasRemaining()) {
                 pause();
                 return;

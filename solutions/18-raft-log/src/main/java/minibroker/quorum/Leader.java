@@ -2,7 +2,10 @@ package minibroker.quorum;
 
 import java.util.ArrayList;
 import java.util.List;
-import minibroker.election.OffsetAndEpoch;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import minibroker.record.BatchBuilder;
 import minibroker.runtime.EventLoop;
 import org.apache.kafka.common.protocol.Errors;
@@ -17,59 +20,32 @@ import org.apache.kafka.common.protocol.Errors;
  * </pre>
  */
 final class Leader {
-    /**
-     * Receives the answer to a fetch. If it is without an error and a snapshot, the follower gets records from its log end on.
-     */
-    @FunctionalInterface
-    interface FetchReply {
-        void answer(FetchAnswer answer);
-    }
-
-    private final class WaitingFetch {
-        final FetchPosition position;
-        final FetchReply reply;
-        final EventLoop.Timer timer;
-
-        WaitingFetch(FetchPosition position, int maxWaitMs, FetchReply reply) {
-            this.position = position;
-            this.reply = reply;
-            this.timer = loop.schedule(maxWaitMs, () -> {
-                waiting.remove(this);
-                reply.answer(noError());
-            });
-        }
-    }
+    private record WaitingFetch(FetchPosition position, Consumer<FetchAnswer> reply, EventLoop.Timer timer) {}
 
     private final RaftNode node;
+    private final QuorumConfig config;
     private final int nodeId;
     private final int epoch;
     private final QuorumLog log;
-    private final QuorumRequests requests;
     private final EventLoop loop;
-    private final int fetchTimeoutMs;
-    private final LeaderState progress;
+    private final LeaderState state;
+    private final long epochStartOffset;
+    private final Map<Integer, Long> lastCaughtUpMs = new TreeMap<>();
     private final List<WaitingFetch> waiting = new ArrayList<>();
     private EventLoop.Timer watch;
 
-    private Leader(RaftNode node, List<Integer> voters, int nodeId, QuorumLog log, QuorumRequests requests, EventLoop loop,
-            int fetchTimeoutMs) {
+    /** Begins an epoch: writes its first record, and tells the other voters. */
+    Leader(RaftNode node, QuorumConfig config, QuorumLog log, EventLoop loop) {
         this.node = node;
-        this.nodeId = nodeId;
+        this.config = config;
+        this.nodeId = config.nodeId();
         this.epoch = node.state().epoch();
         this.log = log;
-        this.requests = requests;
         this.loop = loop;
-        this.fetchTimeoutMs = fetchTimeoutMs;
-        this.progress = new LeaderState(nodeId, voters, log.end().offset(), node.nowMs());
-    }
-
-    /** Begins an epoch: writes its first record, and tells the other voters. */
-    static Leader begin(RaftNode node, List<Integer> voters, int nodeId, QuorumLog log, QuorumRequests requests, EventLoop loop,
-            int fetchTimeoutMs) {
-        var leader = new Leader(node, voters, nodeId, log, requests, loop, fetchTimeoutMs);
-        leader.writeFirstRecord();
-        leader.watchVoters();
-        return leader;
+        this.epochStartOffset = log.end().offset();
+        this.state = new LeaderState(nodeId, List.copyOf(config.voters().keySet()), epochStartOffset, node.nowMs());
+        writeFirstRecord();
+        watchVoters();
     }
 
     /** A control record of type 2 (LeaderChangeMessage), which says who leads. Nobody applies it. */
@@ -79,11 +55,13 @@ final class Leader {
         var batch = BatchBuilder.startingAt(log.end().offset()).leaderEpoch(epoch).control()
                 .append(node.wallMs(), key, value).build();
         if (log.append(batch, epoch) != Errors.NONE) {
-            loop.submit(() -> {                          // the disk is full: another node may have more luck
-                node.state().resign(node.nowMs());
-                node.settle();
-            });
+            loop.submit(this::resign);                   // the disk is full: another node may have more luck
         }
+    }
+
+    private void resign() {
+        node.state().resign(node.nowMs());
+        node.settle();
     }
 
     int epoch() {
@@ -92,83 +70,82 @@ final class Leader {
 
     /** Returns the offset of the record with which the epoch begins. */
     long epochStartOffset() {
-        return progress.epochStartOffset();
+        return epochStartOffset;
     }
 
-    long highWatermark() {
-        return progress.highWatermark();
+    LeaderState state() {
+        return state;
     }
 
-    List<LeaderState.Voter> voters() {
-        return progress.voters();
+    /** Returns when the log of a follower was last as long as the leader's, or -1. */
+    long lastCaughtUpMs(int follower) {
+        return lastCaughtUpMs.getOrDefault(follower, -1L);
     }
 
     /** Commits what is on a majority by now, and answers the followers that have waited for that or for new records. */
     void advance() {
         log.force();
-        progress.fetched(nodeId, log.forcedEnd(), log.end().offset(), node.nowMs());
-        log.commit(highWatermark());
-        var ready = waiting.stream().filter(fetch -> hasNews(fetch.position)).toList();
-        waiting.removeAll(ready);
-        ready.forEach(fetch -> {
-            fetch.timer.cancel();
-            fetch.reply.answer(noError());
-        });
+        state.stored(nodeId, log.forcedEnd());
+        log.commit(state.highWatermark());
+        release(this::hasNews, answer(LogMatch.matching()));
     }
 
     private boolean hasNews(FetchPosition position) {
-        return position.logEnd().offset() < log.end().offset() || position.highWatermark() < highWatermark();
+        return position.logEnd().offset() < log.end().offset() || position.highWatermark() < state.highWatermark();
     }
 
-    private FetchAnswer noError() {
-        return new FetchAnswer(Errors.NONE, epoch, nodeId, highWatermark(), null, null);
+    private FetchAnswer answer(LogMatch match) {
+        return new FetchAnswer(Errors.NONE, epoch, nodeId, state.highWatermark(), match);
+    }
+
+    /** Answers some of the waiting fetches. */
+    private void release(Predicate<FetchPosition> which, FetchAnswer answer) {
+        var ready = waiting.stream().filter(fetch -> which.test(fetch.position())).toList();
+        waiting.removeAll(ready);
+        for (var fetch : ready) {
+            fetch.timer().cancel();
+            fetch.reply().accept(answer);
+        }
     }
 
     /**
      * Answers a follower of this epoch: immediately if its log differs or something is new, otherwise within {@code maxWaitMs}.
      */
-    void fetch(FetchPosition position, int maxWaitMs, FetchReply reply) {
-        requested(position.followerId());
-        var end = position.logEnd();
-        var known = log.endOf(end.epoch());
-        if (end.offset() < log.startOffset() || known.isEmpty()) {
-            reply.answer(new FetchAnswer(Errors.NONE, epoch, nodeId, highWatermark(), null, node.latestSnapshot()));
-        } else if (!log.contains(end)) {
-            reply.answer(new FetchAnswer(Errors.NONE, epoch, nodeId, highWatermark(), known.get(), null));
-        } else {
-            progress.fetched(position.followerId(), end.offset(), log.end().offset(), node.nowMs());
-            waiting.add(new WaitingFetch(position, maxWaitMs, reply));       // advance() answers it if there is news
+    void fetch(FetchPosition position, int maxWaitMs, Consumer<FetchAnswer> reply) {
+        state.requested(position.followerId(), node.nowMs());
+        var match = LogMatch.compare(log, position.logEnd());
+        if (match.kind() != LogMatch.Kind.MATCHING) {
+            reply.accept(answer(match));
+            return;
         }
-    }
-
-    /** Reports any request of a voter. */
-    void requested(int voter) {
-        progress.requested(voter, node.nowMs());
+        state.stored(position.followerId(), position.logEnd().offset());
+        if (position.logEnd().equals(log.end()) && config.voters().containsKey(position.followerId())) {
+            lastCaughtUpMs.put(position.followerId(), node.nowMs());
+        }
+        var timer = loop.schedule(maxWaitMs, () -> release(position::equals, answer(match)));
+        waiting.add(new WaitingFetch(position, reply, timer));               // advance() answers it if there is news
     }
 
     /** Tells silent voters who leads, and gives up if a majority stays silent: it may have elected another leader. */
     private void watchVoters() {
-        var now = node.nowMs();
-        if (!progress.hasRecentMajority(lastFetchMs -> now - lastFetchMs < 3L * fetchTimeoutMs / 2)) {
-            node.state().resign(now);
-            node.settle();
+        var timeoutMs = config.timeouts().fetchMs();
+        watch = loop.schedule(timeoutMs / 4, this::watchVoters);
+        if (!state.hasMajoritySince(node.nowMs() - 3L * timeoutMs / 2)) {
+            resign();
             return;
         }
-        progress.voters().stream()
-                .filter(voter -> voter.id() != nodeId)
-                .filter(voter -> voter.endOffset() == LeaderState.UNKNOWN || now - voter.lastFetchMs() > fetchTimeoutMs / 2)
-                .forEach(voter -> requests.announce(voter.id(), epoch, nodeId,
-                        answer -> node.learn(answer.epoch(), answer.leaderId())));
-        watch = loop.schedule(fetchTimeoutMs / 4, this::watchVoters);
+        for (int id : config.voters().keySet()) {
+            var voter = state.voter(id);
+            var isSilent = voter.endOffset() == LeaderState.UNKNOWN || node.nowMs() - voter.lastRequestMs() > timeoutMs / 2;
+            if (id != nodeId && isSilent) {
+                node.requests().announce(id, epoch, nodeId, answer -> node.learn(answer.epoch(), answer.leaderId()));
+            }
+        }
     }
 
     /** Ends the leadership. The followers that wait are told to look for another leader. */
     void stop() {
         watch.cancel();
-        waiting.forEach(fetch -> {
-            fetch.timer.cancel();
-            fetch.reply.answer(FetchAnswer.refused(Errors.NOT_LEADER_OR_FOLLOWER, node.state()));
-        });
-        waiting.clear();
+        release(all -> true, FetchAnswer.refused(Errors.NOT_LEADER_OR_FOLLOWER, node.state()));
     }
 }

@@ -142,12 +142,11 @@ final class QuorumHandler {
                 .setHighWatermark(answer.highWatermark()).setRecords(MemoryRecords.EMPTY)
                 .setCurrentLeader(new LeaderIdAndEpoch().setLeaderId(answer.leaderId()).setLeaderEpoch(answer.epoch()));
         var slice = Optional.<SegmentSlice>empty();
-        if (answer.divergence() != null) {
-            partition.setDivergingEpoch(new EpochEndOffset().setEpoch(answer.divergence().epoch())
-                    .setEndOffset(answer.divergence().offset()));
-        } else if (answer.snapshot() != null) {
-            partition.setSnapshotId(
-                    new SnapshotId().setEpoch(answer.snapshot().epoch()).setEndOffset(answer.snapshot().offset()));
+        var end = answer.match().end();
+        if (answer.match().kind() == LogMatch.Kind.DIVERGING) {
+            partition.setDivergingEpoch(new EpochEndOffset().setEpoch(end.epoch()).setEndOffset(end.offset()));
+        } else if (answer.match().kind() == LogMatch.Kind.SNAPSHOT) {
+            partition.setSnapshotId(new SnapshotId().setEpoch(end.epoch()).setEndOffset(end.offset()));
         } else if (answer.error() == Errors.NONE) {
             slice = read(position.logEnd().offset(), maxBytes);
             slice.ifPresent(records -> partition.setRecords(new SliceRecords(records)));
@@ -181,7 +180,7 @@ final class QuorumHandler {
         var data = ((FetchSnapshotRequest) request).data();
         var asked = data.topics().get(0).partitions().get(0);
         if (node.leader() != null) {
-            node.leader().requested(data.replicaId());
+            node.leader().state().requested(data.replicaId(), node.nowMs());
         }
         var id = new OffsetAndEpoch(asked.snapshotId().endOffset(), asked.snapshotId().epoch());
         var part = new FetchSnapshotResponseData.PartitionSnapshot().setIndex(0).setPosition(asked.position())

@@ -56,11 +56,10 @@ public final class QuorumJournal implements MetadataJournal {
         var directory = LocalJournal.PARTITION.topicPartition().toString();
         var snapshots = new SnapshotFiles(env.storage(), directory);
         var partition = logs.createIntact(LocalJournal.PARTITION, settings(config));
-        var start = snapshots.endingAt(partition.offsets().logStartOffset());
-        var log = new QuorumLog(partition, start, env, loop, this::settle);
+        var log = new QuorumLog(partition, snapshots, env, loop, this::settle);
         this.committed = new CommittedMetadata(log, snapshots, new SnapshotCodec(codec), env, config.bytesBetweenSnapshots());
         this.node = new RaftNode(config, new QuorumRequests(config, logs::clusterId, env, loop),
-                new QuorumStateFile(env.storage(), directory), log, snapshots, committed::install, env, loop, this::progress);
+                new QuorumStateFile(env.storage(), directory), log, committed::install, env, loop, this::progress);
         this.proposer = new Proposer(node, loop, env.random().nextLong() & Long.MAX_VALUE);
         this.handler = new QuorumHandler(logs::clusterId, node, log, snapshots,
                 new DescribeQuorumHandler(node, config, env.clock(), false));
@@ -128,8 +127,11 @@ public final class QuorumJournal implements MetadataJournal {
      * leader.
      */
     public long silentMs(int voter) {
-        return node.leader().voters().stream().filter(each -> each.id() == voter)
-                .mapToLong(each -> node.nowMs() - each.lastFetchMs()).findFirst().orElse(Long.MAX_VALUE);
+        if (voter == node.nodeId()) {
+            return 0;
+        }
+        var isVoter = config.voters().containsKey(voter);
+        return isVoter ? node.nowMs() - node.leader().state().voter(voter).lastRequestMs() : Long.MAX_VALUE;
     }
 
     /** Returns false if {@code voter} has closed its connection. Only on the leader, and only a hint: it may connect again. */

@@ -29,31 +29,30 @@ import org.apache.kafka.common.protocol.Errors;
  * <p><b>Invariant:</b> a node tells the others only about records before {@link #forcedEnd}, because it must still have them
  * after a power loss.
  */
-final class QuorumLog {
+final class QuorumLog implements ReplicatedLog {
     private static final long RETRY_MS = 1_000;
 
     private final PartitionLog log;
+    private final SnapshotFiles snapshots;
     private final Environment env;
     private final EventLoop loop;
     private final TreeMap<Integer, Long> epochStarts = new TreeMap<>();
     private final Runnable onForced;
     private long forcedEnd;
+    private long committedEnd;                          // in the quorum; it may be after forcedEnd
     private int truncations;                            // a force that began before a truncation does not cover what follows it
     private boolean forcing;
 
-    /**
-     * @param start    the epoch before the first record; empty if it is not known, because the log begins between two snapshots
-     * @param onForced is called in later turns, whenever more of the log is on disk
-     */
-    QuorumLog(PartitionLog log, Optional<OffsetAndEpoch> start, Environment env, EventLoop loop, Runnable onForced)
-            throws IOException {
+    /** @param onForced is called in later turns, whenever more of the log is on disk */
+    QuorumLog(PartitionLog log, SnapshotFiles snapshots, Environment env, EventLoop loop, Runnable onForced) throws IOException {
         this.log = log;
+        this.snapshots = snapshots;
         this.onForced = onForced;
         this.env = env;
         this.loop = loop;
         this.forcedEnd = log.offsets().logEndOffset();  // opening a log forces it,
         env.storage().forceDirectory("");               // but not the entry of its directory
-        start.ifPresent(before -> epochStarts.put(before.epoch(), before.offset()));
+        snapshots.endingAt(startOffset()).ifPresent(before -> epochStarts.put(before.epoch(), before.offset()));
         noteEpochs(log.offsets().logStartOffset());
         if (epochStarts.isEmpty()) {
             throw new IOException("%s has no records, and the snapshot before it is missing".formatted(log));
@@ -69,12 +68,13 @@ final class QuorumLog {
         return log;
     }
 
-    long startOffset() {
+    @Override
+    public long startOffset() {
         return log.offsets().logStartOffset();
     }
 
-    /** Returns how far the log reaches. */
-    OffsetAndEpoch end() {
+    @Override
+    public OffsetAndEpoch end() {
         return new OffsetAndEpoch(log.offsets().logEndOffset(), epochStarts.lastKey());
     }
 
@@ -86,10 +86,8 @@ final class QuorumLog {
         return log.offsets().highWatermark();
     }
 
-    /**
-     * Returns the last epoch up to {@code epoch} that has written to this log, and where it ended; empty if that is not known.
-     */
-    Optional<OffsetAndEpoch> endOf(int epoch) {
+    @Override
+    public Optional<OffsetAndEpoch> endOf(int epoch) {
         var entry = epochStarts.floorEntry(epoch);
         if (entry == null) {
             return Optional.empty();
@@ -101,6 +99,15 @@ final class QuorumLog {
     /** Returns true if this log has the same records as one that ends there. */
     boolean contains(OffsetAndEpoch end) {
         return endOf(end.epoch()).filter(known -> known.epoch() == end.epoch() && known.offset() >= end.offset()).isPresent();
+    }
+
+    @Override
+    public OffsetAndEpoch latestSnapshot() {
+        try {
+            return snapshots.latest();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot list the snapshots of the metadata", e);
+        }
     }
 
     // ---- writing ----
@@ -117,8 +124,11 @@ final class QuorumLog {
         }
     }
 
-    /** Appends batches that the leader has sent, exactly as they are. */
-    void replicate(ByteBuffer batches) throws IOException {
+    @Override
+    public void replicate(ByteBuffer batches) throws IOException {
+        if (!batches.hasRemaining()) {
+            return;
+        }
         var end = end().offset();
         var result = log.append(batches, AppendOrigin.REPLICATION, 0, env.clock().wallMs());
         noteEpochs(end);
@@ -127,8 +137,8 @@ final class QuorumLog {
         }
     }
 
-    /** Removes the records from {@code offset} on. They were never committed. */
-    void truncateTo(long offset) throws IOException {
+    @Override
+    public void truncateTo(long offset) throws IOException {
         if (offset < highWatermark()) {
             throw new IllegalStateException("broken invariant: %s must be cut to %d, but committed records are never removed"
                     .formatted(log, offset));
@@ -155,17 +165,16 @@ final class QuorumLog {
         log.raiseLogStart(offset);
     }
 
-    /**
-     * Moves the high watermark forward. It never passes what is on this node's disk, so a restart cannot undo what was applied.
-     */
-    void commit(long offset) {
-        log.advanceHighWatermark(Math.min(offset, forcedEnd));
+    @Override
+    public void commit(long offset) {
+        committedEnd = Math.max(committedEnd, offset);
+        log.advanceHighWatermark(Math.min(committedEnd, forcedEnd));
     }
 
     // ---- forcing ----
 
-    /** Returns true if the whole log is on disk. */
-    boolean isForced() {
+    @Override
+    public boolean isForced() {
         return forcedEnd == log.offsets().logEndOffset();
     }
 
@@ -173,7 +182,8 @@ final class QuorumLog {
      * Forces the log to disk on the worker, and then calls {@code onForced}. If the disk fails, an exception
      * stops the node, because nobody knows what the disk contains. The others go on.
      */
-    void force() {
+    @Override
+    public void force() {
         if (forcing || isForced()) {
             return;
         }
@@ -205,6 +215,7 @@ final class QuorumLog {
             }
             if (truncations == truncationsBefore) {
                 forcedEnd = Math.max(forcedEnd, end);
+                commit(committedEnd);
             }
             forceAgain();
             onForced.run();

@@ -160,12 +160,12 @@ final class QuorumRequests {
     }
 
     private static FetchAnswer answer(FetchResponseData.PartitionData answer) {
-        var diverging = answer.divergingEpoch();
-        var snapshot = answer.snapshotId();
+        var diverging = new OffsetAndEpoch(answer.divergingEpoch().endOffset(), answer.divergingEpoch().epoch());
+        var snapshot = new OffsetAndEpoch(answer.snapshotId().endOffset(), answer.snapshotId().epoch());
+        var match = snapshot.offset() >= 0 ? LogMatch.snapshot(snapshot)
+                : diverging.offset() >= 0 ? LogMatch.diverging(diverging) : LogMatch.matching();
         return new FetchAnswer(Errors.forCode(answer.errorCode()), answer.currentLeader().leaderEpoch(),
-                answer.currentLeader().leaderId(), answer.highWatermark(),
-                diverging.endOffset() < 0 ? null : new OffsetAndEpoch(diverging.endOffset(), diverging.epoch()),
-                snapshot.endOffset() < 0 ? null : new OffsetAndEpoch(snapshot.endOffset(), snapshot.epoch()));
+                answer.currentLeader().leaderId(), answer.highWatermark(), match);
     }
 
     /**

@@ -1,13 +1,10 @@
 package minibroker.quorum;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import minibroker.election.ElectionTimeouts;
-import minibroker.election.OffsetAndEpoch;
 import minibroker.election.QuorumState;
 import minibroker.election.Vote;
 import minibroker.runtime.Environment;
@@ -38,11 +35,10 @@ final class RaftNode {
     private final QuorumState state;
     private final QuorumStateFile file;
     private final QuorumLog log;
-    private final SnapshotFiles snapshots;
     private final QuorumRequests requests;
     private final Follower follower;
     private final Runnable onProgress;
-    private final ElectionTimeouts timeouts;
+    private final QuorumConfig config;
     private final int nodeId;
     private Leader leader;                              // null unless this node leads
     private int askedBallot;
@@ -52,22 +48,21 @@ final class RaftNode {
     private long turnOfOthersEndsMs;
 
     /** @param onProgress is called after each event, because the leader, the epoch or the high watermark may have changed */
-    RaftNode(QuorumConfig config, QuorumRequests requests, QuorumStateFile file, QuorumLog log, SnapshotFiles snapshots,
+    RaftNode(QuorumConfig config, QuorumRequests requests, QuorumStateFile file, QuorumLog log,
             Follower.SnapshotReceiver receiver, Environment env, EventLoop loop, Runnable onProgress) throws IOException {
         this.env = env;
         this.loop = loop;
         this.nodeId = config.nodeId();
         this.voters = List.copyOf(config.voters().keySet());
-        this.timeouts = config.timeouts();
+        this.config = config;
         this.file = file;
         this.log = log;
-        this.snapshots = snapshots;
         this.onProgress = onProgress;
         this.requests = requests;
         var saved = file.read();
-        this.state = new QuorumState(nodeId, voters, timeouts, env.random(), saved.epoch(), saved.votedId(), nowMs());
+        this.state = new QuorumState(nodeId, voters, config.timeouts(), env.random(), saved.epoch(), saved.votedId(), nowMs());
         this.turnOfOthersEndsMs = nowMs();
-        this.follower = new Follower(this, log, requests, receiver, loop);
+        this.follower = new Follower(this, log, receiver, loop);
     }
 
     int nodeId() {
@@ -98,15 +93,7 @@ final class RaftNode {
 
     /** Returns the highest high watermark that a leader has reported, or {@link LeaderState#UNKNOWN}. */
     long knownHighWatermark() {
-        return leader != null ? leader.highWatermark() : follower.leaderHighWatermark();
-    }
-
-    OffsetAndEpoch latestSnapshot() {
-        try {
-            return snapshots.latest();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot list the snapshots of the metadata", e);
-        }
+        return leader != null ? leader.state().highWatermark() : follower.leaderHighWatermark();
     }
 
     // ---- events ----
@@ -158,7 +145,7 @@ final class RaftNode {
 
     private void startLeading() {
         if (leader == null && state.isLeader()) {
-            leader = Leader.begin(this, voters, nodeId, log, requests, loop, timeouts.fetchMs());
+            leader = new Leader(this, config, log, loop);
         }
     }
 
@@ -214,13 +201,13 @@ final class RaftNode {
     }
 
     /** Answers a follower, immediately or when there is news. */
-    void fetch(FetchPosition position, int maxWaitMs, Leader.FetchReply reply) {
+    void fetch(FetchPosition position, int maxWaitMs, Consumer<FetchAnswer> reply) {
         state.learn(position.epoch(), QuorumState.NOBODY, nowMs());
         settle();
         if (leader == null) {
-            reply.answer(FetchAnswer.refused(Errors.NOT_LEADER_OR_FOLLOWER, state));
+            reply.accept(FetchAnswer.refused(Errors.NOT_LEADER_OR_FOLLOWER, state));
         } else if (position.epoch() < state.epoch()) {
-            reply.answer(FetchAnswer.refused(Errors.FENCED_LEADER_EPOCH, state));
+            reply.accept(FetchAnswer.refused(Errors.FENCED_LEADER_EPOCH, state));
         } else {
             leader.fetch(position, maxWaitMs, reply);
             settle();

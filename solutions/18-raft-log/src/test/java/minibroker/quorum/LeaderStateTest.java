@@ -13,29 +13,29 @@ class LeaderStateTest {
     @Test
     @DisplayName("commits what a majority has on disk")
     void commitsWhatAMajorityHas() {
-        leader.fetched(1, 110, 110, 5);
+        leader.stored(1, 110);
         assertThat(leader.highWatermark()).isEqualTo(LeaderState.UNKNOWN);
-        leader.fetched(2, 105, 110, 5);
+        leader.stored(2, 105);
         assertThat(leader.highWatermark()).isEqualTo(105);
-        leader.fetched(3, 107, 110, 5);
+        leader.stored(3, 107);
         assertThat(leader.highWatermark()).isEqualTo(107);
     }
 
     @Test
     @DisplayName("commits nothing until a majority has a record of its own epoch, because an older one could still be replaced")
     void needsARecordOfItsOwnEpoch() {
-        leader.fetched(1, 101, 101, 5);
-        leader.fetched(2, 100, 101, 5);
+        leader.stored(1, 101);
+        leader.stored(2, 100);
         assertThat(leader.highWatermark()).isEqualTo(LeaderState.UNKNOWN);
-        leader.fetched(2, 101, 101, 5);
+        leader.stored(2, 101);
         assertThat(leader.highWatermark()).isEqualTo(101);
     }
 
     @Test
     @DisplayName("notices when a majority has sent no requests for some time")
     void noticesThatItIsAlone() {
-        leader.fetched(2, 100, 100, 50);
-        assertThat(leader.hasRecentMajority(lastFetchMs -> lastFetchMs >= 50)).isTrue();
-        assertThat(leader.hasRecentMajority(lastFetchMs -> lastFetchMs > 50)).isFalse();
+        leader.requested(2, 50);
+        assertThat(leader.hasMajoritySince(50)).isTrue();
+        assertThat(leader.hasMajoritySince(51)).isFalse();
     }
 }

@@ -44,7 +44,7 @@ class QuorumTest {
         }
         assertThat(world.simulation.runUntil(() -> world.results.size() == 9, 10_000)).isTrue();
         assertThat(world.results.values()).containsOnly(Errors.NONE);
-        var order = world.node(1).numbers();
+        var order = world.leader().numbers();                  // a follower learns of the last commit a moment later
         assertThat(order).hasSize(9);
         world.expect(order);
     }
