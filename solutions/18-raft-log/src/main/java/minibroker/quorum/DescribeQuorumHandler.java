@@ -3,7 +3,6 @@ package minibroker.quorum;
 import java.net.InetSocketAddress;
 import java.util.SortedMap;
 import minibroker.metadata.LocalJournal;
-import minibroker.runtime.Clock;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.Responder;
@@ -25,14 +24,12 @@ import org.apache.kafka.common.requests.DescribeQuorumResponse;
 final class DescribeQuorumHandler implements ApiHandler {
     private final RaftNode node;
     private final SortedMap<Integer, InetSocketAddress> voters;
-    private final Clock clock;
     private final boolean forwards;
 
     /** @param forwards false for requests that another broker has forwarded; they must not travel in a circle */
-    DescribeQuorumHandler(RaftNode node, QuorumConfig config, Clock clock, boolean forwards) {
+    DescribeQuorumHandler(RaftNode node, QuorumConfig config, boolean forwards) {
         this.node = node;
         this.voters = config.voters();
-        this.clock = clock;
         this.forwards = forwards;
     }
 
@@ -63,13 +60,13 @@ final class DescribeQuorumHandler implements ApiHandler {
         var voter = leader.state().voter(id);
         var isLeader = id == node.nodeId();
         return new ReplicaState().setReplicaId(id).setLogEndOffset(voter.endOffset())
-                .setLastFetchTimestamp(isLeader ? clock.wallMs() : wallMs(voter.endOffset() < 0 ? -1 : voter.lastRequestMs()))
-                .setLastCaughtUpTimestamp(isLeader ? clock.wallMs() : wallMs(leader.lastCaughtUpMs(id)));
+                .setLastFetchTimestamp(isLeader ? node.wallMs() : wallMs(voter.endOffset() < 0 ? -1 : voter.lastRequestMs()))
+                .setLastCaughtUpTimestamp(isLeader ? node.wallMs() : wallMs(leader.lastCaughtUpMs(id)));
     }
 
     /** Converts a time of {@link RaftNode#nowMs} to the time of day. */
     private long wallMs(long ms) {
-        return ms < 0 ? -1 : clock.wallMs() - (node.nowMs() - ms);
+        return ms < 0 ? -1 : node.wallMs() - (node.nowMs() - ms);
     }
 
     private NodeCollection nodes() {

@@ -17,25 +17,19 @@ final class Follower {
     private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
     private static final int RETRY_MS = 100;
 
-    /** Continues after a snapshot of the leader. */
-    @FunctionalInterface
-    interface SnapshotReceiver {
-        void install(OffsetAndEpoch id, ByteBuffer content) throws IOException;
-    }
-
     private final RaftNode node;
     private final QuorumLog log;
     private final FollowerRules rules;
-    private final SnapshotReceiver snapshots;
+    private final CommittedMetadata committed;
     private final EventLoop loop;
     private long leaderHighWatermark = LeaderState.UNKNOWN;
     private boolean busy;                               // a request, a pause or a snapshot is in progress
 
-    Follower(RaftNode node, QuorumLog log, SnapshotReceiver snapshots, EventLoop loop) {
+    Follower(RaftNode node, QuorumLog log, CommittedMetadata committed, EventLoop loop) {
         this.node = node;
         this.log = log;
         this.rules = new FollowerRules(log, id -> loadSnapshot(node.state().leaderId(), id, new ByteArrayOutputStream()));
-        this.snapshots = snapshots;
+        this.committed = committed;
         this.loop = loop;
     }
 
@@ -107,7 +101,7 @@ final class Follower {
 
     private void install(OffsetAndEpoch id, ByteBuffer content) {
         try {
-            snapshots.install(id, content);
+            committed.install(id, content);
         } catch (IOException e) {
             LOG.error("cannot store a snapshot of the metadata; trying again", e);
             pause();

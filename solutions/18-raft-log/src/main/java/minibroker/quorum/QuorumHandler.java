@@ -55,22 +55,19 @@ final class QuorumHandler {
     private final RaftNode node;
     private final QuorumLog log;
     private final SnapshotFiles snapshots;
-    private final DescribeQuorumHandler describe;
     private final Supplier<String> clusterId;
     private final Set<Integer> waiting = new TreeSet<>();         // followers whose Fetch waits for an answer
 
     /** @param clusterId the id of the cluster; "" until it is known */
-    QuorumHandler(Supplier<String> clusterId, RaftNode node, QuorumLog log, SnapshotFiles snapshots,
-            DescribeQuorumHandler describe) {
+    QuorumHandler(Supplier<String> clusterId, RaftNode node, QuorumLog log, SnapshotFiles snapshots) {
         this.clusterId = clusterId;
-        this.describe = describe;
         this.node = node;
         this.log = log;
         this.snapshots = snapshots;
     }
 
-    /** Adds all requests of the quorum to the table of the CONTROLLER listener. */
-    RequestTable addTo(RequestTable table) {
+    /** Adds the requests of the quorum to the table of the CONTROLLER listener. */
+    RequestTable addTo(RequestTable table, DescribeQuorumHandler describe) {
         return table.put(ApiKeys.VOTE, this::vote)
                 .put(ApiKeys.BEGIN_QUORUM_EPOCH, this::begin)
                 .put(ApiKeys.FETCH, this::fetch)

@@ -59,10 +59,9 @@ public final class QuorumJournal implements MetadataJournal {
         var log = new QuorumLog(partition, snapshots, env, loop, this::settle);
         this.committed = new CommittedMetadata(log, snapshots, new SnapshotCodec(codec), env, config.bytesBetweenSnapshots());
         this.node = new RaftNode(config, new QuorumRequests(config, logs::clusterId, env, loop),
-                new QuorumStateFile(env.storage(), directory), log, committed::install, env, loop, this::progress);
+                new QuorumStateFile(env.storage(), directory), log, committed, env, loop, this::progress);
         this.proposer = new Proposer(node, loop, env.random().nextLong() & Long.MAX_VALUE);
-        this.handler = new QuorumHandler(logs::clusterId, node, log, snapshots,
-                new DescribeQuorumHandler(node, config, env.clock(), false));
+        this.handler = new QuorumHandler(logs::clusterId, node, log, snapshots);
     }
 
     /** Old records are removed by snapshots only, one segment at a time. */
@@ -87,12 +86,12 @@ public final class QuorumJournal implements MetadataJournal {
 
     /** Adds the requests of the other nodes to the table of the CONTROLLER listener. */
     public RequestTable addTo(RequestTable table) {
-        return handler.addTo(table);
+        return handler.addTo(table, new DescribeQuorumHandler(node, config, false));
     }
 
     /** Returns the handler for the DescribeQuorum requests of clients. */
     public ApiHandler describeQuorum() {
-        return new DescribeQuorumHandler(node, config, env.clock(), true);
+        return new DescribeQuorumHandler(node, config, true);
     }
 
     /** Begins to take part in the quorum. */

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import minibroker.election.OffsetAndEpoch;
 import minibroker.election.Vote;
@@ -93,9 +94,9 @@ final class QuorumRequests {
         return clusterId.get().isEmpty() ? null : clusterId.get();
     }
 
-    private <R extends AbstractResponse> void send(PeerClient client, int to, AbstractRequest.Builder<?> request, ApiKeys api,
+    private <R extends AbstractResponse> void send(PeerClient client, int to, AbstractRequest.Builder<?> request,
             BiConsumer<R, IOException> whenDone) {
-        send(client, to, request.build(api.latestVersion(false)), whenDone);
+        send(client, to, request.build(request.apiKey().latestVersion(false)), whenDone);
     }
 
     private <R extends AbstractResponse> void send(PeerClient client, int to, AbstractRequest request,
@@ -116,7 +117,7 @@ final class QuorumRequests {
     void vote(int voter, Vote.Request request, Consumer<Vote.Response> whenAnswered) {
         var data = VoteRequest.singletonRequest(LocalJournal.PARTITION.topicPartition(), clusterIdOrNull(), request.epoch(),
                 request.candidateId(), request.logEnd().epoch(), request.logEnd().offset(), request.preVote()).setVoterId(voter);
-        this.<VoteResponse>send(votes, voter, new VoteRequest.Builder(data), ApiKeys.VOTE, (response, failure) -> {
+        this.<VoteResponse>send(votes, voter, new VoteRequest.Builder(data), (response, failure) -> {
             if (failure == null && response.data().errorCode() == Errors.NONE.code()) {
                 VoteResponseData.PartitionData answer = response.data().topics().get(0).partitions().get(0);
                 whenAnswered.accept(new Vote.Response(answer.leaderEpoch(), answer.leaderId(), answer.voteGranted()));
@@ -130,8 +131,7 @@ final class QuorumRequests {
     void announce(int voter, int epoch, int leaderId, Consumer<Vote.Response> whenAnswered) {
         var data = BeginQuorumEpochRequest.singletonRequest(
                 LocalJournal.PARTITION.topicPartition(), clusterIdOrNull(), epoch, leaderId).setVoterId(voter);
-        this.<BeginQuorumEpochResponse>send(votes, voter, new BeginQuorumEpochRequest.Builder(data), ApiKeys.BEGIN_QUORUM_EPOCH,
-                (response, failure) -> {
+        this.<BeginQuorumEpochResponse>send(votes, voter, new BeginQuorumEpochRequest.Builder(data), (response, failure) -> {
             if (failure == null && response.data().errorCode() == Errors.NONE.code()) {
                 BeginQuorumEpochResponseData.PartitionData answer = response.data().topics().get(0).partitions().get(0);
                 whenAnswered.accept(new Vote.Response(answer.leaderEpoch(), answer.leaderId(), false));
@@ -177,7 +177,7 @@ final class QuorumRequests {
         var data = new ProduceRequestData().setAcks((short) 1).setTimeoutMs(timeoutMs);
         data.topicData().add(
                 new TopicProduceData().setTopicId(LocalJournal.PARTITION.topicId()).setPartitionData(List.of(records)));
-        this.<ProduceResponse>send(proposals, leader, ProduceRequest.builder(data), ApiKeys.PRODUCE, (response, failure) ->
+        this.<ProduceResponse>send(proposals, leader, ProduceRequest.builder(data), (response, failure) ->
                 whenDone.accept(failure != null ? Errors.NETWORK_EXCEPTION : Errors.forCode(
                         response.data().responses().iterator().next().partitionResponses().get(0).errorCode())));
     }
@@ -187,26 +187,19 @@ final class QuorumRequests {
         this.<DescribeQuorumResponse>send(votes, leader, request, (response, failure) -> whenDone.accept(response));
     }
 
-    /** Receives a part of a snapshot, and the size of all of it; or null if there is none. */
-    @FunctionalInterface
-    interface SnapshotPart {
-        void received(ByteBuffer bytes, long totalBytes);
-    }
-
-    /** Fetches the bytes of a snapshot from {@code position} on. */
-    void fetchSnapshot(int leader, int epoch, OffsetAndEpoch snapshot, long position, SnapshotPart whenDone) {
+    /** Fetches a snapshot from {@code position} on. {@code whenDone} gets a part, or null, and the size of all parts. */
+    void fetchSnapshot(int leader, int epoch, OffsetAndEpoch snapshot, long position, ObjLongConsumer<ByteBuffer> whenDone) {
         var partition = new PartitionSnapshot().setPartition(0).setCurrentLeaderEpoch(epoch).setPosition(position)
                 .setSnapshotId(new SnapshotId().setEndOffset(snapshot.offset()).setEpoch(snapshot.epoch()));
         var data = new FetchSnapshotRequestData().setReplicaId(nodeId).setMaxBytes(MAX_FETCH_BYTES).setTopics(List.of(
                 new TopicSnapshot().setName(LocalJournal.PARTITION.topic()).setPartitions(List.of(partition))));
-        this.<FetchSnapshotResponse>send(fetches, leader, new FetchSnapshotRequest.Builder(data), ApiKeys.FETCH_SNAPSHOT,
-                (response, failure) -> {
+        this.<FetchSnapshotResponse>send(fetches, leader, new FetchSnapshotRequest.Builder(data), (response, failure) -> {
             if (failure != null || response.data().errorCode() != Errors.NONE.code()
                     || response.data().topics().get(0).partitions().get(0).errorCode() != Errors.NONE.code()) {
-                whenDone.received(null, 0);
+                whenDone.accept(null, 0);
             } else {
                 var part = response.data().topics().get(0).partitions().get(0);
-                whenDone.received(((MemoryRecords) part.unalignedRecords()).buffer(), part.size());
+                whenDone.accept(((MemoryRecords) part.unalignedRecords()).buffer(), part.size());
             }
         });
     }

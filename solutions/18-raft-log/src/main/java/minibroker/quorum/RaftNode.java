@@ -49,7 +49,7 @@ final class RaftNode {
 
     /** @param onProgress is called after each event, because the leader, the epoch or the high watermark may have changed */
     RaftNode(QuorumConfig config, QuorumRequests requests, QuorumStateFile file, QuorumLog log,
-            Follower.SnapshotReceiver receiver, Environment env, EventLoop loop, Runnable onProgress) throws IOException {
+            CommittedMetadata committed, Environment env, EventLoop loop, Runnable onProgress) throws IOException {
         this.env = env;
         this.loop = loop;
         this.nodeId = config.nodeId();
@@ -62,7 +62,7 @@ final class RaftNode {
         var saved = file.read();
         this.state = new QuorumState(nodeId, voters, config.timeouts(), env.random(), saved.epoch(), saved.votedId(), nowMs());
         this.turnOfOthersEndsMs = nowMs();
-        this.follower = new Follower(this, log, receiver, loop);
+        this.follower = new Follower(this, log, committed, loop);
     }
 
     int nodeId() {
@@ -131,7 +131,8 @@ final class RaftNode {
             return true;
         } catch (IOException e) {
             LOG.warn("cannot save the vote, trying again: {}", e.getMessage());
-            settleIn(SAVE_AGAIN_MS);
+            cancelTimer();
+            timer = loop.schedule(SAVE_AGAIN_MS, this::settle);
             return false;
         }
     }
@@ -170,11 +171,6 @@ final class RaftNode {
             state.tick(nowMs());
             settle();
         });
-    }
-
-    private void settleIn(long delayMs) {
-        cancelTimer();
-        timer = loop.schedule(delayMs, this::settle);
     }
 
     private void cancelTimer() {
