@@ -9,7 +9,13 @@ import minibroker.election.ElectionTimeouts;
  *
  * @param nodeId  this node, which is one of the voters
  * @param voters  the addresses of all voters by their ids ({@code controller.quorum.voters}); they may be unresolved
- * @param bytesBetweenSnapshots a snapshot is taken after this many bytes of new records; also the size of a segment
+ * @param bytesBetweenSnapshots a snapshot is taken after this many bytes of new records
+ * @param segmentBytes the size of a segment of the log, and so of the largest change
  */
 public record QuorumConfig(int nodeId, SortedMap<Integer, InetSocketAddress> voters, ElectionTimeouts timeouts,
-        int bytesBetweenSnapshots) {}
+        int bytesBetweenSnapshots, int segmentBytes) {
+    /** Creates a quorum that takes one snapshot for each segment. */
+    public QuorumConfig(int nodeId, SortedMap<Integer, InetSocketAddress> voters, ElectionTimeouts timeouts, int segmentBytes) {
+        this(nodeId, voters, timeouts, segmentBytes, segmentBytes);
+    }
+}

@@ -67,7 +67,7 @@ public final class QuorumJournal implements MetadataJournal {
     /** Old records are removed by snapshots only, one segment at a time. */
     private static LogSettings settings(QuorumConfig config) {
         return LogSettings.from(Settings.of(LogSettings.ALL, Map.of()).with("retention.ms", "-1").with("retention.bytes", "-1")
-                .with("internal.segment.bytes", Integer.toString(config.bytesBetweenSnapshots())));
+                .with("internal.segment.bytes", Integer.toString(config.segmentBytes())));
     }
 
     private void settle() {

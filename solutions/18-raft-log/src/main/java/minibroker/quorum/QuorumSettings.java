@@ -29,12 +29,13 @@ public final class QuorumSettings {
                     + "or when no node has won.");
 
     public static final Setting<Integer> BYTES_BETWEEN_SNAPSHOTS = Setting.of("metadata.log.max.record.bytes.between.snapshots",
-            Type.INT, 20 << 20, Range.atLeast(1 << 20),
+            Type.INT, 20 << 20, Range.atLeast(1_024),
             "A snapshot of the metadata is taken after this many bytes of new records.");
 
     public static final List<Setting<?>> ALL =
             List.of(VOTERS, ELECTION_TIMEOUT_MS, FETCH_TIMEOUT_MS, ELECTION_BACKOFF_MAX_MS, BYTES_BETWEEN_SNAPSHOTS);
 
+    private static final int MIN_SEGMENT_BYTES = 1 << 20;
     private static final Pattern VOTER = Pattern.compile("(\\d{1,9})@([^@]+):(\\d{1,5})");
 
     private QuorumSettings() {}
@@ -62,6 +63,6 @@ public final class QuorumSettings {
         }
         return Optional.of(new QuorumConfig(nodeId, voters, new ElectionTimeouts(settings.get(ELECTION_TIMEOUT_MS),
                 settings.get(FETCH_TIMEOUT_MS), settings.get(ELECTION_BACKOFF_MAX_MS)),
-                settings.get(BYTES_BETWEEN_SNAPSHOTS)));
+                settings.get(BYTES_BETWEEN_SNAPSHOTS), Math.max(settings.get(BYTES_BETWEEN_SNAPSHOTS), MIN_SEGMENT_BYTES)));
     }
 }

@@ -1,5 +1,7 @@
 package minibroker.quorum;
 
+import static brokerfromscratch.testkit.check.Expect.expect;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -77,7 +79,8 @@ final class QuorumWorld {
         private void start(SimNode node) throws IOException {
             var settings = LogDirectorySettings.from(Settings.of(LogDirectorySettings.ALL, Map.of()), id, clusterId);
             var logs = LogDirectory.open(node.env(), node.loop(), settings, DerivedStateFactory.NONE);
-            var config = new QuorumConfig(id, voters(), TIMEOUTS, bytesBetweenSnapshots);
+            var segmentBytes = id == 2 ? 1 << 20 : bytesBetweenSnapshots;          // one node has many snapshots in a segment
+            var config = new QuorumConfig(id, voters(), TIMEOUTS, bytesBetweenSnapshots, segmentBytes);
             journal = QuorumJournal.open(logs, codec(), config, node.env(), node.loop());
             metadata = new ClusterMetadata(id, journal);
             metadata.start();
