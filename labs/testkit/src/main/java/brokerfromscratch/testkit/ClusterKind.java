@@ -25,6 +25,14 @@ public enum ClusterKind {
         }
     },
 
+    /** Three mini-brokers in this JVM. All of them use the learner's classes, whichever is elected as the controller. */
+    THREE_IN_JVM("three mini-brokers in this JVM") {
+        @Override
+        public Cluster start(Map<String, String> settings) {
+            return ThreeBrokerCluster.startHere(settings);
+        }
+    },
+
     /** Three mini-brokers in separate processes, which replicate everything. */
     THREE_PROCESSES("three mini-brokers") {
         @Override

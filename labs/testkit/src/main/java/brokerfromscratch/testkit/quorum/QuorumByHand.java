@@ -1,0 +1,163 @@
+package brokerfromscratch.testkit.quorum;
+
+import brokerfromscratch.testkit.check.CheckFailure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import minibroker.quorum.FollowerRules;
+import minibroker.quorum.LeaderState;
+import minibroker.quorum.LogMatch;
+
+/**
+ * Three nodes that follow the rules of layer 18, one move at a time. Each move returns what has happened, in words. An election
+ * is a single move, after which all nodes know the new leader.
+ */
+public final class QuorumByHand {
+    /** The titles of the columns of {@link #toString}. */
+    public static final String HEADING = "%-21s %-21s %s".formatted("node 1", "node 2", "node 3");
+
+    private static final List<Integer> NODES = List.of(1, 2, 3);
+    private static final String NO_LEADER = "there is no leader yet: elect(1)";
+
+    private final boolean isNaive;
+    private final List<MemoryLog> logs = NODES.stream().map(id -> new MemoryLog(0, "")).toList();
+    private final long[] endOffsets = new long[NODES.size()];               // what the naive leader knows
+    private LeaderState state;                                              // what the other leader knows
+    private int leader;
+    private int epoch;
+
+    /** @param isNaive true for leaders that commit whatever a majority has, and do not use {@link LeaderState} */
+    public QuorumByHand(boolean isNaive) {
+        this.isNaive = isNaive;
+    }
+
+    /** Makes a node the leader of the next epoch, unless both others have more complete logs. */
+    public String elect(int node) {
+        var end = log(node).end();
+        if (logs.stream().filter(voter -> end.compareTo(voter.end()) >= 0).count() < 2) {
+            return node + " gets no vote: the other logs are more complete";
+        }
+        leader = node;
+        epoch++;
+        state = isNaive ? null : new LeaderState(node, NODES, end.offset(), 0);
+        Arrays.fill(endOffsets, 0);
+        append("*");
+        return node + " leads epoch " + epoch;
+    }
+
+    /** Lets the leader append a record. */
+    public String write(String value) {
+        if (value.isEmpty() || !value.chars().allMatch(Character::isLetter)) {
+            throw new IllegalArgumentException("a record consists of letters, for example write(\"a\")");
+        }
+        return epoch == 0 ? NO_LEADER : append(value);
+    }
+
+    private String append(String value) {
+        log(leader).write(value + epoch);
+        stored(leader, log(leader).end().offset());
+        return leader + " writes " + value;
+    }
+
+    private void stored(int node, long endOffset) {
+        if (isNaive) {
+            // tag::naive[]
+            endOffsets[node - 1] = endOffset;
+            var onTwoOfThree = Arrays.stream(endOffsets).sorted().toArray()[1];
+            log(leader).commit(onTwoOfThree);
+            // end::naive[]
+        } else {
+            state.stored(node, endOffset);
+            log(leader).commit(state.highWatermark());
+        }
+    }
+
+    /** Lets a follower get one answer, with one record at most. Its next request arrives, too, but is not answered. */
+    public String fetch(int node) {
+        var log = log(node);
+        if (epoch == 0 || node == leader) {
+            return epoch == 0 ? NO_LEADER : node + " is the leader, and does not fetch";
+        }
+        log.finishForce();
+        var rules = new FollowerRules(log, id -> log.load(log(leader), id));
+        var match = request(node, rules);
+        var records = match.kind() == LogMatch.Kind.MATCHING ? log(leader).read(log.end().offset()) : MemoryLog.bytes("");
+        try {
+            rules.follow(match, records, isNaive ? log(leader).committed().size() : state.highWatermark());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        request(node, rules);
+        return node + " fetches: " + match.kind();
+    }
+
+    private LogMatch request(int node, FollowerRules rules) {
+        if (rules.nextFetch().isEmpty()) {
+            log(node).finishForce();
+        }
+        var end = rules.nextFetch().orElseThrow(() -> new CheckFailure("the next fetch of node " + node, "the end of its log",
+                "none", "The disk has finished all its work. Has nextFetch() called force()?"));
+        var match = LogMatch.compare(log(leader), end);
+        if (match.kind() == LogMatch.Kind.MATCHING) {
+            stored(node, end.offset());
+        }
+        return match;
+    }
+
+    /** Lets the leader replace its committed records with a snapshot. */
+    public String snapshot() {
+        if (epoch == 0) {
+            return NO_LEADER;
+        }
+        var committed = log(leader).committed().size();
+        log(leader).takeSnapshot(committed, committed);
+        return leader + " takes a snapshot";
+    }
+
+    /** Lets both followers fetch until they have everything, at most as often as correct rules can need. */
+    public String settle() {
+        if (epoch == 0) {
+            return NO_LEADER;
+        }
+        for (var left = log(leader).end().offset() + epoch + 2; left > 0 && !isSettled(); left--) {
+            NODES.forEach(this::fetch);
+        }
+        return "the followers fetch many times";
+    }
+
+    /** Returns true if each node has committed as many records as the leader has. */
+    public boolean isSettled() {
+        return epoch == 0 || logs.stream().allMatch(log -> log.committed().size() == log(leader).end().offset());
+    }
+
+    /** Returns which committed records are not safe, if there are any. */
+    public Optional<String> damage() {
+        for (int node : NODES) {
+            var committed = log(node).committed();
+            var fact = "node " + node + " has committed " + String.join(" ", committed);
+            if (epoch > 0 && !log(leader).hasOnDisk(committed)) {
+                return Optional.of(fact + ", but the leader has other records");
+            }
+            if (logs.stream().filter(log -> log.hasOnDisk(committed)).count() < 2) {
+                return Optional.of(fact + ", but no majority has that on disk");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private MemoryLog log(int node) {
+        if (!NODES.contains(node)) {
+            throw new IllegalArgumentException("the nodes are 1, 2 and 3");
+        }
+        return logs.get(node - 1);
+    }
+
+    /** Returns the three logs in one line. */
+    @Override
+    public String toString() {
+        return logs.stream().map(log -> "%-21s ".formatted(log)).collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,92 @@
+package brokerfromscratch.testkit.shell;
+
+import brokerfromscratch.testkit.controller.ClusterByHand;
+
+/** Commands for JShell to direct a {@link ClusterByHand}. {@code lab jshell 15} imports them. */
+public final class ControllerCommands {
+    private static final String HELP = """
+        naive()   mine()                        starts three brokers with the naive controller, or with your classes
+        send("a")                               sends a reading with acks=all
+        pause(2)   resume(2)                    broker 2 is silent, or continues
+        seconds(10)                             time passes; the controller fences a broker after more than 9 seconds
+        copy(2)                                 broker 2 copies the leader's log, and is in sync again
+        reboot(2)                               broker 2 restarts before the controller notices anything
+
+        """;
+
+    private static ClusterByHand brokers;
+
+    private ControllerCommands() {}
+
+    /** Prints what can be typed: these commands, and those for real brokers. */
+    public static void help() {
+        System.out.print(HELP);
+        ShellCommands.help();
+    }
+
+    /** Starts three brokers with the controller that loses readings. */
+    public static void naive() {
+        brokers = new ClusterByHand(true);
+        show();
+    }
+
+    /** Starts three brokers with the classes of lab 15. */
+    public static void mine() {
+        brokers = new ClusterByHand(false);
+        show();
+    }
+
+    /** Sends a reading with {@code acks=all}. */
+    public static void send(String reading) {
+        if (!started().send(reading)) {
+            System.out.println("not acknowledged: there is no leader, or an in-sync replica is silent");
+        }
+        show();
+    }
+
+    /** Lets a broker copy the leader's log. */
+    public static void copy(int broker) {
+        if (!started().copy(broker)) {
+            System.out.println("nothing is copied: this broker and a leader must be running");
+        }
+        show();
+    }
+
+    /** Lets a broker be silent. */
+    public static void pause(int broker) {
+        started().pause(broker);
+        show();
+    }
+
+    /** Lets a silent broker continue. */
+    public static void resume(int broker) {
+        started().resume(broker);
+        show();
+    }
+
+    /** Replaces the process of a broker. */
+    public static void reboot(int broker) {
+        started().reboot(broker);
+        show();
+    }
+
+    /** Lets time pass. */
+    public static void seconds(int seconds) {
+        started().seconds(seconds);
+        show();
+    }
+
+    private static ClusterByHand started() {
+        if (brokers == null) {
+            throw new IllegalStateException("there are no brokers yet. Start them: naive() or mine()");
+        }
+        return brokers;
+    }
+
+    private static void show() {
+        System.out.println(brokers);
+        if (!brokers.lost().isEmpty()) {
+            System.out.println("LOST: the leader lacks the acknowledged readings " + brokers.lost());
+        }
+    }
+}
