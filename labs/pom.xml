@@ -27,6 +27,7 @@
     <module>12-word-count</module>
     <module>13-replication</module>
     <module>14-leader-epochs</module>
+    <module>15-controller</module>
     <module>17-raft-election</module>
     <module>20-idempotence</module>
     <module>26-kubernetes</module>

@@ -80,6 +80,7 @@
                 <source>../12-word-count/src/test/java</source>
                 <source>../13-replication/src/test/java</source>
                 <source>../14-leader-epochs/src/test/java</source>
+                <source>../15-controller/src/test/java</source>
                 <source>../17-raft-election/src/test/java</source>
                 <source>../19-high-availability/src/test/java</source>
                 <source>../20-idempotence/src/test/java</source>

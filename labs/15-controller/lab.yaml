@@ -1,0 +1,76 @@
+lab: "15"
+name: controller
+title: Controller
+packageName: minibroker.controller
+minutes: 115
+learn: how a controller notices a silent broker, and replaces leaders without losing a record
+moment: The leader of a partition is killed. Your controller elects another one, and stock clients continue.
+
+steps:
+  - number: 1
+    title: Choose the leader
+    kind: core
+    minutes: 40
+    file: PartitionElection.java
+    member: clean
+    yours: true
+    hints:
+      - level: question
+        text: |
+          Write down the replicas that are both in sync and available. What do you do if the leader is among them?
+          What if it is not? What if there are none?
+      - level: idea
+        text: |
+          In clean(), first compute the in-sync replicas and the leader that the partition should have. Only then compare them
+          with `now`: another leader needs withLeader(), another list alone needs withIsr(), and otherwise nothing changes.
+          unclean() can begin with a call of clean().
+      - level: code
+        text: |
+          clean:      candidates = the members of now.isr() that are available
+                      isr        = candidates, or now.isr() if there are none
+                      leader     = now.leader() if it is a candidate, else the first candidate in now.replicas(), else NOBODY
+          unclean:    if clean(now) has no leader, and a replica r is available: now.withLeader(r, List.of(r)). Else clean(now)
+          preferred:  r = now.replicas().get(0). If r is in sync, available and not the leader: now.withLeader(r, now.isr())
+
+  - number: 2
+    title: Notice the silence
+    kind: core
+    minutes: 15
+    file: BrokerSessions.java
+    member: expired
+    hints:
+      - level: question
+        text: |
+          Which two kinds of brokers are silent all the time, and must not be in your result?
+      - level: idea
+        text: |
+          Skip the controller and the fenced brokers. For each other broker, choose its limit first, and then compare once.
+          Think of a timeout of one second, too.
+      - level: code
+        text: |
+          limit = quorum.isConnected(id) ? timeoutMs : Math.min(timeoutMs, LONGEST_RECONNECT_MS)
+          fence it if id != controllerId && image.isAvailable(id) && quorum.silentMs(id) > limit
+
+  - number: 3
+    title: Let a broker come back
+    kind: core
+    minutes: 20
+    file: BrokerRegistration.java
+    member: join
+    hints:
+      - level: question
+        text: |
+          One of the two methods begins a registration, and the other one ends one. Which broker epoch does each of them name?
+      - level: idea
+        text: |
+          Each method makes one record about the broker. LeaderElection.after() adds the records about partitions, so you need
+          no loop. At the very first start, image.broker(brokerId) is empty in both methods.
+      - level: code
+        text: |
+          join:   epoch = image.broker(brokerId).map(earlier -> earlier.epoch() + 1).orElse(0L), in a RegisterBrokerRecord
+          leave:  List.of() unless image.isAvailable(brokerId). Else a BrokerRegistrationChangeRecord with the current epoch
+          both:   return LeaderElection.after(List.of(record), image, uncleanAllowed)
+
+breaks:
+  main: minibroker.controller.ItBreaks
+  mistake: null

@@ -1,0 +1,24 @@
+package minibroker.controller;
+
+import static minibroker.runtime.TodoError.todo;
+
+import java.util.List;
+import minibroker.metadata.MetadataImage;
+
+/**
+ * Decides which brokers have been silent for too long. Such a broker may be dead, slow or cut off, and the controller cannot tell
+ * which. So it fences the broker, which is safe in all three cases. Kafka: {@code BrokerHeartbeatManager}.
+ *
+ * @param quorum       knows when each of the other brokers has sent its last request
+ * @param controllerId the broker on which this runs. It sends no requests to itself
+ * @param timeoutMs    {@code broker.session.timeout.ms}
+ */
+public record BrokerSessions(Controller.Quorum quorum, int controllerId, int timeoutMs) {
+    /** How long a broker without a connection may be silent at most. Kafka always waits for the complete timeout. */
+    public static final int LONGEST_RECONNECT_MS = 3_000;
+
+    /** Returns the ids of the brokers that must be fenced now, in any order. */
+    public List<Integer> expired(MetadataImage image) {
+        throw todo("Lab 15, step 2: which brokers can be fenced at all, and how long may each of them be silent?");
+    }
+}

@@ -1,0 +1,111 @@
+package minibroker.controller;
+
+import static brokerfromscratch.testkit.check.Expect.expect;
+
+import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.Step;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import minibroker.metadata.MetadataImage;
+import minibroker.metadata.MetadataRecord.BrokerRegistrationChangeRecord;
+import minibroker.metadata.MetadataRecord.RegisterBrokerRecord;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@Step(2)
+@DisplayName("Notice the silence")
+class SessionsCheck implements Controller.Quorum {
+    private static final int CONTROLLER = 200;
+
+    private final Map<Integer, Long> silentMs = new TreeMap<>();
+    private final Set<Integer> closed = new TreeSet<>();
+    private MetadataImage image = MetadataImage.EMPTY;
+
+    @Test
+    @DisplayName("every broker that was silent for longer than the timeout is fenced")
+    @Must("silent")
+    void timeout() {
+        silent(0, 6_001);
+        silent(5, 5_999);
+        silent(7, 20);
+        silent(300, 1L << 32);
+        expectFenced(6_000, List.of(0, 300),
+            "A broker with a connection gets all of timeoutMs. Several brokers can fail together, and a silence is a long.");
+        expectFenced(6_001, List.of(300), "A silence of exactly timeoutMs is not longer than the timeout.");
+    }
+
+    @Test
+    @DisplayName("a broker without a connection gets three seconds")
+    @Must("closed")
+    void closedConnection() {
+        silent(1, 3_001);
+        silent(2, 3_000);
+        silent(3, 5);
+        silent(4, 3_001);
+        silent(5, 20_000);
+        closed.addAll(List.of(1, 2, 3, 5));
+        expectFenced(9_000, List.of(1, 5),
+            "A closed connection alone proves nothing: wait for more than LONGEST_RECONNECT_MS. Name each broker once.");
+    }
+
+    @Test
+    @DisplayName("a closed connection never makes the wait longer")
+    @Must("closed")
+    void shortTimeout() {
+        silent(1, 1_500);
+        silent(2, 900);
+        closed.addAll(List.of(1, 2));
+        expectFenced(1_000, List.of(1), "This timeout is shorter than three seconds, and applies to every broker.");
+    }
+
+    @Test
+    @DisplayName("the controller does not fence itself")
+    @Must("spare")
+    void itself() {
+        silent(CONTROLLER, 60_000);
+        silent(300, 60_000);
+        var why = "Broker 200 is the controller. It sends no requests to itself, but it is running this code.";
+        expectFenced(9_000, List.of(300), why);
+        closed.add(CONTROLLER);
+        expectFenced(9_000, List.of(300), why);
+    }
+
+    @Test
+    @DisplayName("a broker is fenced only once")
+    @Must("spare")
+    void once() {
+        List.of(1, 2, 3).forEach(id -> silent(id, 60_000));
+        closed.add(2);
+        image = image.with(new BrokerRegistrationChangeRecord(1, 4, true)).with(new BrokerRegistrationChangeRecord(2, 4, true));
+        expectFenced(9_000, List.of(3), "Brokers 1 and 2 are fenced already. The metadata log would grow twice a second.");
+    }
+
+    private void silent(int broker, long ms) {
+        image = image.with(new RegisterBrokerRecord(broker, 4, Map.of(), null));
+        silentMs.put(broker, ms);
+    }
+
+    private void expectFenced(int timeoutMs, List<Integer> brokers, String suspicion) {
+        var expired = new BrokerSessions(this, CONTROLLER, timeoutMs).expired(image);
+        expect("the brokers to fence with timeoutMs %d, silentMs %s, and no connection to %s"
+            .formatted(timeoutMs, silentMs, closed), expired.stream().sorted().toList()).toBe(brokers, suspicion);
+    }
+
+    @Override
+    public boolean isController() {
+        return true;
+    }
+
+    @Override
+    public long silentMs(int brokerId) {
+        return silentMs.getOrDefault(brokerId, Long.MAX_VALUE);
+    }
+
+    @Override
+    public boolean isConnected(int brokerId) {
+        return !closed.contains(brokerId);
+    }
+}

@@ -1,0 +1,8 @@
+seen: "an unclean election whenever the leader is fenced"
+step: 1
+file: PartitionElection.java
+replace: "clean.leader() == LeaderElection.NOBODY"
+with: "!isAvailable.test(now.leader())"
+caughtBy: PartitionElectionCheck.onlyIfNeeded
+message: "Try a clean election first"
+breaks: "In sync. Only an in-sync replica becomes the leader, unless the topic allows an unclean election."
