@@ -29,6 +29,7 @@
     <module>14-leader-epochs</module>
     <module>15-controller</module>
     <module>17-raft-election</module>
+    <module>18-raft-log</module>
     <module>20-idempotence</module>
     <module>26-kubernetes</module>
   </modules>

@@ -82,6 +82,7 @@
                 <source>../14-leader-epochs/src/test/java</source>
                 <source>../15-controller/src/test/java</source>
                 <source>../17-raft-election/src/test/java</source>
+                <source>../18-raft-log/src/test/java</source>
                 <source>../19-high-availability/src/test/java</source>
                 <source>../20-idempotence/src/test/java</source>
                 <source>../26-kubernetes/src/test/java</source>

@@ -1,0 +1,63 @@
+package minibroker.quorum;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import brokerfromscratch.testkit.Clients;
+import brokerfromscratch.testkit.Cluster;
+import brokerfromscratch.testkit.ClusterKind;
+import brokerfromscratch.testkit.ClusterTest;
+import brokerfromscratch.testkit.MiniBrokerOnly;
+import brokerfromscratch.testkit.check.Moment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@Moment
+@MiniBrokerOnly("only mini-broker runs in this JVM")
+@ClusterTest(on = ClusterKind.THREE_IN_JVM, settings = "metadata.log.max.record.bytes.between.snapshots=1024")
+@DisplayName("Three brokers run your classes")
+class MomentCheck {
+    private static final int SHIPS = 12;
+
+    @Test
+    @DisplayName("a node with an empty disk starts from a snapshot, and no topic is lost when the leader is killed")
+    void newNode(Cluster cluster, Clients clients) throws Exception {
+        var leader = clients.controller();
+        var replaced = leader % 3 + 1;
+        var third = replaced % 3 + 1;
+        cluster.stop(replaced);
+        Utils.delete(cluster.dataOf(replaced).toFile());
+        System.out.printf("Node %d leads the quorum. Node %d is stopped, and all its files are deleted.%n", leader, replaced);
+
+        var admin = clients.admin();
+        var ships = IntStream.rangeClosed(1, SHIPS).mapToObj(number -> "ship-" + number).toList();
+        admin.createTopics(ships.stream().map(name -> new NewTopic(name, Map.of(0, List.of(third)))).toList()).all().get();
+        var taken = await().until(() -> snapshots(cluster, leader), names -> !names.isEmpty());
+        System.out.printf("A stock Admin creates %d topics, and two of three nodes commit them.%n", SHIPS);
+        System.out.println("The leader replaces the beginning of its log with a snapshot: " + taken);
+
+        cluster.restart(replaced);
+        assertThat(snapshots(cluster, replaced)).as("the snapshots of the new node").isNotEmpty();
+        System.out.printf("Node %d starts with nothing, and loads it: %s%n", replaced, snapshots(cluster, replaced));
+
+        cluster.kill(leader);
+        await().ignoreExceptions().until(() -> List.of(replaced, third).contains(clients.controller()));
+        clients.createTopic("alarms", 1, List.of(replaced));
+        await().untilAsserted(() -> assertThat(admin.listTopics().names().get()).containsAll(ships).contains("alarms"));
+        System.out.printf("Node %d is killed. Nodes %d and %d have all %d topics, and commit one more.%n",
+            leader, replaced, third, SHIPS);
+    }
+
+    private static List<String> snapshots(Cluster cluster, int node) throws IOException {
+        try (var files = Files.list(cluster.dataOf(node).resolve("__cluster_metadata-0"))) {
+            return files.map(file -> file.getFileName().toString()).filter(name -> name.endsWith(".checkpoint")).toList();
+        }
+    }
+}

@@ -1,0 +1,9 @@
+seen: "<= in place of <"
+step: 2
+file: LogMatch.java
+replace: "followerEnd.offset() < log"
+with: "followerEnd.offset() <= log"
+caughtBy: LogMatchCheck.afterSnapshot
+message: "load it for ever"
+breaks: "Progress. A follower that keeps fetching gets all records of its leader, and commits them."
+evidence: "Node 3 gets SNAPSHOT again and again, and never a record."

@@ -1,0 +1,8 @@
+seen: "only the leader's end of the epoch is used"
+step: 3
+file: FollowerRules.java
+replace: "Math.min(ours.offset(), match.end().offset())"
+with: "match.end().offset()"
+caughtBy: FollowerCheck.truncates
+message: "epoch 1 ends earlier"
+breaks: "Progress. A follower that keeps fetching gets all records of its leader, and commits them."
