@@ -47,7 +47,7 @@ steps:
           controller, which wrote one. Whose log is longer? Whose log must survive?
       - level: idea
         text: |
-          The epoch of the last record says who wrote it. A controller of a later epoch had all records that a majority has stored.
+          The epoch of the last record says who wrote it. A controller of a later epoch had all decisions that counted by then.
           So compare the epochs first, and the offsets only if the epochs are equal.
       - level: code
         text: |
