@@ -42,7 +42,8 @@ public final class PartitionElection {
         // lesson::step1[todo="which replicas are still in sync, and which of them leads?"]
         var candidates = now.isr().stream().filter(isAvailable::test).toList();
         var isr = candidates.isEmpty() ? now.isr() : candidates;
-        var leader = candidates.contains(now.leader()) ? now.leader() : first(now.replicas(), candidates::contains);
+        var leader = candidates.contains(now.leader())
+                ? now.leader() : first(now.replicas(), candidates::contains);
         if (leader != now.leader()) {
             return now.withLeader(leader, isr);
         }

@@ -57,8 +57,10 @@ public final class LeaderState {
     // tag::stored[]
     public void stored(int nodeId, long endOffset) {
         // lesson::step1[todo="remember how far the log of this node reaches"]
-        voters.computeIfPresent(nodeId, (id, old) -> new Voter(endOffset, old.lastRequestMs()));
-        var longestFirst = voters.values().stream().map(Voter::endOffset).sorted(Comparator.reverseOrder()).toList();
+        voters.computeIfPresent(nodeId,
+                (id, old) -> new Voter(endOffset, old.lastRequestMs()));
+        var longestFirst = voters.values().stream().map(Voter::endOffset)
+                .sorted(Comparator.reverseOrder()).toList();
         long onMajority = longestFirst.get(voters.size() / 2);
         if (onMajority > epochStartOffset) {
             highWatermark = Math.max(highWatermark, onMajority);

@@ -163,9 +163,9 @@ public final class ClusterByHand {
     @Override
     public String toString() {
         var now = partition();
-        var brokers = BROKERS.stream().map(id -> "%d: %-13s".formatted(id,
+        var brokers = BROKERS.stream().map(id -> "%d: %-11s".formatted(id,
                 logs.get(id) + (!image.isAvailable(id) ? " fenced" : isRunning(id) ? "" : " silent")));
-        return "%-9s  epoch %d  isr %-9s   %s".formatted(now.leader() < 0 ? "no leader" : "leader " + now.leader(),
+        return "%-9s epoch %d  isr %-9s  %s".formatted(now.leader() < 0 ? "no leader" : "leader " + now.leader(),
                 now.leaderEpoch(), now.isr(), brokers.collect(Collectors.joining(" "))).strip();
     }
 }
