@@ -28,8 +28,10 @@
     <module>12-word-count</module>
     <module>13-replication</module>
     <module>14-leader-epochs</module>
+    <module>15-controller</module>
     <module>16-zookeeper</module>
     <module>17-raft-election</module>
+    <module>18-raft-log</module>
     <module>20-idempotence</module>
     <module>21-transactions</module>
     <module>22-read-committed</module>
