@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -52,7 +51,9 @@ class TeachingTest {
     @DisplayName("asks three questions at the end of each lab")
     void debriefs() throws IOException {
         var page = Files.readString(PAGE);
-        for (var lab : List.of("00", "01", "02", "03", "04", "05", "06", "07", "08", "09", "11", "12", "13", "14", "17", "20", "26")) {
+        var labs = Sources.of(ROOT).course().chapters().stream().map(chapter -> chapter.folder())
+            .filter(folder -> Files.exists(ROOT.resolve("labs/" + folder + "/lab.yaml"))).map(folder -> folder.substring(0, 2));
+        for (var lab : labs.toList()) {
             var questions = page.split("\\[\\[debrief-" + lab + "]]")[1].split("\\[\\[")[0];
             assertThat(questions.lines().filter(line -> line.startsWith(". "))).as(lab).hasSize(3);
         }
