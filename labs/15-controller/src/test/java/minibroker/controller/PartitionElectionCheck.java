@@ -107,6 +107,8 @@ class PartitionElectionCheck {
         preferred(partition(0, 0, 200, 300), 300, 0, 200).is(300, List.of(0, 200, 300),
             "The preferred leader is the first of replicas(). The old leader has all records, and stays in sync.");
         preferred(partition(0, 0, 300), 300, 0, 200).is(300, List.of(0, 300), "The in-sync replicas do not change.");
+        preferred(partition(0, 0, 200, 300), 300, 0).is(300, List.of(0, 200, 300),
+            "preferred() changes only the leader. Removing broker 200 is the job of clean().");
         preferred(partition(200, 0, 200), 300, 0, 200).is(200, List.of(0, 200),
             "Broker 300 is back, but has not caught up yet. No other replica is preferred.");
         preferred(partition(NOBODY, 300), 0, 200).is(NOBODY, List.of(300), "Broker 300 is in sync, but fenced.");

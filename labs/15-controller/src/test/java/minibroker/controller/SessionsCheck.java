@@ -53,7 +53,7 @@ class SessionsCheck implements Controller.Quorum {
 
     @Test
     @DisplayName("a closed connection never makes the wait longer")
-    @Must("closed")
+    @Must("silent")
     void shortTimeout() {
         silent(1, 1_500);
         silent(2, 900);

@@ -3,6 +3,7 @@ package minibroker.zookeeper;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.zookeeper.SteppedClient;
 import java.util.ArrayList;
@@ -65,7 +66,8 @@ class ControllerElectionCheck {
         var epoch = shell.read(Nodes.CONTROLLER_EPOCH);
         expect("the version of /controller_epoch", epoch.version()).toBe(7,
             "It was 6. The winner sets this node once, and the losers must not change it.");
-        expect("the text of /controller_epoch", epoch.text()).toBe("7", "The text is the new epoch, for people who read it.");
+        expect("the text of /controller_epoch", epoch.text()).toBe("7",
+            "The text is the new epoch: the version() that you have read, plus 1. Nodes.epochIn works only for /controller.");
         expect("the epoch in /controller", Nodes.epochIn(shell.read(Nodes.CONTROLLER))).toBe(7, "The winner has the new epoch.");
     }
 
@@ -146,6 +148,21 @@ class ControllerElectionCheck {
         old.settled();
         expect("epoch() at each call of onElected", won).toBe(List.of(1, 2, 3, 4), "Broker 7 won the last two elections in new "
             + "sessions, which have new ids. Call onElected once for each win, after you have stored the epoch.");
+    }
+
+    @Test
+    @DisplayName("a controller gives up its epoch as soon as it finds that its node is missing")
+    @Review
+    void missing() {
+        var alone = new Candidate(7).settled();
+        shell.write(Op.delete(Nodes.CONTROLLER));
+        var epochs = new ArrayList<Integer>();
+        for (int i = 0; i < MOST_ROUND_TRIPS; i++) {
+            alone.client.step();
+            epochs.add(alone.epoch());
+        }
+        expect("epoch() after each round trip since /controller was deleted", epochs).toSatisfy(epochs.contains(Nodes.NO_EPOCH),
+            "NO_EPOCH (-1) before the next win", "A missing node is not yours either. Forget the epoch before you try again.");
     }
 
     @Test

@@ -90,7 +90,7 @@ class FollowerCheck {
 
     @Test
     @DisplayName("three nodes agree after random elections, fetches and snapshots")
-    @Must("disk")
+    @Must("append")
     void randomMoves() {
         Stories.check(RandomMoves.RUNS, new RandomMoves());
     }
