@@ -92,9 +92,10 @@ public final class StateSnapshots {
         }
     }
 
+    /** The CRC of no bytes is 0. Here it is -1, because a power loss can leave four zeros of any snapshot. */
     private static int crc(ByteBuffer content) {
         var crc = new CRC32C();
         crc.update(content.duplicate());
-        return (int) crc.getValue();
+        return content.hasRemaining() ? (int) crc.getValue() : -1;
     }
 }

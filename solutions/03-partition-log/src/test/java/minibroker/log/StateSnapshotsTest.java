@@ -63,4 +63,16 @@ class StateSnapshotsTest {
     void otherStates() {
         assertThat(new StateSnapshots(storage, "readings-0", ".epochs").latest(1_000)).isEmpty();
     }
+
+    @Test
+    @DisplayName("of an empty state differ from the four zeros that a power loss can leave")
+    void zeros() throws IOException {
+        var aborted = new StateSnapshots(storage, "readings-0", ".aborted");
+        aborted.save(10, ByteBuffer.allocate(0));
+        var file = storage.open("readings-0/00000000000000000020.aborted");
+        file.append(ByteBuffer.allocate(Integer.BYTES));
+        file.release();
+
+        assertThat(aborted.latest(20)).contains(new StateSnapshots.Snapshot(10, ByteBuffer.allocate(0)));
+    }
 }
