@@ -1,7 +1,5 @@
 package minibroker.quorum;
 
-import static brokerfromscratch.testkit.check.Expect.expect;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
