@@ -27,6 +27,8 @@ import org.apache.kafka.common.resource.ResourceType;
 /** Answers ListTransactions and DescribeTransactions, which show tools the state of the coordinator (KIP-664). */
 public final class TransactionAdminHandler {
     private static final int MAX_PATTERN_LENGTH = 1_000;
+    private static final int MAX_EXPANDED_LENGTH = 500_000;
+    private static final Pattern REPETITION = Pattern.compile("(\\d+),?\\}");
     private static final List<String> STATES_OF_KAFKA_ONLY = List.of("Dead", "PrepareEpochFence");
 
     private final Clock clock;
@@ -59,13 +61,23 @@ public final class TransactionAdminHandler {
     }
 
     /** Uses RE2, as Kafka does: with {@code java.util.regex}, a pattern could block the event loop for hours. */
-    private static Optional<Predicate<String>> compile(String pattern) {
+    static Optional<Predicate<String>> compile(String pattern) {
         try {
-            return pattern.length() > MAX_PATTERN_LENGTH ? Optional.empty()
+            return pattern.length() > MAX_PATTERN_LENGTH || expandedLength(pattern) > MAX_EXPANDED_LENGTH ? Optional.empty()
                     : Optional.of(pattern.isEmpty() ? id -> true : Pattern.compile(pattern)::matches);
         } catch (PatternSyntaxException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns an upper bound. RE2 copies what is repeated, so {@code ((a{999}){999}){999}} would fill the heap. */
+    private static double expandedLength(String pattern) {
+        double length = pattern.length();
+        var counts = REPETITION.matcher(pattern);
+        while (counts.find()) {
+            length *= Math.max(1, Double.parseDouble(counts.group(1)));
+        }
+        return length;
     }
 
     private static boolean isState(String name) {
