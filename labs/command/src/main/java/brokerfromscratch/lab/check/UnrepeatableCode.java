@@ -57,11 +57,18 @@ final class UnrepeatableCode extends TreePathScanner<Void, Void> {
     @Override
     public Void visitVariable(VariableTree variable, Void none) {
         var modifiers = variable.getModifiers().getFlags();
-        if (getCurrentPath().getParentPath().getLeaf() instanceof ClassTree && modifiers.contains(Modifier.STATIC)
+        if (getCurrentPath().getParentPath().getLeaf() instanceof ClassTree owner && modifiers.contains(Modifier.STATIC)
+                && !isEnumConstant(variable, owner)
                 && (!modifiers.contains(Modifier.FINAL) || isEmpty(variable.getInitializer()))) {
             add(variable, "the static field `" + variable.getName() + "` keeps its content when the next check begins");
         }
         return super.visitVariable(variable, none);
+    }
+
+    /** The parser turns it into a static field with a new object of the enum. */
+    private static boolean isEnumConstant(VariableTree field, ClassTree owner) {
+        return owner.getKind() == Tree.Kind.ENUM && field.getInitializer() instanceof NewClassTree created
+            && owner.getSimpleName().contentEquals(created.getIdentifier().toString());
     }
 
     /** True for {@code new HashMap<>()} and {@code new int[3]}, but not for constants. */
