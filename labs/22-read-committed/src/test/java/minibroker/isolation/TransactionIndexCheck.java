@@ -99,6 +99,15 @@ class TransactionIndexCheck {
     }
 
     @Test
+    @DisplayName("the transaction that began first stops consumers, in whatever order the markers are")
+    @Must("replicated")
+    void markersInAnotherOrder() {
+        log.append("- A B C B:commit A:commit C:commit");
+        expectStable(4, 1, "No marker is replicated. B ended first, but A began first. Compare the first offsets of all three.");
+        expectStable(6, 3, "The markers of B and A are replicated now, so only C is left.");
+    }
+
+    @Test
     @DisplayName("several transactions of one producer can wait for the high watermark")
     @Must("replicated")
     void severalOfOneProducer() {

@@ -59,6 +59,17 @@ class AveragesCheck {
     }
 
     @Test
+    @DisplayName("only the store decides whether a reading was counted before")
+    @Must("average-once")
+    void keepsStateInStore() {
+        var program = topology(10);
+        averagesOf(program, "c-1 10:00 -18");
+        averagesOf(program, "c-1 10:20 -8", "c-1 10:00 -18").toEndWith(Map.of("c-1" + TEN, -13.0),
+            "The program started again with an empty store, so the reading of 10:00 must count again. Do you keep times in a "
+                + "collection of your own? Only the store is restored after a failure, so use hour.times().");
+    }
+
+    @Test
     @DisplayName("an older reading that was not counted before is counted, also with the same temperature")
     @Must("average-once")
     void acceptsOutOfOrder() {
@@ -85,7 +96,11 @@ class AveragesCheck {
     }
 
     private static StreamOutput averagesOf(int graceMinutes, String... readings) {
-        try (var driver = new StreamDriver("fleet", topology(graceMinutes))) {
+        return averagesOf(topology(graceMinutes), readings);
+    }
+
+    private static StreamOutput averagesOf(Topology program, String... readings) {
+        try (var driver = new StreamDriver("fleet", program)) {
             return Voyage.send(driver, readings).texts(ReadingsApplication.AVERAGES)
                 .ifNothing("Write each change of the table, without waiting for the end of the hour.")
                 .ifWrongKey("A window is one hour long, and Hour.key(...) makes the key from the container and its window.");
