@@ -16,7 +16,8 @@ import org.apache.kafka.common.TopicPartition;
  */
 public final class ExactlyOnce implements Delivery {
     /**
-     * Ends the transaction that an earlier process with the same {@code transactional.id} has left open.
+     * Prepares the producer for transactions. This also ends a transaction that an earlier process with the same
+     * {@code transactional.id} has left open.
      *
      * @param producer a new producer with a {@code transactional.id}
      * @param consumer the member of the group that reads the input
@@ -31,7 +32,7 @@ public final class ExactlyOnce implements Delivery {
         throw todo("Lab 25, step 1: send the record in a transaction");
     }
 
-    /** Commits these offsets together with the records that were sent since the last commit, if there are any. */
+    /** Commits these offsets together with the records that were sent since the last commit, even if there are none. */
     @Override
     public void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
         throw todo("Lab 25, step 1: commit the records and the offsets together");

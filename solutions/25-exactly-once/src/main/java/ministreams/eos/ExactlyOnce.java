@@ -20,7 +20,8 @@ public final class ExactlyOnce implements Delivery {
     // end::step1
 
     /**
-     * Ends the transaction that an earlier process with the same {@code transactional.id} has left open.
+     * Prepares the producer for transactions. This also ends a transaction that an earlier process with the same
+     * {@code transactional.id} has left open.
      *
      * @param producer a new producer with a {@code transactional.id}
      * @param consumer the member of the group that reads the input
@@ -42,7 +43,7 @@ public final class ExactlyOnce implements Delivery {
         // end::step1
     }
 
-    /** Commits these offsets together with the records that were sent since the last commit, if there are any. */
+    /** Commits these offsets together with the records that were sent since the last commit, even if there are none. */
     @Override
     public void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
         // lesson::step1[todo="commit the records and the offsets together"]
