@@ -45,6 +45,7 @@ import minibroker.transaction.Leaders;
 import minibroker.transaction.MarkerSender;
 import minibroker.transaction.MarkerWriter;
 import minibroker.transaction.PendingOffsets;
+import minibroker.transaction.StableOffsetsHandler;
 import minibroker.transaction.TransactionAdminHandler;
 import minibroker.transaction.TransactionCoordinator;
 import minibroker.transaction.TransactionHandler;
@@ -178,7 +179,7 @@ final class ClientRequests {
                 .put(ApiKeys.DESCRIBE_GROUPS, admin::describe)
                 .put(ApiKeys.DELETE_GROUPS, admin::delete)
                 .put(ApiKeys.OFFSET_COMMIT, commits::commit)
-                .put(ApiKeys.OFFSET_FETCH, commits::fetch)
+                .put(ApiKeys.OFFSET_FETCH, new StableOffsetsHandler(metadata::image, groups, pending, commits::fetch))
                 .put(ApiKeys.OFFSET_DELETE, commits::delete);
         return new Groups(log, groups, pending, commits);
     }

@@ -1,0 +1,43 @@
+package minibroker.transaction;
+
+import java.util.List;
+import java.util.function.Supplier;
+import minibroker.group.GroupCoordinator;
+import minibroker.metadata.MetadataImage;
+import minibroker.wire.ApiContext;
+import minibroker.wire.ApiHandler;
+import minibroker.wire.Responder;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.OffsetFetchRequest;
+
+/**
+ * Answers an OffsetFetch with {@code requireStable} only if this broker is still the coordinator. One that was cut off and
+ * replaced has old offsets, and a program that continued there would repeat committed transactions.
+ *
+ * <p>The proof is a committed record, so it is made only where it is needed: in a cluster that uses transactions, for a group
+ * without members. The commits of members are fenced by their generation.
+ */
+public record StableOffsetsHandler(Supplier<MetadataImage> image, GroupCoordinator groups, PendingOffsets offsets,
+        ApiHandler next) implements ApiHandler {
+
+    @Override
+    public void handle(ApiContext context, AbstractRequest body, Responder reply) {
+        Answers.<String, Errors>collect(inDoubt((OffsetFetchRequest) body), offsets::confirmCoordinator, errors -> {
+            if (errors.values().stream().allMatch(Errors.NONE::equals)) {
+                next.handle(context, body, reply);
+            } else {
+                reply.reply(body.getErrorResponse(0, Errors.NOT_COORDINATOR.exception()));
+            }
+        });
+    }
+
+    private List<String> inDoubt(OffsetFetchRequest request) {
+        if (!request.requireStable() || image.get().brokers().size() == 1
+                || image.get().topic(TransactionSettings.TOPIC).isEmpty()) {
+            return List.of();
+        }
+        return request.groups().stream().map(group -> group.groupId()).filter(id -> groups.availability(id) == Errors.NONE)
+                .filter(id -> groups.find(id).map(group -> group.metadata().members().isEmpty()).orElse(true)).toList();
+    }
+}
