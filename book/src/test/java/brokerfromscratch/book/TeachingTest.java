@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 class TeachingTest {
     private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
     private static final Path PAGE = ROOT.resolve("book/teaching.adoc");
-    private static final Pattern COMMAND = Pattern.compile("`\\./lab ([a-z]+)\\b([^`]*)`");
+    private static final Pattern COMMAND = Pattern.compile("`\\./lab ([a-z][a-z-]*)\\b([^`]*)`");
 
     private final TeachingSteps steps = new TeachingSteps(ROOT);
 
