@@ -32,7 +32,9 @@ class PrintedTest {
     private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
     private static final Path WORK = ROOT.resolve("book/target/printed");
     private static final boolean UPDATE = !System.getProperty("book.update", "no").equals("no");
-    private static final Pattern ONLY = Pattern.compile(System.getProperty("book.only", ""));
+    /** All pages take five minutes, so the build runs the front pages, the lab with which most people begin, and a cluster. */
+    private static final String IN_THE_BUILD = "^README|^book/(?!chapters)|02-segments|19-high-availability";
+    private static final Pattern ONLY = Pattern.compile(System.getProperty("book.only", IN_THE_BUILD));
 
     private static final Pattern FAILED =
         Pattern.compile("(?m)^\\| {2}(Error:|Exception |State engine terminated|.* cannot be (invoked|instantiated|referenced))");
@@ -53,8 +55,14 @@ class PrintedTest {
         explorations = submit(explorationFiles(), forExplorations,
             file -> new Shell(ROOT, WORK, packageOf(file)).play(Files.readString(ROOT.resolve(file))));
         forLab = Executors.newSingleThreadExecutor();
-        var sandbox = forLab.submit(() -> SandboxRepository.copyOf(ROOT, WORK.resolve("sandbox")));
+        var sandbox = forLab.submit(() -> SandboxRepository.copyOf(ROOT, WORK.resolve("sandbox"), chosenLabs()));
         sessions = submit(pagesWith(Block.Kind.session), forLab, page -> sandbox.get().answers(exchanges(page, Block.Kind.session)));
+    }
+
+    private static List<String> chosenLabs() throws IOException {
+        return explorationFiles().filter(file -> ONLY.matcher(Sources.slashes(file)).find())
+            .filter(file -> Files.exists(ROOT.resolve(file).resolveSibling("lab.yaml")))
+            .map(file -> file.getName(1).toString().substring(0, 2)).toList();
     }
 
     @AfterAll

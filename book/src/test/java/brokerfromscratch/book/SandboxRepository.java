@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * A copy of the repository with fresh starters, for the {@code lab} commands that a page prints. So they show what a new reader
@@ -28,14 +29,15 @@ final class SandboxRepository {
         this.root = root;
     }
 
-    static SandboxRepository copyOf(Path repository, Path into) throws IOException, InterruptedException {
+    /** @param labs the numbers of the labs that get fresh starters; all if it is empty */
+    static SandboxRepository copyOf(Path repository, Path into, List<String> labs) throws IOException, InterruptedException {
         Trees.delete(into);
         for (var part : List.of("solutions", "mini-broker", "labs", "book/chapters")) {
             copy(repository.resolve(part), into.resolve(part));
         }
         Files.createDirectories(into.resolve("target/lab"));
         var sandbox = new SandboxRepository(into);
-        var starters = sandbox.lab(List.of("author", "starters"));
+        var starters = sandbox.lab(Stream.concat(Stream.of("author", "starters"), labs.stream()).toList());
         if (starters.exitCode() != 0) {
             throw new IllegalStateException("lab author starters: " + String.join("\n", starters.output()));
         }
