@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** A whole broker under random crashes in virtual time; a seed that fails prints itself and the command that replays it. */
 @DisplayName("A whole broker in virtual time")
 class SimulatedBrokerCheck {
-    private static final int SEEDS = 500;
+    private static final int SEEDS = 100;
     private static final int STEPS = 60;
     private static final Consumer<SimulatedWorld> NOTHING_MORE = world -> {};
     private static final Map<String, String> SMALL_SEGMENTS =

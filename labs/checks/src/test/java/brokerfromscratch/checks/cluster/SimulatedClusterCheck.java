@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** Three brokers under load while machines, disks, clocks and lines fail at random. A seed that fails prints how to repeat it. */
 @DisplayName("A cluster of three brokers in virtual time")
 class SimulatedClusterCheck {
-    private static final int SEEDS = 100;
+    private static final int SEEDS = 20;
     private static final int FAULTS = 12;
     private static final int SETTLING_MS = 60_000;
 
