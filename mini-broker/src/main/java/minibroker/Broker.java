@@ -77,6 +77,9 @@ public final class Broker {
     private final Partitions partitions;
     private final LogCleaner cleaner;
     private final List<Transport.Listening> listening = new ArrayList<>();
+    private ParsedSettings parsed;
+
+    private record ParsedSettings(MetadataImage image, String topic, LogSettings settings) {}
 
     /**
      * Starts a broker. It locks the data directory, reads the metadata, recovers the logs, opens the listeners, and registers
@@ -227,8 +230,13 @@ public final class Broker {
         return Runtime.getRuntime().maxMemory() / 8;
     }
 
+    /** Remembers its last result, because a start asks once for each partition of a topic. */
     private LogSettings logSettings(String topic) {
-        return LogSettings.from(config.configuration().topic(metadata.image(), topic));
+        var image = metadata.image();
+        if (parsed == null || parsed.image() != image || !parsed.topic().equals(topic)) {
+            parsed = new ParsedSettings(image, topic, LogSettings.from(config.configuration().topic(image, topic)));
+        }
+        return parsed.settings();
     }
 
     /** Returns whether a topic prefers a leader that lacks records to none. */

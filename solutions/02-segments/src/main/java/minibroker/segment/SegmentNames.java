@@ -1,6 +1,5 @@
 package minibroker.segment;
 
-import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
@@ -21,7 +20,8 @@ public final class SegmentNames {
 
     /** Returns the name of a file. For example, {@code of(42, LOG)} is {@code 00000000000000000042.log}. */
     public static String of(long baseOffset, String suffix) {
-        return String.format(Locale.ROOT, "%020d%s", baseOffset, suffix);
+        var digits = Long.toString(baseOffset);            // String.format took a seventh of a start with many partitions
+        return "0".repeat(20 - digits.length()) + digits + suffix;
     }
 
     /** Returns the base offset in the name of a segment's file with any suffix, or empty for other names. */
