@@ -52,8 +52,15 @@ final class ResponseFrame implements OutgoingFrame {
 
     /** The records of a Fetch response are in files, not on the heap. */
     private static long recordBytes(AbstractResponse response) {
-        return !(response instanceof FetchResponse fetch) ? 0 : fetch.data().responses().stream()
-                .flatMap(topic -> topic.partitions().stream()).mapToLong(FetchResponse::recordsSize).sum();
+        var bytes = 0L;
+        if (response instanceof FetchResponse fetch) {
+            for (var topic : fetch.data().responses()) {
+                for (var partition : topic.partitions()) {
+                    bytes += FetchResponse.recordsSize(partition);
+                }
+            }
+        }
+        return bytes;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package minibroker.fetch;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -95,12 +96,15 @@ public final class FetchHandler implements ApiHandler, PartitionListener {
             return;
         }
         var asked = asked(context, request);
-        if (request.isFromFollower()) {
-            asked.forEach(each -> noteProgress(request, each));
+        var keys = new ArrayList<TopicIdPartition>();
+        for (var each : asked) {
+            if (each.partition().isPresent()) {
+                keys.add(each.partition().get());
+                noteProgress(request, each);
+            }
         }
         var fetch = new PendingFetch(context, request, roleOf(request), asked, Math.min(request.maxBytes(), fetchMaxBytes),
                 reader, annotator, image, reply);
-        var keys = asked.stream().flatMap(each -> each.partition().stream()).distinct().toList();
         if (mayWait(request, keys.size())) {
             purgatory.completeOrWait(fetch, keys, request.maxWait());
         } else {
@@ -115,7 +119,10 @@ public final class FetchHandler implements ApiHandler, PartitionListener {
      * @param known how many of its partitions exist. The purgatory counts only those, so they must be at least half
      */
     private boolean mayWait(FetchRequest request, int known) {
-        var named = request.data().topics().stream().mapToInt(topic -> topic.partitions().size()).sum();
+        var named = 0;
+        for (var topic : request.data().topics()) {
+            named += topic.partitions().size();
+        }
         return named <= FEW_PARTITIONS || named <= 2 * known && purgatory.size() + named <= maxWaitingPartitions;
     }
 
@@ -138,7 +145,7 @@ public final class FetchHandler implements ApiHandler, PartitionListener {
 
     private void noteProgress(FetchRequest request, PendingFetch.Asked each) {
         var offset = each.wanted().fetchOffset();
-        if (each.partition().isPresent() && reader.isValid(each.view(FetchRole.FOLLOWER, request.replicaId(), offset))) {
+        if (request.isFromFollower() && reader.isValid(each.view(FetchRole.FOLLOWER, request.replicaId(), offset))) {
             followers.fetched(request.replicaId(), request.replicaEpoch(), each.partition().get(), offset,
                     each.wanted().logStartOffset());
         }

@@ -70,23 +70,17 @@ final class PartitionReader {
 
     /** Returns the response that is sent instead of records, if the request is not valid. Checks the leader first. */
     private Optional<Reading> refusal(FetchRequestView asked) {
-        var error = leaderError(asked);
+        var here = partitions.find(asked.partition());
+        var error = here.isEmpty() ? Errors.NOT_LEADER_OR_FOLLOWER : here.get().leaderError(asked.currentLeaderEpoch());
         if (error != Errors.NONE) {
             return Optional.of(Reading.failed(error));
         }
-        var offsets = logOf(asked).offsets();
+        var offsets = here.get().log().offsets();
         if (annotator.parted(asked)) {
             return Optional.of(new Reading(Errors.NONE, offsets, Optional.empty(), true));
         }
         return isInRange(asked.fetchOffset(), offsets) ? Optional.empty()
                 : Optional.of(Reading.failed(Errors.OFFSET_OUT_OF_RANGE));
-    }
-
-    /** Returns NONE if this broker leads the partition, and the client knows the current leader epoch. */
-    private Errors leaderError(FetchRequestView asked) {
-        return partitions.find(asked.partition())
-                .map(here -> here.leaderError(asked.currentLeaderEpoch()))
-                .orElse(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
     /** True if a client may fetch from this offset. The end of the log is in range: the next record will be there. */

@@ -78,7 +78,8 @@ final class ReplicaFetcher {
         if (isFetching) {
             return;
         }
-        var asked = followed.values().stream().filter(this::isReady).toList();
+        var asked = new ArrayList<>(followed.values());
+        asked.removeIf(each -> !isReady(each));
         var address = shared.addressOf(leader);
         if (!asked.isEmpty() && address.isPresent()) {
             isFetching = true;
