@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -25,6 +26,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
  */
 public final class Corners {
     private static final String KIB = "x".repeat(1024);
+    private static final String LOG_LONG_TURNS = "-Dorg.slf4j.simpleLogger.log.minibroker.runtime.SocketTransport=debug";
+    private static final Pattern TURN = Pattern.compile("a turn of the event loop took (\\d+) ms");
 
     private final String driver;
     private final Path directory;
@@ -49,6 +52,7 @@ public final class Corners {
             var corners = new Corners(args[0], Files.createTempDirectory(Path.of(args[1]), name), args[2]);
             try {
                 corners.measure(name);
+                corners.reportLongestTurn();
             } finally {
                 corners.broker.destroyForcibly().waitFor();
                 corners.admin.close(Duration.ZERO);
@@ -142,7 +146,17 @@ public final class Corners {
 
     private void start() throws Exception {
         beganNanos = System.nanoTime();
-        broker = new ProcessBuilder(driver, "exec", directory.toString(), "1").inheritIO().start();
+        var command = new ProcessBuilder(driver, "exec", directory.toString(), "1").inheritIO();
+        command.environment().merge("JDK_JAVA_OPTIONS", LOG_LONG_TURNS, (given, more) -> given + " " + more);
+        broker = command.start();
+    }
+
+    /** Only mini-broker logs its turns, and only those of 10 ms or more. No client waits for the turns of a start. */
+    private void reportLongestTurn() throws Exception {
+        var log = Files.readString(directory.resolve("node1/stdout.log"));
+        TURN.matcher(log.substring(Math.max(0, log.indexOf("ready: ")))).results()
+                .mapToInt(turn -> Integer.parseInt(turn.group(1))).max()
+                .ifPresent(ms -> System.out.printf("%7.3f s    the longest turn of the event loop%n", ms / 1e3));
     }
 
     private void create(NewTopic topic) throws Exception {

@@ -345,7 +345,8 @@ public final class Broker {
         } finally {
             logs.close();
         }
-        log.info("stopped; the longest turn of the event loop took {} ms", Math.round(loop.longestTurnNanos() / 1e6));
+        log.info("stopped; the longest turn of the event loop, including those of the start, took {} ms",
+                Math.round(loop.longestTurnNanos() / 1e6));
     }
 
     /** Ends the broker without writing anything, to simulate a kill inside a running JVM. Releases the data directory. */

@@ -18,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -36,6 +37,8 @@ import org.slf4j.LoggerFactory;
  * <p>Kafka's counterpart is {@code SocketServer}: an acceptor, three network threads and eight request handlers.
  */
 public final class SocketTransport implements Transport {
+    private static final Logger LOG = LoggerFactory.getLogger(SocketTransport.class);
+    private static final long LONG_TURN_MS = 10;
     private static final long CHORES_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_HOLD_NANOS = TimeUnit.SECONDS.toNanos(10);     // a request of 100 MB needs 10 MB/s
 
@@ -82,7 +85,7 @@ public final class SocketTransport implements Transport {
         this.maxIdleNanos = maxIdleNanos;
         this.nowNanos = clock.nanos();
         this.nextChoresNanos = nowNanos;
-        this.log = new ClosingLog(nowNanos, LoggerFactory.getLogger(SocketTransport.class)::warn);
+        this.log = new ClosingLog(nowNanos, LOG::warn);
     }
 
     private static Thread resolverThread(Runnable work) {
@@ -142,6 +145,7 @@ public final class SocketTransport implements Transport {
         while (someWaitForBuffers() && waitingForBuffer.peek().stopsWaiting()) {
             waitingForBuffer.remove();
         }
+        logLongTurn();
         var nothingPaused = paused.isEmpty() && closed.isEmpty();
         var waited = select(nothingPaused ? Math.min(timeoutNanos, nextChoresNanos - clock.nanos()) : 0);
         nowNanos = clock.nanos();
@@ -160,6 +164,14 @@ public final class SocketTransport implements Transport {
         }
         tellClosed();
         return waited;
+    }
+
+    /** The time since the last select is one turn of the event loop. No request was noticed in that time. */
+    private void logLongTurn() {
+        var turnMs = TimeUnit.NANOSECONDS.toMillis(clock.nanos() - nowNanos);
+        if (turnMs >= LONG_TURN_MS) {
+            LOG.debug("a turn of the event loop took {} ms", turnMs);
+        }
     }
 
     @Override
