@@ -84,9 +84,23 @@ final class LocalLog {
 
     /** Appends the batches to the active segment, or to a new one if that is due. Returns their position in the segment. */
     int append(ByteBuffer bytes, AppendBatches batches, long nowMs) throws IOException {
-        return rollRule.isDue(segments.active(), batches, nowMs)
-                ? appendToNewSegment(bytes, batches)
-                : segments.active().append(bytes, batches.headers());
+        if (rollRule.isDue(segments.active(), batches, nowMs)) {
+            return appendToNewSegment(bytes, batches);
+        }
+        var position = segments.active().append(bytes, batches.headers());
+        prepareFirstRoll(position);
+        return position;
+    }
+
+    /**
+     * Lets the worker force the name of the first segment when that becomes half full. Otherwise {@link LogFiles#create} would do
+     * it on the event loop, and could wait until all records of the segment are on disk.
+     */
+    private void prepareFirstRoll(long bytesBefore) {
+        var half = settings.segmentBytes() / 2;
+        if (segments.size() == 1 && bytesBefore < half && segments.active().sizeBytes() >= half) {
+            recoveryPoint.forceNamesLater();
+        }
     }
 
     /** Adds the new segment to the log only after the append has succeeded, so a full disk leaves no trace. */

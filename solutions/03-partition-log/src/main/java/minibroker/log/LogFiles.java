@@ -59,12 +59,12 @@ final class LogFiles {
     }
 
     /**
-     * Creates an empty segment. The names of the segments before it must be durable by then: if a power loss kept a later segment
-     * but lost the first one, the log would begin in the middle, and nothing would show that. Usually the worker has forced
-     * them when the previous segment was closed.
+     * Creates an empty segment. The name of the first segment must be durable before there is a second one: if a power loss lost
+     * only the first, the log would begin in the middle, and nothing would show that. Usually the worker has forced it by then.
+     * If a later segment is lost, recovery finds the gap.
      */
     Segment create(long baseOffset, LogSettings settings) throws IOException {
-        if (hasUnforcedCreations()) {
+        if (hasUnforcedCreations() && baseOffsets(SegmentNames.LOG).size() == 1) {
             forceNamesNow();
         }
         creations++;

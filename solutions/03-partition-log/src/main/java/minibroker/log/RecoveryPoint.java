@@ -64,6 +64,11 @@ final class RecoveryPoint {
     /** Lets the worker force all closed segments. */
     void forceClosedLater() {
         forceLater(segments.active().baseOffset());
+        forceNamesLater();
+    }
+
+    /** Lets the worker force the names of all segments. */
+    void forceNamesLater() {
         var created = files.creations();
         background.onWorker(files::forceNames, () -> files.creationsForced(created),
                 failure -> LOG.debug("Could not force the names in {}; the next roll will", files.directory(), failure));
