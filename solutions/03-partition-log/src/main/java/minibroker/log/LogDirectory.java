@@ -2,9 +2,7 @@ package minibroker.log;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -49,7 +47,6 @@ public final class LogDirectory {
     private static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
     private static final String CLEAN_SHUTDOWN_TEXT = "{\"version\":0,\"brokerEpoch\":-1}";
     private static final long FIRST_RETENTION_CHECK_MS = 30_000;
-    private static final long FOLDER_CHECK_INTERVAL_MS = 1_000;
 
     private final Environment env;
     private final BackgroundTasks background;
@@ -327,9 +324,9 @@ public final class LogDirectory {
 
     // --- periodic tasks
 
-    /** Starts the periodic tasks: retention, checkpoints and {@link #requireFolders}. */
+    /** Starts the periodic tasks: retention, checkpoints and the {@link FolderWatch}. */
     public void startPeriodicTasks() {
-        every("folders", FOLDER_CHECK_INTERVAL_MS, FOLDER_CHECK_INTERVAL_MS, this::requireFolders);
+        watchFolders(new FolderWatch(storage(), logs.keySet()), FolderWatch.INTERVAL_MS);
         every("retention", Math.min(FIRST_RETENTION_CHECK_MS, settings.retentionCheckIntervalMs()),
                 settings.retentionCheckIntervalMs(), this::applyRetention);
         every("recovery points", settings.checkpointIntervalMs(), settings.checkpointIntervalMs(),
@@ -345,26 +342,8 @@ public final class LogDirectory {
         }));
     }
 
-    /**
-     * Stops the broker if the data directory, or that of a log, has been deleted. Open files can still be written after that, so
-     * appends would succeed, and producers would get acknowledgements for records that the next start does not find.
-     *
-     * @throws UncheckedIOException nothing catches it, so it ends the event loop and with it the broker
-     */
-    private void requireFolders() {
-        requireFile(MetaProperties.FILE, storage().location());
-        for (var partition : logs.keySet()) {
-            var directory = PartitionDirectory.of(storage(), partition);
-            requireFile(directory.metadata().name(), storage().location() + "/" + directory.name());
-        }
-    }
-
-    private void requireFile(String name, String folder) {
-        if (!storage().exists(name)) {
-            throw new UncheckedIOException(("the folder %s was deleted or moved while the broker was running. New records would "
-                    + "be lost, so the broker stops. To continue without the old records, start it again; to keep them, put the "
-                    + "folder back first").formatted(folder), new NoSuchFileException(name));
-        }
+    private void watchFolders(FolderWatch watch, long delayMs) {
+        periodicTasks.put("folders", background.in(delayMs, () -> watchFolders(watch, watch.checkSome())));
     }
 
     private void applyRetention() {
