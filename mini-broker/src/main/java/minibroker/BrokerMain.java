@@ -18,7 +18,9 @@ import org.apache.kafka.common.config.ConfigException;
  * <p>Windows has no SIGTERM. With {@code -Dminibroker.stop.on.input=true}, a byte on standard input has the same effect.
  */
 public final class BrokerMain {
-    private static final String USAGE = "usage: java -jar mini-broker.jar [--environment] server.properties";
+    private static final String USAGE = """
+            usage: java -jar mini-broker.jar [--environment] server.properties
+            Put @mini-broker/config/jvm.options before -jar: with these options, the broker needs less processor time.""";
 
     private BrokerMain() {}
 

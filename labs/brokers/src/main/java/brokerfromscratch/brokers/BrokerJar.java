@@ -44,12 +44,12 @@ public final class BrokerJar {
     }
 
     /**
-     * A small heap and the collector with the least overhead are enough, because records are in the page cache and not on the
-     * heap. Only the fast JIT compiler is used: the thorough one pays off after gigabytes, on a server (see PERFORMANCE.md).
+     * A small heap is enough, because records are in the page cache. The collector is that of mini-broker/config/jvm.options, but
+     * only the fast JIT compiler is used: the thorough one pays off after gigabytes, on a server (see PERFORMANCE.md).
      */
     private static List<String> command(List<String> flags, List<String> program) {
         var words = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
-            "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+            "-XX:+UseSerialGC", "-XX:MaxNewSize=16m", "-XX:TieredStopAtLevel=1"));
         words.addAll(flags);
         words.addAll(CleanStop.options());
         words.addAll(program);
