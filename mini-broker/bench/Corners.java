@@ -22,7 +22,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /**
  * Measures rare situations, each on a new broker that a driver starts (see README.md).
  *
- * <pre>java -cp 'CLASSES:LIBS/*' Corners DRIVER SCRATCH PORT join offsets crash partitions compaction</pre>
+ * <pre>java -cp 'CLASSES:LIBS/*' Corners DRIVER SCRATCH PORT join offsets crash partitions compaction load</pre>
  */
 public final class Corners {
     private static final String KIB = "x".repeat(1024);
@@ -69,6 +69,7 @@ public final class Corners {
             case "crash" -> crashWithPartitions();
             case "partitions" -> manyPartitions();
             case "compaction" -> compaction();
+            case "load" -> fullLoad();
             default -> throw new IllegalArgumentException("there is no measurement called " + name);
         }
     }
@@ -142,6 +143,19 @@ public final class Corners {
             }
         }
         System.out.printf("%7.3f s  the longest wait for an acknowledgement while a topic is compacted%n", longestNanos / 1e9);
+    }
+
+    /** Each partition begins two new segments, while the disk is still busy with the records before them. */
+    private void fullLoad() throws Exception {
+        create(new NewTopic("full", 6, (short) 1).configs(Map.of("segment.bytes", "104857600")));
+        var value = KIB.repeat(10);
+        beganNanos = System.nanoTime();
+        try (var producer = producer()) {
+            for (int i = 0; i < 150_000; i++) {
+                producer.send(new ProducerRecord<>("full", i % 6, null, value));
+            }
+        }
+        report("writing 150000 records of 10 KiB");
     }
 
     private void start() throws Exception {
