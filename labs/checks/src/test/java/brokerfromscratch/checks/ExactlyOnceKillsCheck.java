@@ -52,9 +52,11 @@ class ExactlyOnceKillsCheck {
     void copier(Cluster cluster, Clients clients) throws Exception {
         var values = IntStream.range(0, RECORDS).mapToObj(Integer::toString).toList();
         fill(clients, "originals", "copies", values);
+        // A new copier waits up to 60 s for stable offsets before it fences the old one, whose transaction must time out earlier.
         var copier = java(ApacheCluster.classPath(), "org.apache.kafka.tools.TransactionalMessageCopier --input-topic originals"
                 + " --input-partition 0 --output-topic copies --consumer-group copier --transactional-id copier"
-                + " --transaction-size 20 --enable-random-aborts --broker-list " + cluster.bootstrapServers());
+                + " --transaction-size 20 --transaction-timeout 15000 --enable-random-aborts --broker-list "
+                + cluster.bootstrapServers());
 
         assertThat(runWithKills(cluster, copier, "copies", new StringDeserializer())).isEqualTo(values);
     }
