@@ -59,17 +59,17 @@ public record Repository(Path root) {
     }
 
     public Path testkitJar() {
-        return root.resolve("labs/testkit/target/testkit-2-SNAPSHOT.jar");
+        return root.resolve("labs/testkit/target/testkit-3-SNAPSHOT.jar");
     }
 
     /** An empty jar. Its manifest lists all jars that the testkit needs. */
     public Path listOfJars() {
-        return root.resolve("labs/testkit/target/testkit-2-SNAPSHOT-class-path.jar");
+        return root.resolve("labs/testkit/target/testkit-3-SNAPSHOT-class-path.jar");
     }
 
     /** The classes of this command without third-party classes. */
     public Path plainCommandJar() {
-        return root.resolve("labs/command/target/lab-command-2-SNAPSHOT.jar");
+        return root.resolve("labs/command/target/lab-command-3-SNAPSHOT.jar");
     }
 
     /** Contains a folder for each demo. */

@@ -29,7 +29,7 @@ class BuildTest {
     @Test
     @DisplayName("prints a line for each module, and no other of Maven's lines")
     void progress() throws Exception {
-        assertThat(build("x\n[INFO] Building labs/command 2-SNAPSHOT        [23/23]\n[INFO] Building jar: /a 1/b.jar\n"))
+        assertThat(build("x\n[INFO] Building labs/command 3-SNAPSHOT        [23/23]\n[INFO] Building jar: /a 1/b.jar\n"))
             .contains("\n  [23/23] labs/command\n").doesNotContain("b.jar");
     }
 
