@@ -3,7 +3,7 @@ rem The lab command for Windows; see the script `lab` for what it does and why.
 setlocal
 set "root=%~dp0"
 set "root=%root:~0,-1%"
-set "command=%root%\labs\command"
+set "command=%root%\labs\tools\lab-command"
 set "java=java"
 if defined JAVA_HOME set "java=%JAVA_HOME%\bin\java"
 set flags=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto "-Dlab.root=%root%"

@@ -11,14 +11,14 @@
 
   <!-- bottom to top: a layer knows only the layers before it -->
   <modules>
-    <module>labs/style</module>
+    <module>labs/tools/style-rules</module>
     <module>solutions/00-event-loop</module>
-    <module>labs/simulator</module>
+    <module>labs/tools/simulator</module>
     <module>solutions/01-records</module>
     <module>solutions/02-segments</module>
     <module>solutions/03-partition-log</module>
     <module>solutions/04-wire</module>
-    <module>labs/wire-testkit</module>
+    <module>labs/tools/handler-testkit</module>
     <module>solutions/05-metadata</module>
     <module>solutions/05-produce</module>
     <module>solutions/06-fetch</module>
@@ -42,15 +42,15 @@
     <module>solutions/25-exactly-once</module>
     <module>solutions/26-kubernetes</module>
     <module>mini-broker</module>
-    <module>labs/brokers</module>
-    <module>labs/zookeeper</module>
-    <module>labs/testkit</module>
-    <module>labs/containers</module>
-    <module>labs/command</module>
-    <module>labs/author</module>
-    <module>labs/console</module>
-    <module>labs/checks</module>
-    <module>labs/proofs</module>
+    <module>labs/tools/broker-processes</module>
+    <module>labs/tools/zookeeper-server</module>
+    <module>labs/tools/lab-testkit</module>
+    <module>labs/tools/container-clusters</module>
+    <module>labs/tools/lab-command</module>
+    <module>labs/tools/lab-author</module>
+    <module>labs/tools/web-console</module>
+    <module>labs/tools/broker-checks</module>
+    <module>labs/tools/lab-proofs</module>
     <module>book</module>
     <module>slides</module>
   </modules>

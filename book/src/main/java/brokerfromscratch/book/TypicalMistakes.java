@@ -15,7 +15,7 @@ import org.asciidoctor.ast.StructuralNode;
 import org.asciidoctor.extension.BlockMacroProcessor;
 import org.yaml.snakeyaml.Yaml;
 
-/** The macro {@code typical-mistakes::[]}: lists the wrong answers in {@code labs/checks/answers}, by lab and step. */
+/** The macro {@code typical-mistakes::[]}: lists the wrong answers in {@code solutions/NN-name/answers}, by lab and step. */
 final class TypicalMistakes extends BlockMacroProcessor {
     private final Path root;
 
@@ -27,10 +27,10 @@ final class TypicalMistakes extends BlockMacroProcessor {
     @Override
     public StructuralNode process(StructuralNode parent, String target, Map<String, Object> attributes) {
         try {
-            for (var answers : filesIn(root.resolve("labs/checks/answers"))) {
-                var lab = root.resolve("labs").resolve(answers.getFileName()).resolve("lab.yaml");
+            for (var solution : filesIn(root.resolve("solutions"))) {
+                var lab = root.resolve("labs").resolve(solution.getFileName()).resolve("lab.yaml");
                 if (Files.exists(lab)) {
-                    parseContent(parent, ofLab(read(lab), mistakesIn(answers)));
+                    parseContent(parent, ofLab(read(lab), mistakesIn(solution.resolve("answers"))));
                 }
             }
             return null;

@@ -88,7 +88,7 @@ final class SandboxRepository {
     Ended lab(List<String> arguments) throws IOException, InterruptedException {
         var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8",
-            "-Dlab.root=" + root, "-jar", root.resolve("labs/command/target/lab-command.jar").toString()));
+            "-Dlab.root=" + root, "-jar", root.resolve("labs/tools/lab-command/target/lab-command.jar").toString()));
         command.addAll(arguments);
         var output = Files.createTempFile("lab", ".txt");
         var builder = new ProcessBuilder(command).directory(root.toFile())

@@ -28,7 +28,7 @@ final class Shell {
 
     /** @param packageName of the lab that the page belongs to; null for none */
     Shell(Path root, Path work, String packageName) throws Exception {
-        var verbs = root.resolve("labs/testkit/src/main/jshell/verbs.jsh");
+        var verbs = root.resolve("labs/tools/lab-testkit/src/main/jshell/verbs.jsh");
         var startup = new ArrayList<>(List.of("--startup", "DEFAULT", "--startup", verbs.toString()));
         if (packageName != null) {
             Files.createDirectories(work);

@@ -1,0 +1,34 @@
+package brokerfromscratch.checks.cluster;
+
+import minibroker.simulator.SeededRuns;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Three brokers under load while machines, disks, clocks and lines fail at random. A seed that fails prints how to repeat it. */
+@DisplayName("A cluster of three brokers in virtual time")
+class SimulatedClusterCheck {
+    private static final int SEEDS = 20;
+    private static final int FAULTS = 12;
+    private static final int SETTLING_MS = 60_000;
+
+    @Test
+    @DisplayName("loses no acknowledged record, and recovers by itself when the faults end")
+    void keepsItsPromises() {
+        SeededRuns.of("labs/tools/broker-checks", SimulatedClusterCheck.class).check(SEEDS, run -> {
+            var cluster = new SimulatedCluster(run.simulation(), run.random());
+            var faults = new ClusterFaults(run, cluster);
+            var promises = new ClusterPromises(cluster);
+            cluster.run(5_000, promises::check);
+            for (int i = 0; i < FAULTS; i++) {
+                faults.next();
+                cluster.run(run.random().nextInt(run.random().nextBoolean() ? 500 : 10_000), promises::check);
+            }
+            faults.end();
+            cluster.endLoad();
+            promises.everythingIsInSyncAgain(SETTLING_MS);
+            promises.acknowledgedRecordsAreThere();
+            promises.consumersSeeTheSame();
+            cluster.commits().assertAllAreThere(cluster);
+        });
+    }
+}

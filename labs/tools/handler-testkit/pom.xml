@@ -1,0 +1,21 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>brokerfromscratch</groupId>
+    <artifactId>broker-from-scratch</artifactId>
+    <version>3-SNAPSHOT</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+  <artifactId>wire-testkit</artifactId>
+  <name>labs/tools/handler-testkit</name>
+  <description>Calls a request handler as plain Java, without a connection</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-04-wire</artifactId>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,235 @@
+package brokerfromscratch.lab;
+
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Builds with Maven what a command needs, prints a line for each module, and explains a failure. The scripts run this source file
+ * ({@code java Build.java check 02}), because it builds the jar that would contain it. So it uses only the JDK and no other file.
+ */
+final class Build {
+    private static final int DOWNLOAD_MB = 40;         // measured with an empty local repository
+    private static final int LABS_MB = 14;             // what the labs need besides, measured so: 13.0
+    private static final int CONSOLE_MB = 8;           // the jars of the web server have 7 MB
+    private static final int SHOWN_ERRORS = 12;
+
+    private static final boolean WINDOWS = File.separatorChar == '\\';
+    private static final Set<String> WITH_CHECKS = Set.of("start", "check", "watch", "moment", "which", "break", "compare",
+        "diagnose", "jshell", "hand-in", "grade", "author");
+    private static final Pattern MAVEN = Pattern.compile("Apache Maven ((\\d+)\\.(\\d+)[\\w.-]*)");
+    private static final Pattern MODULE = Pattern.compile("] Building (.+?) \\d.*(\\[\\d+/\\d+])");
+    private static final Pattern ERROR = Pattern.compile("\\[ERROR]\\s+\\S.*?(?= -> \\[Help 1]$|$)");
+    private static final Pattern HELP_OF_MAVEN = Pattern.compile("Help 1|re-run Maven|full debug|please read");
+    private static final String HOW_TO_GET_MAVEN = """
+        Install Maven 3.8 or newer: with your system's packages (Debian, Ubuntu, Fedora, Homebrew: maven), or from
+        maven.apache.org; then add its bin folder to the PATH. After that, open a new terminal.""";
+
+    private final Path root;
+    private final boolean labs;
+    private final boolean author;
+    private final boolean console;
+    private final Path work;
+    private final Path log;
+    private int downloads;
+
+    private Build(Path root, String... arguments) {
+        this.root = root;
+        this.labs = needsLabs(arguments);
+        this.author = isForAuthors(arguments);
+        this.console = needsConsole(arguments);
+        this.work = root.resolve("target/lab");
+        this.log = work.resolve("build.log");
+    }
+
+    /** The exit code is 0 if the command with these arguments can start. */
+    public static void main(String[] arguments) throws InterruptedException {
+        var root = Path.of(System.getProperty("lab.root"));
+        if (root.toString().contains(File.pathSeparator)) {        // nothing can escape it in a class path
+            fail("Java cannot work in a folder with a " + (WINDOWS ? "semicolon" : "colon") + " in its path: " + root,
+                "Rename that folder, or move the project.");
+        }
+        try {
+            new Build(root, arguments).run();
+        } catch (IOException e) {
+            fail("the build cannot use a file: " + e, "Is the disk full, or may you not write into this folder?");
+        }
+    }
+
+    /** True if a command compiles or checks a learner's code. All others need only the broker and the lab command. */
+    static boolean needsLabs(String... arguments) {
+        var command = arguments.length == 0 ? "" : arguments[0];
+        return WITH_CHECKS.contains(command)
+            || List.of("run", "demo", "console").contains(command) && Arrays.asList(arguments).contains("--mine");
+    }
+
+    /** True for {@code lab author}, whose commands are in a module of their own. */
+    static boolean isForAuthors(String... arguments) {
+        return arguments.length > 0 && arguments[0].equals("author");
+    }
+
+    /** True for {@code lab console}, which is a module of its own, because no other command needs its web server. */
+    static boolean needsConsole(String... arguments) {
+        return arguments.length > 0 && arguments[0].equals("console")
+            && Stream.of(arguments).noneMatch(List.of("-h", "--help")::contains);
+    }
+
+    private void run() throws IOException, InterruptedException {
+        checkMaven();
+        announce();
+        var began = System.nanoTime();
+        Files.createDirectories(work);
+        var building = work.resolve("building");            // its time is older than any source that changes while we build
+        Files.deleteIfExists(building);
+        Files.createFile(building);
+        if (runMaven() != 0) {
+            explainFailure();
+            System.exit(1);
+        }
+        if (labs) {
+            Files.copy(building, work.resolve("built-for-labs"), REPLACE_EXISTING, COPY_ATTRIBUTES);
+        }
+        if (author) {
+            Files.copy(building, work.resolve("built-for-authors"), REPLACE_EXISTING, COPY_ATTRIBUTES);
+        }
+        if (console) {
+            Files.copy(building, work.resolve("built-for-console"), REPLACE_EXISTING, COPY_ATTRIBUTES);
+        }
+        correctTimes(root, Files.move(building, work.resolve("built"), REPLACE_EXISTING));
+        say("Built in " + (System.nanoTime() - began) / 1_000_000_000 + " s.");
+        say("");
+    }
+
+    private static void checkMaven() throws InterruptedException {
+        var about = "";
+        try {
+            var maven = maven("-version").start();
+            about = String.join("\n", maven.inputReader().lines().toList());
+            maven.waitFor();
+        } catch (IOException e) {
+            fail("No Maven was found: there is no mvn on the PATH.", HOW_TO_GET_MAVEN);
+        }
+        var version = MAVEN.matcher(about);
+        if (!version.find()) {
+            fail("mvn -version fails: " + about, HOW_TO_GET_MAVEN);
+        }
+        var major = Integer.parseInt(version.group(2));
+        if (major < 3 || major == 3 && Integer.parseInt(version.group(3)) < 8) {
+            fail("Maven " + version.group(1) + " was found; 3.8 or newer is needed.", HOW_TO_GET_MAVEN);
+        }
+    }
+
+    private void announce() {
+        var isFirst = !Files.exists(work.resolve("built"));
+        var isFirstConsole = console && !Files.exists(work.resolve("built-for-console"));
+        if (labs && !Files.exists(work.resolve("built-for-labs"))) {
+            say("First use of a lab: Maven builds the checks for your code, and installs the finished layers in its own folder");
+            say("(~/.m2), where your IDE finds them. It downloads up to " + (isFirst ? DOWNLOAD_MB + LABS_MB : LABS_MB) + " MB.");
+        } else if (isFirst) {
+            say("First start: Maven builds the broker and this command. Later starts build only what has changed.");
+            say("Maven downloads up to " + DOWNLOAD_MB + " MB to its own folder (~/.m2).");
+        } else if (!isFirstConsole) {
+            say("Sources have changed: building the broker and this command.");
+        }
+        if (isFirstConsole) {
+            say("First use of the console: Maven builds it, and downloads up to " + CONSOLE_MB + " MB for its web server.");
+        }
+    }
+
+    private int runMaven() throws IOException, InterruptedException {
+        var command = author ? "labs/tools/lab-author"
+            : console ? "labs/tools/lab-command,labs/tools/web-console" : "labs/tools/lab-command";
+        var maven = (labs ? maven("-B", "-Dlab.jars", "-pl", "labs/tools/lab-testkit," + command, "-am", "install")
+            : maven("-B", "-Dlab.jars", "-pl", "mini-broker," + command, "-am", "package")).directory(root.toFile()).start();
+        try (var lines = maven.inputReader(); var copy = new PrintWriter(Files.newBufferedWriter(log), true)) {
+            for (var line = lines.readLine(); line != null; line = lines.readLine()) {
+                copy.println(line);
+                report(line);
+            }
+        }
+        return maven.waitFor();
+    }
+
+    /**
+     * Maven runs on the same JDK as this program, and not on another one that it finds first. On Windows, Ctrl-C reaches only
+     * processes that share something with the terminal, so Maven gets the standard input.
+     */
+    private static ProcessBuilder maven(String... arguments) {
+        var command = Stream.concat(WINDOWS ? Stream.of("cmd", "/c", "mvn") : Stream.of("mvn"), Stream.of(arguments)).toList();
+        var builder = new ProcessBuilder(command).redirectErrorStream(true).redirectInput(ProcessBuilder.Redirect.INHERIT);
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        return builder;
+    }
+
+    /** Prints a line for each module, and a sign of life now and then while Maven downloads. */
+    private void report(String line) {
+        var module = MODULE.matcher(line);
+        if (module.find()) {
+            say("  " + module.group(2) + " " + module.group(1));
+        } else if (line.contains("Downloaded from ") && ++downloads % 50 == 0) {
+            say("  downloaded " + downloads + " files ...");
+        }
+    }
+
+    private void explainFailure() throws IOException {
+        var output = Files.readString(log);
+        say("");
+        say("The build failed. Maven says:");
+        output.lines().flatMap(line -> ERROR.matcher(line).results()).map(error -> error.group())
+            .filter(error -> !HELP_OF_MAVEN.matcher(error).find()).limit(SHOWN_ERRORS).forEach(Build::say);
+        say("The whole output: " + log);
+        if (hasAny(output, "No space left", "not enough space")) {
+            say("The disk is full. The build needs about 200 MB.");
+        } else if (hasAny(output, "Could not create local repository", "Permission denied", "Access is denied",
+            "Read-only file system")) {
+            say("Maven cannot write into a folder. If it is the one for its downloads, you can choose another:");
+            say("    " + (WINDOWS ? "set" : "export") + " MAVEN_OPTS=-Dmaven.repo.local=FOLDER");
+        } else if (hasAny(output, "Could not transfer", "Unknown host")) {
+            say("A download failed. Check your network, and the proxy in ~/.m2/settings.xml if you need one.");
+        }
+    }
+
+    private static boolean hasAny(String output, String... parts) {
+        return Stream.of(parts).anyMatch(output::contains);
+    }
+
+    /**
+     * Sets files whose time is in the future to the time of this build. An archive from another time zone can contain such files,
+     * and they would look newer than every build.
+     */
+    static void correctTimes(Path root, Path stamp) throws IOException {
+        var built = Files.getLastModifiedTime(stamp);
+        // Files that were saved during the build keep their time.
+        var inAMinute = FileTime.fromMillis(System.currentTimeMillis() + 60_000);
+        for (var part : List.of("pom.xml", "mini-broker", "solutions", "labs", "book", "slides")) {
+            try (var files = Files.walk(root.resolve(part))) {
+                for (var file : files.filter(Files::exists).toList()) {
+                    if (Files.getLastModifiedTime(file).compareTo(inAMinute) > 0) {
+                        Files.setLastModifiedTime(file, built);
+                    }
+                }
+            }
+        }
+    }
+
+    private static void fail(String what, String whatHelps) {
+        say("lab: " + what);
+        say(whatHelps);
+        System.exit(1);
+    }
+
+    private static void say(String line) {
+        System.err.println(line);
+    }
+}

@@ -1,0 +1,107 @@
+package brokerfromscratch.lab;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * The repository's folder and the places in it. The {@code lab} command writes below {@code target}, so {@code mvn clean} deletes
+ * it. Only the learner's progress and saved files are in {@code .lab}.
+ */
+public record Repository(Path root) {
+    public Repository {
+        root = root.toAbsolutePath().normalize();
+    }
+
+    /** The repository that contains the script {@code lab}, which sets {@code -Dlab.root}. */
+    public static Repository ofThisCommand() {
+        var root = System.getProperty("lab.root");
+        if (root == null) {
+            throw new LabException("do not start this jar directly; use the script `lab` in the repository's folder");
+        }
+        return new Repository(Path.of(root));
+    }
+
+    public Path brokerJar() {
+        return root.resolve("mini-broker/target/mini-broker.jar");
+    }
+
+    public Path commandJar() {
+        return root.resolve("labs/tools/lab-command/target/lab-command.jar");
+    }
+
+    /** The learner's progress and saved files. `mvn clean` does not delete it. */
+    public Path learner() {
+        return root.resolve(".lab");
+    }
+
+    /** Its time is the beginning of the last successful build. */
+    public Path buildStamp() {
+        return root.resolve("target/lab/built");
+    }
+
+    /** The same for the last build that included the testkit and installed the finished layers. */
+    public Path labsStamp() {
+        return root.resolve("target/lab/built-for-labs");
+    }
+
+    /** The same for the last build that included the commands for authors. */
+    public Path authorsStamp() {
+        return root.resolve("target/lab/built-for-authors");
+    }
+
+    /** The same for the last build that included the console. */
+    public Path consoleStamp() {
+        return root.resolve("target/lab/built-for-console");
+    }
+
+    public Path consoleJar() {
+        return root.resolve("labs/tools/web-console/target/lab-console.jar");
+    }
+
+    public Path testkitJar() {
+        return root.resolve("labs/tools/lab-testkit/target/testkit-3-SNAPSHOT.jar");
+    }
+
+    /** An empty jar. Its manifest lists all jars that the testkit needs. */
+    public Path listOfJars() {
+        return root.resolve("labs/tools/lab-testkit/target/testkit-3-SNAPSHOT-class-path.jar");
+    }
+
+    /** The classes of this command without third-party classes. */
+    public Path plainCommandJar() {
+        return root.resolve("labs/tools/lab-command/target/lab-command-3-SNAPSHOT.jar");
+    }
+
+    /** Contains a folder for each demo. */
+    public Path demos() {
+        return root.resolve("target/demo");
+    }
+
+    /** The default data folder of {@code lab run}. */
+    public Path runData() {
+        return root.resolve("target/run");
+    }
+
+    /** Returns where {@code lab run --brokers 3} keeps its data. */
+    public Path clusterData() {
+        return root.resolve("target/cluster");
+    }
+
+    /** The same for {@code lab run --coordination zookeeper}. */
+    public Path zooKeeperData() {
+        return root.resolve("target/cluster-zookeeper");
+    }
+
+    /** Returns a path relative to the repository if that is the current directory; otherwise the absolute path. */
+    public String show(Path path) {
+        var absolute = path.toAbsolutePath().normalize();
+        var here = Path.of("").toAbsolutePath().normalize();
+        return here.equals(root) && absolute.startsWith(root) ? root.relativize(absolute).toString() : absolute.toString();
+    }
+
+    public void requireBrokerJar() {
+        if (!Files.isRegularFile(brokerJar())) {
+            throw new LabException("the broker is not built: " + brokerJar() + " is missing");
+        }
+    }
+}

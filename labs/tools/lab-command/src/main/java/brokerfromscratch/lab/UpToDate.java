@@ -1,0 +1,119 @@
+package brokerfromscratch.lab;
+
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.stream.Stream;
+
+/**
+ * Tells whether the last build is up to date. The scripts call this before each command, and run {@link Build} if it is not. It
+ * is a separate program, because Windows cannot replace a jar that a process uses. It uses only the JDK, so that it is fast.
+ */
+final class UpToDate {
+    private final FileTime built;
+
+    private UpToDate(FileTime built) {
+        this.built = built;
+    }
+
+    /** The exit code is 0 if everything is up to date that the command with these arguments needs. */
+    public static void main(String[] arguments) throws IOException {
+        var repository = Repository.ofThisCommand();
+        System.exit(check(repository) && (!Build.needsLabs(arguments) || checkForLabs(repository))
+            && (!Build.needsConsole(arguments) || checkForConsole(repository))
+            && (!Build.isForAuthors(arguments) || checkForAuthors(repository)) ? 0 : 1);
+    }
+
+    /** True if the broker and this command are built, and no source was changed, added or deleted since the last build began. */
+    static boolean check(Repository repository) throws IOException {
+        return exist(repository.brokerJar(), repository.commandJar(), repository.buildStamp())
+            && areBrokersSourcesOlder(repository, repository.buildStamp(), "labs/tools/broker-processes",
+                "labs/tools/lab-command");
+    }
+
+    /** The same for the jars that the checks of labs need. */
+    static boolean checkForLabs(Repository repository) throws IOException {
+        return exist(repository.testkitJar(), repository.listOfJars(), repository.labsStamp())
+            && areBrokersSourcesOlder(repository, repository.labsStamp(), "labs/tools/broker-processes", "labs/tools/simulator",
+                "labs/tools/handler-testkit", "labs/tools/lab-testkit");
+    }
+
+    /** The same for the commands for authors. */
+    static boolean checkForAuthors(Repository repository) throws IOException {
+        return exist(repository.authorsStamp())
+            && of(repository.authorsStamp()).areModulesOlder(repository, "labs/tools/lab-command", "labs/tools/lab-author");
+    }
+
+    /** The same for the console. */
+    static boolean checkForConsole(Repository repository) throws IOException {
+        return exist(repository.consoleJar(), repository.consoleStamp())
+            && areBrokersSourcesOlder(repository, repository.consoleStamp(), "labs/tools/broker-processes",
+                "labs/tools/web-console");
+    }
+
+    private static UpToDate of(Path stamp) throws IOException {
+        return new UpToDate(Files.getLastModifiedTime(stamp));
+    }
+
+    private static boolean exist(Path... files) {
+        return Stream.of(files).allMatch(Files::isRegularFile);
+    }
+
+    private static boolean areBrokersSourcesOlder(Repository repository, Path stamp, String... others) throws IOException {
+        var upToDate = of(stamp);
+        return upToDate.isOlder(repository.root().resolve("pom.xml")) && upToDate.areModulesOlder(repository, "mini-broker")
+            && upToDate.areModulesOlder(repository.root().resolve("solutions")) && upToDate.areModulesOlder(repository, others);
+    }
+
+    private boolean areModulesOlder(Repository repository, String... modules) throws IOException {
+        for (var module : modules) {
+            if (!isModuleOlder(repository.root().resolve(module))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean areModulesOlder(Path folder) throws IOException {
+        try (var modules = Files.newDirectoryStream(folder, Files::isDirectory)) {
+            for (var module : modules) {
+                if (!isModuleOlder(module)) {
+                    return false;
+                }
+            }
+        }
+        return isOlder(folder);
+    }
+
+    private boolean isModuleOlder(Path module) throws IOException {
+        var pom = module.resolve("pom.xml");
+        var sources = module.resolve("src/main");
+        return (!Files.exists(pom) || isOlder(pom)) && (!Files.exists(sources) || isTreeOlder(sources));
+    }
+
+    /** Includes folders, because a deleted file changes only the time of its folder. */
+    private boolean isTreeOlder(Path sources) throws IOException {
+        var newer = new boolean[1];
+        Files.walkFileTree(sources, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                return visitFile(directory, attributes);
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                newer[0] |= attributes.lastModifiedTime().compareTo(built) > 0;
+                return newer[0] ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
+            }
+        });
+        return !newer[0];
+    }
+
+    private boolean isOlder(Path file) throws IOException {
+        return Files.getLastModifiedTime(file).compareTo(built) <= 0;
+    }
+}

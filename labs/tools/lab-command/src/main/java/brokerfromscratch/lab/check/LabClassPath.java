@@ -1,0 +1,114 @@
+package brokerfromscratch.lab.check;
+
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.Repository;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
+
+/**
+ * The jars that the learner's code is compiled and run with. The last build has written the list into the manifest of an empty
+ * jar.
+ *
+ * @param thirdParty JUnit, kafka-clients and other third-party jars
+ * @param ours       testkit, mini-broker and the finished layers, the highest first
+ */
+record LabClassPath(List<Path> thirdParty, List<Path> ours) {
+    private static final String GROUP = "brokerfromscratch";
+    private static final List<String> OUR_FOLDERS = List.of("solutions", "mini-broker", "labs/tools/broker-processes",
+        "labs/tools/lab-testkit", "labs/tools/simulator", "labs/tools/handler-testkit");
+    private static final Map<String, String> TOOL_FOLDERS =
+        Map.of("brokers", "broker-processes", "wire-testkit", "handler-testkit");
+    private static final Pattern LAYER = Pattern.compile("(?:solution-|solutions[/\\\\])(\\d\\d)-");
+
+    /** Reads the list of the last build. */
+    static LabClassPath of(Repository repository) {
+        var thirdParty = new ArrayList<Path>();
+        var ours = new ArrayList<>(List.of(repository.testkitJar()));
+        var mavenRepository = localRepository(repository);
+        for (var entry : listed(repository, "Class-Path").split(" ")) {
+            if (entry.startsWith(GROUP + "/")) {
+                ours.add(jarOf(repository, entry.split("/")[1]));
+            } else {
+                thirdParty.add(mavenRepository.resolve(entry));
+            }
+        }
+        return new LabClassPath(thirdParty, ours).requireAll();
+    }
+
+    static Path localRepository(Repository repository) {
+        return Path.of(listed(repository, "Local-Repository"));
+    }
+
+    private static String listed(Repository repository, String name) {
+        try (var jar = new JarFile(repository.listOfJars().toFile())) {
+            return jar.getManifest().getMainAttributes().getValue(name);
+        } catch (IOException e) {
+            throw new LabException("the checks are not built: there is no list of jars in " + repository.listOfJars(), e);
+        }
+    }
+
+    /**
+     * Our own jars are used where they were built, and not from Maven's local repository, which another clone may have changed.
+     */
+    private static Path jarOf(Repository repository, String artifact) {
+        var module = artifact.startsWith("solution-") ? "solutions/" + artifact.substring("solution-".length())
+            : artifact.equals("mini-broker") ? artifact : "labs/tools/" + TOOL_FOLDERS.getOrDefault(artifact, artifact);
+        return repository.root().resolve(module).resolve("target").resolve(artifact + "-3-SNAPSHOT.jar");
+    }
+
+    private LabClassPath requireAll() {
+        for (var jar : all()) {
+            if (!Files.exists(jar)) {
+                throw new LabException("the checks need " + jar
+                    + ", which is missing. To build it again, run `mvn clean`, and then this command");
+            }
+        }
+        return this;
+    }
+
+    /** Splits the class path of an IDE or of Maven: the jars and folders in this repository are ours. */
+    static LabClassPath split(String classPath, Path root) {
+        var entries = Arrays.stream(classPath.split(File.pathSeparator)).filter(entry -> !entry.isEmpty()).map(Path::of).toList();
+        var ours = entries.stream().filter(entry -> isOurs(entry, root)).toList();
+        return new LabClassPath(entries.stream().filter(entry -> !isOurs(entry, root)).toList(), ours);
+    }
+
+    private static boolean isOurs(Path entry, Path root) {
+        return OUR_FOLDERS.stream().anyMatch(part -> entry.startsWith(root.resolve(part)))
+            || entry.toString().contains(File.separator + GROUP + File.separator);
+    }
+
+    List<Path> all() {
+        var all = new ArrayList<>(ours);
+        all.addAll(thirdParty);
+        return all;
+    }
+
+    /** Returns what the classes of a lab may use: third-party jars and the layers up to this one. */
+    List<Path> forLayer(String lab) {
+        var upTo = new ArrayList<Path>();
+        for (var jar : ours) {
+            var layer = LAYER.matcher(jar.toString());
+            if (layer.find() && layer.group(1).compareTo(lab) <= 0) {
+                upTo.add(jar);
+            }
+        }
+        upTo.addAll(thirdParty);
+        return upTo;
+    }
+
+    /** Returns the jar that contains the whole finished broker. It is built together with the one on the class path. */
+    Optional<Path> brokerJar() {
+        return ours.stream().filter(jar -> jar.getFileName().toString().startsWith("mini-broker-"))
+            .map(jar -> jar.resolveSibling("mini-broker.jar")).filter(Files::exists).findFirst();
+    }
+}

@@ -1,0 +1,104 @@
+package brokerfromscratch.lab.course;
+
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.ZooKeeperJar;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A lab of the course. It may be only planned.
+ *
+ * @param lab         two digits
+ * @param packageName of the classes that the learner writes
+ * @param learn       one line for the list of labs
+ */
+public record CourseLab(Repository repository, String lab, String name, String packageName, String learn) {
+
+    /** {@code 02-segments}. */
+    public String folder() {
+        return lab + "-" + name;
+    }
+
+    /** {@code labs/02-segments}: the learner's folder. */
+    public Path home() {
+        return repository.root().resolve("labs").resolve(folder());
+    }
+
+    /** {@code solutions/02-segments}: the folder of the finished layer. */
+    public Path solution() {
+        return repository.root().resolve("solutions").resolve(folder());
+    }
+
+    /** {@code solutions/02-segments/answers}: wrong answers that the checks must catch, and other correct ones. */
+    public Path answers() {
+        return solution().resolve("answers");
+    }
+
+    /** The learner's classes. */
+    public Path sources() {
+        return home().resolve("src/main/java").resolve(packageName.replace('.', '/'));
+    }
+
+    /** {@code labs/02-segments/src/test/java}: checks, and programs such as the opening failure. */
+    public Path programs() {
+        return home().resolve("src/test/java");
+    }
+
+    /** The source of a program in the lab's package. It need not exist. */
+    public Path program(String name) {
+        return programs().resolve(packageName.replace('.', '/')).resolve(name + ".java");
+    }
+
+    /** {@code .lab/aside/02-segments}: saved files of the learner, with a folder for each time. */
+    public Path aside() {
+        return repository.learner().resolve("aside").resolve(folder());
+    }
+
+    /** The learner's files of an earlier edition. */
+    public Path aside(int edition) {
+        return aside().resolve("edition-" + edition);
+    }
+
+    /** The same, if several clones had different files: the last one that was saved comes first. */
+    public List<Path> allAside(int edition) {
+        var folders = new ArrayList<>(List.of(aside(edition)));
+        for (int more = 2; Files.exists(aside().resolve("edition-" + edition + "-" + more)); more++) {
+            folders.add(0, aside().resolve("edition-" + edition + "-" + more));
+        }
+        return folders;
+    }
+
+    public boolean exists() {
+        return Files.isRegularFile(yaml());
+    }
+
+    /** True if the finished layer exists. Some layers have no lab yet. */
+    public boolean hasLayer() {
+        return Files.isDirectory(solution().resolve("src/main/java"));
+    }
+
+    /** Reads the lab's {@code lab.yaml}. */
+    public LabFile file() {
+        if (!exists()) {
+            var isBegun = Files.isDirectory(home()) && !Files.isDirectory(programs());
+            throw new LabException("lab %s is planned%s. Labs that exist: %s".formatted(folder(), isBegun
+                ? ": its folder has no lab.yaml yet" : hasLayer() ? "; until it exists, the broker uses its finished layer" : "",
+                Course.of(repository).existing()));
+        }
+        return LabFile.read(yaml());
+    }
+
+    /** Downloads what only the checks and programs of this lab need, unless it is there. */
+    public void requireDownloads() {
+        if (name.equals("zookeeper")) {
+            ZooKeeperJar.require(repository);
+        }
+    }
+
+    private Path yaml() {
+        return home().resolve("lab.yaml");
+    }
+}

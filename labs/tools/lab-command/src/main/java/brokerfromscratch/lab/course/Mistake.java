@@ -1,0 +1,37 @@
+package brokerfromscratch.lab.course;
+
+import brokerfromscratch.lab.LabException;
+import java.nio.file.Path;
+
+/**
+ * A wrong answer from {@code solutions/NN-name/answers/mistakes}: a small change to the finished code that a learner has made
+ * or that a public issue describes, and the check that catches it. {@code lab author verify} tests this; {@code lab break} and
+ * {@code lab diagnose} start a broker with the mistake.
+ *
+ * @param seen     where it was seen: in a learner's lab, or in a public issue
+ * @param step     the step that it belongs to
+ * @param file     the file's name
+ * @param replace  a text that is in this file exactly once
+ * @param with     the text that replaces it
+ * @param caughtBy {@code Class.method} of the check
+ * @param message  a part of that check's message
+ * @param breaks   the broken invariant, in the words of the chapter
+ * @param evidence where the mistake can be seen, for example in a file; null if {@code diagnose} cannot use it
+ */
+public record Mistake(String seen, int step, String file, String replace, String with, String caughtBy, String message,
+        String breaks, String evidence) {
+
+    public static Mistake read(Path yaml) {
+        return YamlFile.read(yaml, Mistake.class);
+    }
+
+    /** Returns the finished file with this mistake. */
+    public String applyTo(String source, Path yaml) {
+        var at = source.indexOf(replace);
+        if (at < 0 || source.indexOf(replace, at + 1) >= 0) {
+            throw new LabException("%s: the text to replace is %s in %s, but must be there exactly once"
+                    .formatted(yaml, at < 0 ? "nowhere" : "more than once", file));
+        }
+        return source.substring(0, at) + with + source.substring(at + replace.length());
+    }
+}

@@ -1,0 +1,62 @@
+package brokerfromscratch.lab.explore;
+
+import brokerfromscratch.lab.ChildProcess;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.check.LearnerCode;
+import brokerfromscratch.lab.demo.DemoFolder;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Starts the program in labs/tools/web-console. It has its own process, because it has its own libraries. */
+@Command(name = "console", description = {
+    "Shows a cluster at work in your browser, with buttons that kill, pause, stop and start its brokers.",
+    "It starts three new brokers, which end with it. The next start deletes their data."})
+public final class ConsoleCommand implements Callable<Integer> {
+    @Option(names = "--bootstrap", paramLabel = "HOST:PORT",
+        description = "Start no brokers, and show the cluster of this broker, which can be Apache Kafka. "
+            + "Separate several addresses with commas.")
+    private String bootstrap;
+
+    @Option(names = "--port", paramLabel = "P",
+        description = "The port for the browser (default: 8090, or a free one if that is in use).")
+    private Integer port;
+
+    @Option(names = "--mine",
+        description = "Use your code of all steps that are green, in each broker, and the finished code for everything else.")
+    private boolean mine;
+
+    @Option(names = "--no-serve", description = "Only download and build the console, so that it starts without a network later.")
+    private boolean noServe;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (port != null && (port < 0 || port > 65_535)) {
+            throw new WrongUse("--port must be between 0 and 65535, but was " + port);
+        }
+        if (mine && bootstrap != null) {
+            throw new WrongUse("--mine starts brokers with your code, and --bootstrap starts none: choose one of them");
+        }
+        if (noServe) {                                               // the script has built it before this command began
+            System.out.println("The console is built. It needs no network from now on.");
+            return 0;
+        }
+        var repository = Repository.ofThisCommand();
+        var arguments = new ArrayList<>(List.of(port == null ? "default" : port.toString()));
+        arguments.addAll(bootstrap == null ? newBrokers(repository) : List.of("connect", bootstrap));
+        return ChildProcess.run(ChildProcess.java(repository.consoleJar().toString(),
+            List.of("--enable-native-access=ALL-UNNAMED"), "brokerfromscratch.console.ConsoleMain", arguments));
+    }
+
+    private List<String> newBrokers(Repository repository) throws IOException, InterruptedException {
+        repository.requireBrokerJar();
+        var classPath = mine ? LearnerCode.classPath(repository, System.err::println) : List.of(repository.brokerJar());
+        var folder = DemoFolder.fresh(repository.root().resolve("target/console"), ProcessHandle.current().pid()).resolve("data");
+        System.out.println("Starting three brokers. Their data and their logs are in " + repository.show(folder) + ".");
+        return List.of("start", folder.toString(), ChildProcess.joined(classPath));
+    }
+}

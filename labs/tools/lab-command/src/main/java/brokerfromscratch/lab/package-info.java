@@ -1,0 +1,20 @@
+/**
+ * The {@code lab} command. This package has what every command needs: the repository, the terminal, folders and errors. The
+ * others are layers, as in the broker: each one knows only those above it in this list.
+ *
+ * <pre>
+ *   lab          the repository, the terminal, folders, errors
+ *   course       the labs, and the learner's progress
+ *   marks        lessons in the finished code, and the starters that are made from them
+ *   demo         a test of a running broker, for lab demo and lab check --mine
+ *   check        checks of the learner's code
+ *   explore      starts brokers, looks at them, and makes them fail: lab run, lab look, lab break
+ *   learner      lab start, lab hint and other commands for one's own code
+ *   classroom    lab hand-in and lab grade
+ *   pages        the book and the slides
+ *   main         lists the commands
+ * </pre>
+ *
+ * <p>The commands for authors are in labs/tools/lab-author.
+ */
+package brokerfromscratch.lab;

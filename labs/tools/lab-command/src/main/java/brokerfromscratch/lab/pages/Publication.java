@@ -1,0 +1,84 @@
+package brokerfromscratch.lab.pages;
+
+import brokerfromscratch.lab.Repository;
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+
+/** The book, its PDF, or the slides: where they are, and whether they are up to date. */
+enum Publication {
+    BOOK("book", "book/target/site", "index.html"),
+    /** All chapters as one PDF. */
+    PAPER("book", "book/target", "broker-from-scratch.pdf"),
+    SLIDES("slides", "slides/target/decks", "index.html");
+
+    /** Pages include code from the layers and from the labs' checks, so a change there is a change of the book. */
+    private static final List<String> SOURCES = List.of("book", "slides", "solutions", "labs");
+    private static final List<String> NO_SOURCES = List.of("target", "lab-author", "broker-processes", "lab-command",
+        "lab-testkit");
+
+    private final String module;
+    private final String made;
+    private final String first;
+
+    Publication(String module, String made, String first) {
+        this.module = module;
+        this.made = made;
+        this.first = first;
+    }
+
+    String module() {
+        return module;
+    }
+
+    /** The folder with the pages. */
+    Path folder(Repository repository) {
+        return repository.root().resolve(made);
+    }
+
+    /** The first page, or the PDF. It exists after a build. */
+    Path frontPage(Repository repository) {
+        return folder(repository).resolve(first);
+    }
+
+    boolean isUpToDate(Repository repository) throws IOException {
+        if (!Files.isRegularFile(frontPage(repository))) {
+            return false;
+        }
+        var time = Files.getLastModifiedTime(frontPage(repository));
+        for (var source : SOURCES) {
+            if (isAnythingNewer(repository.root().resolve(source), time)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isAnythingNewer(Path tree, FileTime time) throws IOException {
+        var newer = new boolean[1];
+        Files.walkFileTree(tree, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+                return isSource(folder) ? FileVisitResult.CONTINUE : FileVisitResult.SKIP_SUBTREE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                newer[0] |= attributes.lastModifiedTime().compareTo(time) > 0;
+                return newer[0] ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
+            }
+        });
+        return newer[0];
+    }
+
+    /** The learner's files, in {@code labs/NN/src/main}, are not in any page. */
+    private static boolean isSource(Path folder) {
+        return !NO_SOURCES.contains(folder.getFileName().toString())
+            && !(folder.endsWith("src/main") && folder.getParent().getParent().getParent().endsWith("labs"));
+    }
+}

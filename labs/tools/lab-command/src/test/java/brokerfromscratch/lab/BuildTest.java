@@ -1,0 +1,72 @@
+package brokerfromscratch.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Maven is a script that prints what we want, and fails. */
+@DisplayName("The build before a command")
+class BuildTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    @DisplayName("shows the reason of a failure, and blames the network for nothing else")
+    void failedBuild() throws Exception {
+        assertThat(build("Could not create local repository at /home/me/.m2/repository -> [Help 1]"))
+            .contains("[ERROR] Could not create local repository at /home/me/.m2/repository\n", "cannot write into a folder");
+        assertThat(build("Could not transfer artifact x from central: No space left on device -> [Help 1]"))
+            .contains("The disk is full").doesNotContain("Check your network");
+        assertThat(build("\tCould not transfer artifact x from central: Unknown host"))
+            .contains("[ERROR] \tCould not transfer", "Check your network");
+    }
+
+    @Test
+    @DisplayName("prints a line for each module, and no other of Maven's lines")
+    void progress() throws Exception {
+        assertThat(build("x\n[INFO] Building labs/tools/lab-command 3-SNAPSHOT   [23/23]\n[INFO] Building jar: /a 1/b.jar\n"))
+            .contains("\n  [23/23] labs/tools/lab-command\n").doesNotContain("b.jar");
+    }
+
+    @Test
+    @DisplayName("refuses a path that Java cannot have in a class path")
+    void separatorInPath() throws Exception {
+        assertThat(build(folder.resolve("a" + File.pathSeparator + "b").toString(), ""))
+            .startsWith("lab: Java cannot work in a folder with a ");
+    }
+
+    @Test
+    @DisplayName("includes the console only for the command that shows it")
+    void console() {
+        assertThat(Build.needsConsole("console", "--no-serve")).isTrue();
+        assertThat(Build.needsConsole("console", "--help")).isFalse();
+        assertThat(Build.needsConsole("demo")).isFalse();
+        assertThat(Build.needsLabs("console")).isFalse();
+        assertThat(Build.needsLabs("console", "--mine")).isTrue();
+    }
+
+    private String build(String error) throws Exception {
+        return build(folder.toString(), "\033[0m[ERROR] " + error + "\n");
+    }
+
+    private String build(String root, String output) throws Exception {
+        var answer = Files.writeString(folder.resolve("answer.txt"), output);
+        var isWindows = File.separatorChar == '\\';
+        var maven = Files.writeString(folder.resolve(isWindows ? "mvn.cmd" : "mvn"), (isWindows
+            ? "@if \"%%1\"==\"-version\" (echo Apache Maven 3.9.0) else (type \"%s\" & exit /b 1)%n"
+            : "#!/bin/sh%n[ \"$1\" = -version ] && echo Apache Maven 3.9.0 || { cat '%s'; exit 1; }%n").formatted(answer));
+        assertThat(maven.toFile().setExecutable(true)).isTrue();
+        var builder = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Dlab.root=" + root,
+            "-cp", "target/classes", Build.class.getName(), "list").redirectErrorStream(true);
+        builder.environment().merge("PATH", folder + File.pathSeparator, (path, first) -> first + path);
+        var process = builder.start();
+        var said = new String(process.getInputStream().readAllBytes()).replace("\r\n", "\n");
+        assertThat(process.waitFor()).as(said).isEqualTo(1);
+        return said;
+    }
+}

@@ -1,0 +1,92 @@
+package brokerfromscratch.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("The script lab")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "this script needs a POSIX shell; Windows has lab.cmd")
+class LabScriptTest {
+    private static final String REPEATS_ITS_ARGUMENTS = "echo \"$@\"";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    @DisplayName("finds its folder also from inside a folder that is a symbolic link")
+    void symbolicLink() throws Exception {
+        write(folder.resolve("bin/java"), REPEATS_ITS_ARGUMENTS);
+        var project = project();
+        Files.createDirectories(project.resolve("labs/tools/lab-command"));
+        var link = Files.createSymbolicLink(folder.resolve("my-labs"), project.resolve("labs"));
+
+        assertThat(said("cd '" + link.resolve("tools") + "' && ../../lab list"))
+            .contains("-Dlab.root=" + project.toRealPath() + " ");
+    }
+
+    @Test
+    @DisplayName("becomes a broker, but not a cluster, which has three processes")
+    void becomesABroker() throws Exception {
+        write(folder.resolve("bin/java"), REPEATS_ITS_ARGUMENTS);
+        var lab = project().resolve("lab");
+
+        assertThat(said(lab + " run --port 0")).contains("-Dlab.become=true");
+        assertThat(said(lab + " run")).contains("-Dlab.become=true");
+        assertThat(said(lab + " run --brokers 3 --port 0")).doesNotContain("-Dlab.become=true");
+        assertThat(said(lab + " run --port 0 --brokers=3")).doesNotContain("-Dlab.become=true");
+    }
+
+    @Test
+    @DisplayName("builds with a program that needs no other class")
+    void build() throws Exception {
+        var program = Path.of("src/main/java/brokerfromscratch/lab/Build.java");
+        write(folder.resolve("bin/mvn"), "echo 'Apache Maven 3.6.3'");
+        var copy = project().resolve("labs/tools/lab-command").resolve(program);
+        Files.createDirectories(copy.getParent());
+        Files.copy(program, copy);
+
+        assertThat(said(folder.resolve("project/lab") + " list")).startsWith("lab: Maven 3.6.3 was found; 3.8 or newer");
+    }
+
+    @Test
+    @DisplayName("says which Java it has found if that cannot compile for Java 17")
+    void noJdk() throws Exception {
+        assertThat(saidWithJava("11.0.2")).startsWith("lab: Java 11.0.2 was found (").contains("17 or newer is needed");
+        assertThat(saidWithJava("21-ea")).startsWith("lab: There is no compiler in Java 21-ea").contains("a JDK is needed");
+    }
+
+    private String saidWithJava(String version) throws Exception {
+        write(folder.resolve("bin/java"), "[ \"$1\" = -version ] && echo 'openjdk version \"" + version + "\"'");
+        return said(project().resolve("lab") + " list");
+    }
+
+    private Path project() throws IOException {
+        return write(folder.resolve("project/lab"), Files.readString(Path.of("../../../lab"))).getParent();
+    }
+
+    private static Path write(Path file, String text) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text.startsWith("#!") ? text : "#!/bin/sh\n" + text + "\n");
+        assertThat(file.toFile().setExecutable(true)).isTrue();
+        return file;
+    }
+
+    /** All that a command in a shell prints. */
+    private String said(String command) throws Exception {
+        var builder = new ProcessBuilder("sh", "-c", command).redirectErrorStream(true);
+        builder.environment().remove("JAVA_HOME");
+        builder.environment().merge("PATH", folder.resolve("bin") + ":" + System.getProperty("java.home") + "/bin:",
+            (path, first) -> first + path);
+        var process = builder.start();
+        process.getOutputStream().close();
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,146 @@
+package brokerfromscratch.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("What was built is up to date")
+class UpToDateTest {
+    private static final FileTime BUILT = FileTime.fromMillis(1_000_000_000_000L);
+    private static final FileTime BEFORE = FileTime.fromMillis(BUILT.toMillis() - 1);
+    private static final FileTime AFTER = FileTime.fromMillis(BUILT.toMillis() + 1);
+
+    @TempDir
+    private Path root;
+    private Repository repository;
+
+    @BeforeEach
+    void allIsBuilt() throws IOException {
+        repository = new Repository(root);
+        for (var source : List.of("pom.xml", "mini-broker/pom.xml", "labs/tools/lab-command/pom.xml", "solutions/02-segments/pom.xml",
+            "solutions/02-segments/src/main/java/Segment.java", "solutions/02-segments/src/main/java/Index.java",
+            "solutions/02-segments/src/test/java/SegmentTest.java", "mini-broker/target/mini-broker.jar",
+            "labs/tools/lab-command/target/lab-command.jar", "target/lab/built")) {
+            Files.createDirectories(root.resolve(source).getParent());
+            Files.createFile(root.resolve(source));
+        }
+        setBefore(root);
+        Files.setLastModifiedTime(repository.buildStamp(), BUILT);
+    }
+
+    @Test
+    @DisplayName("if every source is older than the build")
+    void older() throws IOException {
+        assertThat(UpToDate.check(repository)).isTrue();
+    }
+
+    @Test
+    @DisplayName("not if a source of a layer is newer, be it code or a pom")
+    void newer() throws IOException {
+        var sources = List.of("solutions/02-segments/src/main/java/Segment.java", "solutions/02-segments/pom.xml", "pom.xml");
+        for (var source : sources) {
+            Files.setLastModifiedTime(root.resolve(source), AFTER);
+            assertThat(UpToDate.check(repository)).as(source).isFalse();
+            Files.setLastModifiedTime(root.resolve(source), BEFORE);
+        }
+        assertThat(UpToDate.check(repository)).isTrue();
+    }
+
+    @Test
+    @DisplayName("not if a source was deleted")
+    void deleted() throws IOException {
+        Files.delete(root.resolve("solutions/02-segments/src/main/java/Index.java"));
+
+        assertThat(UpToDate.check(repository)).isFalse();
+    }
+
+    @Test
+    @DisplayName("also if a source that was built has a time in the future, as an archive from another time zone leaves it")
+    void inTheFuture() throws IOException {
+        var tomorrow = FileTime.from(Instant.now().plus(1, ChronoUnit.DAYS));
+        for (var part : List.of("book", "slides")) {
+            Files.createDirectories(root.resolve(part));
+        }
+        for (var source : List.of("pom.xml", "solutions/02-segments/src/main/java", "mini-broker/pom.xml")) {
+            Files.setLastModifiedTime(root.resolve(source), tomorrow);
+        }
+        assertThat(UpToDate.check(repository)).isFalse();
+
+        Build.correctTimes(root, repository.buildStamp());
+
+        assertThat(UpToDate.check(repository)).isTrue();
+    }
+
+    @Test
+    @DisplayName("whatever happens to tests, which are not in the jars")
+    void testsDoNotCount() throws IOException {
+        Files.setLastModifiedTime(root.resolve("solutions/02-segments/src/test/java/SegmentTest.java"), AFTER);
+
+        assertThat(UpToDate.check(repository)).isTrue();
+    }
+
+    @Test
+    @DisplayName("not if a jar is missing, or no build has ever ended well")
+    void missing() throws IOException {
+        Files.delete(repository.brokerJar());
+        assertThat(UpToDate.check(repository)).isFalse();
+
+        Files.createFile(repository.brokerJar());
+        assertThat(UpToDate.check(repository)).isTrue();
+
+        Files.delete(repository.buildStamp());
+        assertThat(UpToDate.check(repository)).isFalse();
+    }
+
+    @Test
+    @DisplayName("for the labs only if the testkit is built, too, and neither it nor a layer has changed since")
+    void forLabs() throws IOException {
+        assertThat(UpToDate.checkForLabs(repository)).isFalse();
+
+        for (var made : List.of(repository.testkitJar(), repository.listOfJars(), repository.labsStamp(),
+            root.resolve("labs/tools/lab-testkit/src/main/java/Cluster.java"), root.resolve("labs/tools/lab-testkit/pom.xml"))) {
+            Files.createDirectories(made.getParent());
+            Files.createFile(made);
+        }
+        setBefore(root.resolve("labs/tools/lab-testkit"));
+        Files.setLastModifiedTime(repository.labsStamp(), BUILT);
+        assertThat(UpToDate.checkForLabs(repository)).isTrue();
+
+        for (var source : List.of("labs/tools/lab-testkit/src/main/java/Cluster.java", "solutions/02-segments/pom.xml")) {
+            Files.setLastModifiedTime(root.resolve(source), AFTER);
+            assertThat(UpToDate.checkForLabs(repository)).as(source).isFalse();
+            Files.setLastModifiedTime(root.resolve(source), BEFORE);
+        }
+    }
+
+    @Test
+    @DisplayName("for authors only if their commands were built after the last change of these and of the lab command")
+    void forAuthors() throws IOException {
+        assertThat(UpToDate.checkForAuthors(repository)).isFalse();
+
+        Files.createFile(repository.authorsStamp());
+        Files.setLastModifiedTime(repository.authorsStamp(), BUILT);
+        assertThat(UpToDate.checkForAuthors(repository)).isTrue();
+
+        Files.setLastModifiedTime(root.resolve("labs/tools/lab-command/pom.xml"), AFTER);
+        assertThat(UpToDate.checkForAuthors(repository)).isFalse();
+    }
+
+    private static void setBefore(Path folder) throws IOException {
+        try (var all = Files.walk(folder)) {
+            for (var file : all.toList()) {
+                Files.setLastModifiedTime(file, BEFORE);
+            }
+        }
+    }
+}

@@ -1,0 +1,61 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>brokerfromscratch</groupId>
+    <artifactId>broker-from-scratch</artifactId>
+    <version>3-SNAPSHOT</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+  <artifactId>proofs</artifactId>
+  <name>labs/tools/lab-proofs</name>
+  <description>Proves that each lab fits its finished layer. A module of its own, so that it runs beside the checks of the broker</description>
+
+  <dependencies>
+    <dependency>
+      <!-- only so that the jars are built before: the tests start the lab command, and it reads the list of jars in the testkit -->
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>author</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>zookeeper-server</artifactId>
+      <type>pom</type>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <!-- after package, as in labs/tools/broker-checks -->
+          <execution>
+            <id>default-test</id>
+            <phase>integration-test</phase>
+          </execution>
+        </executions>
+        <configuration>
+          <includes>
+            <include>**/*Check.java</include>
+          </includes>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

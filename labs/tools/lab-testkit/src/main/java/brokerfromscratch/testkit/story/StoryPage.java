@@ -1,0 +1,93 @@
+package brokerfromscratch.testkit.story;
+
+import brokerfromscratch.testkit.check.CheckFailure;
+import brokerfromscratch.testkit.story.Stories.Playing;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import minibroker.simulator.RunPages;
+import minibroker.simulator.Trace;
+
+/**
+ * Writes a run to a page for the browser, in {@code target/stories} of the module whose check runs the story.
+ */
+record StoryPage(Path folder, String checkClass, String checkMethod) {
+    static StoryPage of(StackWalker.StackFrame check) {
+        return new StoryPage(moduleOf(check.getDeclaringClass()).resolve("target/stories"), check.getClassName(), check.getMethodName());
+    }
+
+    private static Path moduleOf(Class<?> check) {
+        for (var folder = placeOf(check); folder != null; folder = folder.getParent()) {
+            if (folder.endsWith("target")) {
+                return folder.getParent();
+            }
+        }
+        return Path.of("").toAbsolutePath();              // an IDE compiled the class into another folder
+    }
+
+    private static Path placeOf(Class<?> check) {
+        try {
+            return Path.of(check.getProtectionDomain().getCodeSource().getLocation().toURI());
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException("broken invariant: a class was loaded from an invalid location", e);
+        }
+    }
+
+    /** Returns the file. */
+    Path write(Playing<?> playing, int stepsOfSeed) {
+        return write(playing.seed(), html(playing, stepsOfSeed));
+    }
+
+    private Path write(long seed, String html) {
+        try {
+            Files.createDirectories(folder);
+            return Files.writeString(folder.resolve("seed-" + seed + ".html"), html);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the command that repeats the run of a seed: for a learner if {@code lab check} runs this, otherwise for Maven. */
+    String repeat(long seed) {
+        if (System.getProperty("story.repeat") != null) {                        // a program that is not a check
+            return System.getProperty("story.repeat");
+        }
+        var module = folder.getParent().getParent();
+        var lab = System.getProperty("lab.check");
+        return lab != null ? lab + " --seed " + seed
+            : "mvn verify -pl %s/%s -am -Dtest=%s -Dsurefire.failIfNoSpecifiedTests=false -Dseed=%d".formatted(
+                module.getParent().endsWith("tools") ? "labs/tools" : module.getParent().getFileName(),
+                module.getFileName(), simpleName(), seed);
+    }
+
+    private String html(Playing<?> playing, int stepsOfSeed) {
+        var page = new TracePage("Seed " + playing.seed(), simpleName() + "." + checkMethod)
+                .repeat(repeat(playing.seed()))
+                .steps(playing.stepsInWords(), stepsOfSeed)
+                .trace(Conversation.of(playing.stage().simulation().trace()));
+        if (playing.cause() == null) {
+            return page.html("The story passes with this seed.");
+        }
+        return playing.cause() instanceof CheckFailure failure
+                ? page.html(failure.what(), failure.getExpected().getStringRepresentation(),
+                        failure.getActual().getStringRepresentation(), failure.suspicion())
+                : page.html("the story stops with an exception", "no exception", playing.causeInWords(), "");
+    }
+
+    private String simpleName() {
+        return checkClass.substring(checkClass.lastIndexOf('.') + 1);
+    }
+
+    /** Writes the pages of {@link minibroker.simulator.SeededRuns}, which have no steps that could be left out. */
+    public static final class OfSeededRuns implements RunPages {
+        @Override
+        public String write(long seed, Class<?> test, Trace trace, Throwable failure, String repeat) {
+            var page = new TracePage("Seed " + seed, test.getSimpleName()).repeat(repeat).trace(Conversation.of(trace));
+            var message = String.valueOf(failure.getMessage()).strip();
+            return new StoryPage(moduleOf(test).resolve("target/stories"), "", "")
+                .write(seed, page.broken(message)).toUri().toString();
+        }
+    }
+}
