@@ -134,6 +134,7 @@ final class Lab implements Callable<Integer> {
     private static int run(CommandLine.ParseResult parsed) {
         if (!parsed.hasSubcommand() || !parsed.subcommand().commandSpec().name().equals("author")) {
             try {
+                OldToolFolders.removeFrom(Repository.ofThisCommand());
                 ImportCommand.startNewEditions(Repository.ofThisCommand());
             } catch (IOException | LabException e) {
                 throw new CommandLine.ExecutionException(parsed.commandSpec().commandLine(), e.getMessage(), e);
