@@ -514,6 +514,29 @@
         </dependency>
       </dependencies>
     </profile>
+    <!-- mvn verify -Plong: what the book promises and `mvn verify` has no time for. These tests ask for the property `long` -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <test>PrintedTest,LabsHoldTogetherCheck</test>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <checkstyle.skip>true</checkstyle.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <systemPropertyVariables>
+                  <long>true</long>
+                </systemPropertyVariables>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <!-- `lab` builds with -Dlab.jars: two jars and no tests, and nothing downloaded that only tests need (18 MB) -->
     <profile>
       <id>lab-jars</id>

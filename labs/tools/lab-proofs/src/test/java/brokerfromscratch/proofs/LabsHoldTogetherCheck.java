@@ -13,14 +13,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @DisplayName("The labs")
-@Timeout(600)
+@Timeout(1_200)
 class LabsHoldTogetherCheck {
     private static final Path ROOT = Path.of("../../..").toAbsolutePath().normalize();
 
     @Test
     @DisplayName("fit their finished layers: starters, checks, mistakes, alternatives and texts")
     void verify() throws IOException, InterruptedException {
-        lab("author", "verify", "--build");
+        if (Boolean.getBoolean("long")) {                          // mvn verify -Plong
+            lab("author", "verify");
+        } else {
+            lab("author", "verify", "--build");
+        }
     }
 
     @Test
