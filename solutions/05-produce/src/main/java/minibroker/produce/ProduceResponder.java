@@ -1,6 +1,5 @@
 package minibroker.produce;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -82,19 +81,18 @@ final class ProduceResponder {
     }
 
     private static PartitionProduceResponse entry(int index, AppendOutcome result) {
-        return new PartitionProduceResponse()
+        var entry = new PartitionProduceResponse()
                 .setIndex(index)
                 .setErrorCode(result.error().code())
                 .setBaseOffset(result.baseOffset())
                 .setLogAppendTimeMs(result.logAppendTimeMs())
                 .setLogStartOffset(result.logStartOffset())
-                .setErrorMessage(result.message())
-                .setRecordErrors(recordErrors(result));
-    }
-
-    private static List<BatchIndexAndErrorMessage> recordErrors(AppendOutcome result) {
-        return result.recordErrors().stream().map(error -> new BatchIndexAndErrorMessage()
-                .setBatchIndex(error.batchIndex()).setBatchIndexErrorMessage(error.message())).toList();
+                .setErrorMessage(result.message());
+        for (var error : result.recordErrors()) {
+            entry.recordErrors().add(
+                    new BatchIndexAndErrorMessage().setBatchIndex(error.batchIndex()).setBatchIndexErrorMessage(error.message()));
+        }
+        return entry;
     }
 
     /** Returns the entry of a topic in the response, and adds it if it is missing. */
