@@ -13,6 +13,7 @@ if not errorlevel 1 goto start
 "%java%" -m jdk.compiler/com.sun.tools.javac.Main --release 17 -version >nul 2>nul
 if errorlevel 1 goto no_jdk
 "%java%" %flags% "%command%\src\main\java\brokerfromscratch\lab\Build.java" %*
+if %errorlevel%==100 exit /b 0
 if errorlevel 1 exit /b 1
 
 :start

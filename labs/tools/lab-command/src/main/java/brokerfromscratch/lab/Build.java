@@ -2,6 +2,7 @@ package brokerfromscratch.lab;
 
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static java.util.function.Predicate.not;
 
 import java.io.File;
 import java.io.IOException;
@@ -17,13 +18,16 @@ import java.util.stream.Stream;
 
 /**
  * Builds with Maven what a command needs, prints a line for each module, and explains a failure. The scripts run this source file
- * ({@code java Build.java check 02}), because it builds the jar that would contain it. So it uses only the JDK and no other file.
+ * ({@code java Build.java check 02}), because it builds the jar that would contain it. So it uses only the JDK's classes.
+ *
+ * <p>Nobody should wait for a build to read the help. So for {@code --help}, it prints the text from COMMANDS.md instead.
  */
 final class Build {
     private static final int DOWNLOAD_MB = 40;         // measured with an empty local repository
     private static final int LABS_MB = 14;             // what the labs need besides, measured so: 13.0
     private static final int CONSOLE_MB = 8;           // the jars of the web server have 7 MB
     private static final int SHOWN_ERRORS = 12;
+    private static final int HELP_SHOWN = 100;         // the scripts end with 0 then
 
     private static final boolean WINDOWS = File.separatorChar == '\\';
     private static final Set<String> WITH_CHECKS = Set.of("start", "check", "watch", "moment", "which", "break", "compare",
@@ -61,10 +65,32 @@ final class Build {
                 "Rename that folder, or move the project.");
         }
         try {
+            if (asksForHelp(arguments)) {
+                helpOf(Files.readAllLines(root.resolve("labs/tools/lab-command/COMMANDS.md")), arguments)
+                    .forEach(System.out::println);
+                System.exit(HELP_SHOWN);
+            }
             new Build(root, arguments).run();
         } catch (IOException e) {
             fail("the build cannot use a file: " + e, "Is the disk full, or may you not write into this folder?");
         }
+    }
+
+    static boolean asksForHelp(String... arguments) {
+        return arguments.length > 0 && arguments[0].equals("help")
+            || Stream.of(arguments).anyMatch(List.of("-h", "--help")::contains);
+    }
+
+    /** Returns the code block below the heading of the named command, or below {@code ## lab} if the page has no such command. */
+    static List<String> helpOf(List<String> page, String... arguments) {
+        var heading = "## lab";
+        for (var word : arguments) {
+            if (page.contains(heading + " " + word)) {
+                heading += " " + word;
+            }
+        }
+        return page.stream().dropWhile(not(heading::equals)).dropWhile(not("```"::equals)).skip(1)
+            .takeWhile(not("```"::equals)).toList();
     }
 
     /** True if a command compiles or checks a learner's code. All others need only the broker and the lab command. */
@@ -81,8 +107,7 @@ final class Build {
 
     /** True for {@code lab console}, which is a module of its own, because no other command needs its web server. */
     static boolean needsConsole(String... arguments) {
-        return arguments.length > 0 && arguments[0].equals("console")
-            && Stream.of(arguments).noneMatch(List.of("-h", "--help")::contains);
+        return arguments.length > 0 && arguments[0].equals("console");
     }
 
     private void run() throws IOException, InterruptedException {

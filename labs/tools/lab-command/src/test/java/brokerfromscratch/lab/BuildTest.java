@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Maven is a script that prints what we want, and fails. */
 @DisplayName("The build before a command")
@@ -44,10 +46,27 @@ class BuildTest {
     @DisplayName("includes the console only for the command that shows it")
     void console() {
         assertThat(Build.needsConsole("console", "--no-serve")).isTrue();
-        assertThat(Build.needsConsole("console", "--help")).isFalse();
         assertThat(Build.needsConsole("demo")).isFalse();
         assertThat(Build.needsLabs("console")).isFalse();
         assertThat(Build.needsLabs("console", "--mine")).isTrue();
+    }
+
+    @ParameterizedTest(name = "lab {0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        --help                | Usage: lab [-h]
+        -h                    | Usage: lab [-h]
+        help                  | Usage: lab [-h]
+        dmeo --help           | Usage: lab [-h]
+        help hint             | Usage: lab hint
+        check 02 -h           | Usage: lab check
+        author --help         | Usage: lab author [-h]
+        author verify --help  | Usage: lab author verify
+        """)
+    @DisplayName("is replaced by the help of the command, if that is asked for")
+    void help(String typed, String usage) throws Exception {
+        assertThat(Build.asksForHelp(typed.split(" "))).isTrue();
+        assertThat(Build.helpOf(Files.readAllLines(Path.of("COMMANDS.md")), typed.split(" "))).first().asString()
+            .startsWith(usage);
     }
 
     private String build(String error) throws Exception {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -47,13 +48,14 @@ class LabScriptTest {
     @Test
     @DisplayName("builds with a program that needs no other class")
     void build() throws Exception {
-        var program = Path.of("src/main/java/brokerfromscratch/lab/Build.java");
-        write(folder.resolve("bin/mvn"), "echo 'Apache Maven 3.6.3'");
-        var copy = project().resolve("labs/tools/lab-command").resolve(program);
-        Files.createDirectories(copy.getParent());
-        Files.copy(program, copy);
+        assertThat(said(freshClone() + " list; echo $?")).startsWith("lab: Maven 3.6.3 was found; 3.8 or newer").endsWith("\n1\n");
+    }
 
-        assertThat(said(folder.resolve("project/lab") + " list")).startsWith("lab: Maven 3.6.3 was found; 3.8 or newer");
+    @Test
+    @DisplayName("shows the help in a fresh clone without a build, and ends with 0")
+    void help() throws Exception {
+        assertThat(said(freshClone() + " run --help; echo $?")).startsWith("Usage: lab run ").endsWith("\n0\n")
+            .doesNotContain("Maven", "```");
     }
 
     @Test
@@ -66,6 +68,17 @@ class LabScriptTest {
     private String saidWithJava(String version) throws Exception {
         write(folder.resolve("bin/java"), "[ \"$1\" = -version ] && echo 'openjdk version \"" + version + "\"'");
         return said(project().resolve("lab") + " list");
+    }
+
+    /** Returns the script of a project in which nothing is built. Its Maven is too old for a build. */
+    private Path freshClone() throws IOException {
+        write(folder.resolve("bin/mvn"), "echo 'Apache Maven 3.6.3'");
+        var module = project().resolve("labs/tools/lab-command");
+        for (var file : List.of("src/main/java/brokerfromscratch/lab/Build.java", "COMMANDS.md")) {
+            Files.createDirectories(module.resolve(file).getParent());
+            Files.copy(Path.of(file), module.resolve(file));
+        }
+        return folder.resolve("project/lab");
     }
 
     private Path project() throws IOException {

@@ -107,7 +107,7 @@ final class Lab implements Callable<Integer> {
         return commandLine().execute(withHelpLast(arguments));
     }
 
-    /** Many people type {@code lab help hint} for {@code lab hint --help}. */
+    /** Turns {@code lab help hint} into {@code lab hint --help}. */
     private static String[] withHelpLast(String... arguments) {
         if (arguments.length == 0 || !arguments[0].equals("help")) {
             return arguments;
@@ -115,7 +115,7 @@ final class Lab implements Callable<Integer> {
         return Stream.concat(Arrays.stream(arguments).skip(1), Stream.of("--help")).toArray(String[]::new);
     }
 
-    private static CommandLine commandLine() {
+    static CommandLine commandLine() {
         var lab = new CommandLine(new Lab());
         ServiceLoader.load(AuthorTool.class).forEach(lab.getSubcommands().get("author")::addSubcommand);
         REPLACED.forEach((name, instead) -> addReplaced(lab, name, instead.formatted(OperatingSystem.labCommand())));

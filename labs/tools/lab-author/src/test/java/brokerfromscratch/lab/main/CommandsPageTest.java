@@ -1,0 +1,36 @@
+package brokerfromscratch.lab.main;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/** The test is in this module, because only its class path has the commands for authors, too. */
+@DisplayName("COMMANDS.md, from which the help comes before the first build,")
+class CommandsPageTest {
+    private static final Path PAGE = Path.of("../lab-command/COMMANDS.md");
+
+    @Test
+    @DisplayName("has the help of each command, as the command itself prints it")
+    void agrees() throws IOException {
+        var page = Files.readString(PAGE);
+        var expected = page.substring(0, page.indexOf("\n## lab\n")) + sections(Lab.commandLine());
+        if (Boolean.getBoolean("commands.update")) {
+            Files.writeString(PAGE, expected);
+        }
+
+        assertThat(PAGE).as("-Dcommands.update writes the page again").hasContent(expected);
+    }
+
+    private static String sections(CommandLine command) {
+        var help = command.getUsageMessage().lines().map(String::stripTrailing).collect(Collectors.joining("\n"));
+        return "\n## " + command.getCommandSpec().qualifiedName() + "\n\n```\n" + help + "\n```\n"
+            + command.getSubcommands().values().stream().filter(each -> !each.getCommandSpec().usageMessage().hidden())
+                .map(CommandsPageTest::sections).collect(Collectors.joining());
+    }
+}
