@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.ZooKeeperJar;
 import java.nio.file.Files;
@@ -16,6 +17,8 @@ import java.util.List;
  * @param learn       one line for the list of labs
  */
 public record CourseLab(Repository repository, String lab, String name, String packageName, String learn) {
+    /** The program that shows the failures of a chapter without a lab. */
+    public static final String OF_CHAPTER = "ItBreaks";
 
     /** {@code 02-segments}. */
     public String folder() {
@@ -75,6 +78,19 @@ public record CourseLab(Repository repository, String lab, String name, String p
         return Files.isRegularFile(yaml());
     }
 
+    /** True for a chapter that is complete without a lab, such as 19. */
+    public boolean isChapterOnly() {
+        return !exists() && Files.exists(program(OF_CHAPTER));
+    }
+
+    /** Fails for a chapter that is complete without a lab, and says what it has instead. */
+    public void rejectChapterOnly() {
+        if (isChapterOnly()) {
+            throw new LabException("chapter %1$s has no code to write. Read it: %2$s book %1$s. Run its failures: %2$s break %1$s"
+                .formatted(lab, OperatingSystem.labCommand()));
+        }
+    }
+
     /** True if the finished layer exists. Some layers have no lab yet. */
     public boolean hasLayer() {
         return Files.isDirectory(solution().resolve("src/main/java"));
@@ -82,6 +98,7 @@ public record CourseLab(Repository repository, String lab, String name, String p
 
     /** Reads the lab's {@code lab.yaml}. */
     public LabFile file() {
+        rejectChapterOnly();
         if (!exists()) {
             var isBegun = Files.isDirectory(home()) && !Files.isDirectory(programs());
             throw new LabException("lab %s is planned%s. Labs that exist: %s".formatted(folder(), isBegun

@@ -9,7 +9,6 @@ import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LabFile;
 import brokerfromscratch.lab.course.Progress;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -22,8 +21,6 @@ import picocli.CommandLine.Parameters;
     "Chapter 19 has several failures: lab break 19 lists them. They run on three brokers, so their numbers vary."})
 public final class BreakCommand implements Callable<Integer> {
     private static final int SECONDS = 60;
-    /** A chapter without a lab can have a program of this name, which gets the FAILURE. */
-    private static final String OF_CHAPTER = "ItBreaks";
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
         description = "The lab, for example 02 (default: the current one).")
@@ -38,9 +35,9 @@ public final class BreakCommand implements Callable<Integer> {
         var repository = Repository.ofThisCommand();
         var course = Course.of(repository);
         var lab = course.labOrCurrent(typed, Progress.of(repository));
-        if (!lab.exists() && Files.exists(lab.program(OF_CHAPTER))) {
+        if (lab.isChapterOnly()) {
             return LabProgram.compile(repository, "break-" + lab.lab(), lab.programs())
-                .run(lab.packageName() + "." + OF_CHAPTER, failure == null ? List.of() : List.of(failure));
+                .run(lab.packageName() + "." + CourseLab.OF_CHAPTER, failure == null ? List.of() : List.of(failure));
         }
         if (failure != null) {
             throw new WrongUse("only chapter 19 has several failures");

@@ -46,6 +46,7 @@ public final class JShellCommand implements Callable<Integer> {
         var repository = Repository.ofThisCommand();
         var lab = typed == null ? null : Course.of(repository).lab(typed);
         if (lab != null && !lab.hasLayer()) {
+            lab.rejectChapterOnly();
             throw new LabException("lab " + lab.folder() + " is planned, but has no layer yet");
         }
         var work = repository.root().resolve("target/lab/jshell" + (lab == null ? "" : "-" + lab.lab()));

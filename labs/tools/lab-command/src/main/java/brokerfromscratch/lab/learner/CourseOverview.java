@@ -44,8 +44,8 @@ public final class CourseOverview {
 
     private static void show(Course.Part part, LearnerContext context, boolean all) {
         context.terminal().say("%s", part.title());
-        var planned = part.labs().stream().filter(lab -> !lab.exists()).toList();
-        part.labs().stream().filter(lab -> all || lab.exists()).forEach(lab -> show(lab, context));
+        var planned = part.labs().stream().filter(lab -> !lab.exists() && !lab.isChapterOnly()).toList();
+        part.labs().stream().filter(lab -> all || !planned.contains(lab)).forEach(lab -> show(lab, context));
         if (!all && !planned.isEmpty()) {
             var names = planned.stream().map(lab -> lab.lab() + Paragraph.NO_BREAK + lab.name())
                 .collect(Collectors.joining(", "));
@@ -55,6 +55,12 @@ public final class CourseOverview {
 
     private static void show(CourseLab lab, LearnerContext context) {
         var here = context.progress().current().filter(lab.lab()::equals).isPresent();
+        if (lab.isChapterOnly()) {
+            context.terminal().say("   %s %-17s a chapter without a lab: %s", lab.lab(), lab.name(),
+                LearnerContext.type("book", lab.lab()));
+            context.terminal().say("%s", Paragraph.indented("      ", lab.learn()));
+            return;
+        }
         if (!lab.exists()) {
             context.terminal().say("   %s %-17s planned", lab.lab(), lab.name());
             return;

@@ -29,6 +29,7 @@ record LearnerContext(Repository repository, Course course, Progress progress, T
     /** The same, but fails if the lab is only planned. */
     CourseLab existingLab(String typedOrNull) {
         var lab = lab(typedOrNull);
+        lab.rejectChapterOnly();
         if (!lab.exists()) {
             throw new LabException("lab %s is planned, but does not exist yet%s. Labs that exist: %s".formatted(lab.folder(),
                 lab.hasLayer() ? "; the broker uses its finished layer" : "", course.existing()));

@@ -50,6 +50,17 @@ class WayTest {
     }
 
     @Test
+    @DisplayName("does not call a chapter planned that is complete without a lab")
+    void chapterOnly() throws Exception {
+        course.write("labs/19-high-availability/src/test/java/workbook/availability/ItBreaks.java", "");
+
+        assertThat(course.overview()).containsOnlyOnce("19 high-availability")
+            .contains("19 high-availability a chapter without a lab", "lab book 19");
+        assertThatThrownBy(() -> course.say(new StartCommand(), "19")).hasMessageContaining("lab break 19")
+            .hasMessageNotContaining("planned");
+    }
+
+    @Test
     @DisplayName("leads from the last core step to the moment, and from the moment to the end")
     void next() throws Exception {
         course.progress().started("02");
