@@ -17,7 +17,7 @@ import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
  *   -Dlab.root=FOLDER             the repository
  *   -Dagainst=HOST:PORT           uses this running broker instead of ours
  *   -Dapache.kafka.libs=FOLDER    uses Apache Kafka
- *   -Dwrite=true                  writes the table to README.md
+ *   -Dwrite=true                  writes the table to mini-broker/CLIENTS.md
  * </pre>
  */
 final class AllClients {
@@ -42,7 +42,7 @@ final class AllClients {
         var table = new ResultTable(reports);
         System.out.printf("%n%s%n", table.markdown().stripTrailing());
         if (Boolean.getBoolean("write")) {
-            table.write(repository.resolve("README.md"));
+            table.write(repository.resolve(ResultTable.PAGE));
         }
         return reports.stream().allMatch(report -> report.count(Outcome.Kind.FAILED) == 0);
     }

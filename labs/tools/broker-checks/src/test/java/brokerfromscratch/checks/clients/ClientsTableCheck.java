@@ -24,9 +24,9 @@ class ClientsTableCheck {
     private Path folder;
 
     @Test
-    @DisplayName("in README.md has each scenario and each client, and no failure")
-    void readme() throws IOException {
-        var text = Files.readString(repository().resolve("README.md"));
+    @DisplayName("in CLIENTS.md has each scenario and each client, and no failure")
+    void results() throws IOException {
+        var text = Files.readString(repository().resolve(ResultTable.PAGE));
         var table = text.substring(text.indexOf(ResultTable.BEGIN), text.indexOf(ResultTable.END));
         assertThat(table.lines().filter(line -> line.startsWith("| ")).map(line -> line.split("\\|")[1].trim()))
             .as("rows; `./lab author clients --write` makes them").containsExactlyElementsOf(
@@ -39,7 +39,7 @@ class ClientsTableCheck {
     @Test
     @DisplayName("in CLIENTS.md says what each scenario asks")
     void longForm() throws IOException {
-        var text = Files.readString(repository().resolve("mini-broker/CLIENTS.md"));
+        var text = Files.readString(repository().resolve(ResultTable.PAGE));
         assertThat(text).contains(Arrays.stream(Scenario.values())
             .map(scenario -> "| " + scenario.title() + " | " + scenario.about + " |").toList());
     }
@@ -63,7 +63,7 @@ class ClientsTableCheck {
     @Test
     @DisplayName("replaces what stands between its two comments, and nothing else")
     void write() throws IOException {
-        var file = Files.writeString(folder.resolve("README.md"),
+        var file = Files.writeString(folder.resolve("CLIENTS.md"),
             "above\n" + ResultTable.BEGIN + "\nold\n" + ResultTable.END + "\nbelow\n");
         new ResultTable(List.of(ClientReport.notRun(KCAT, "why"))).write(file);
         assertThat(Files.readString(file)).startsWith("above\n" + ResultTable.BEGIN + "\n| Scenario | kcat |")

@@ -11,9 +11,10 @@ import java.util.stream.Collectors;
 
 /**
  * The table of all clients, in Markdown: a row for each scenario, a column for each client, and a numbered list of
- * remarks. In README.md, it is between two comments.
+ * remarks. In CLIENTS.md, it is between two comments.
  */
 final class ResultTable {
+    static final String PAGE = "mini-broker/CLIENTS.md";
     static final String BEGIN = "<!-- clients: written by `./lab author clients --write` -->";
     static final String END = "<!-- clients: end -->";
 

@@ -28,7 +28,7 @@ public final class ClientsCommand implements AuthorTool {
         description = "Run the scenarios on Apache Kafka, to test the scenarios themselves. DIR contains its jars.")
     private Path apache;
 
-    @Option(names = "--write", description = "Write the table to README.md.")
+    @Option(names = "--write", description = "Write the table to mini-broker/CLIENTS.md.")
     private boolean write;
 
     @Override
