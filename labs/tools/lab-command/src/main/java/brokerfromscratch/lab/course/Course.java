@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
 
 /** All labs in teaching order, including planned ones. They are listed in {@code course.yaml}. */
 public final class Course {
+    /** The lab for a newcomer: it needs no other lab, and no knowledge of networks. */
+    private static final String FIRST_LAB = "02";
+
     private final Repository repository;
     private final List<Part> parts;
 
@@ -37,6 +40,11 @@ public final class Course {
         } catch (IOException e) {
             throw new IllegalStateException("broken invariant: this jar has a course.yaml that can be read", e);
         }
+    }
+
+    /** Returns what a newcomer does after the demo. The README and the book use the same words. */
+    public static String afterTheDemo() {
+        return "run %s start %s, and open the folder labs in your IDE".formatted(OperatingSystem.labCommand(), FIRST_LAB);
     }
 
     public List<Part> parts() {
@@ -63,7 +71,12 @@ public final class Course {
         }
         return labOfFolder(Path.of("").toAbsolutePath()).or(() -> progress.current().map(this::lab))
             .orElseThrow(() -> new LabException("no lab is in progress. Name one, or start one: %s start %s"
-                .formatted(OperatingSystem.labCommand(), next("", progress).orElse("00"))));
+                .formatted(OperatingSystem.labCommand(), recommended(progress))));
+    }
+
+    /** Returns the lab to start when none is in progress. */
+    public String recommended(Progress progress) {
+        return progress.isNew() && lab(FIRST_LAB).exists() ? FIRST_LAB : next("", progress).orElse(FIRST_LAB);
     }
 
     /**

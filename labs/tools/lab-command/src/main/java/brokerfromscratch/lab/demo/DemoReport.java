@@ -4,6 +4,7 @@ import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.course.Course;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -31,6 +32,8 @@ public record DemoReport(Repository repository, BrokerCluster cluster, boolean m
         terminal.say("");
         if (!outcome.isGood()) {
             terminal.say("The broker lost data: see BROKEN above.");
+        } else if (!mine) {
+            terminal.say("Next, write a part of this broker yourself:%n  %s.%n", Course.afterTheDemo());
         }
         terminal.say(totals(outcome));
     }
@@ -76,7 +79,7 @@ public record DemoReport(Repository repository, BrokerCluster cluster, boolean m
 
     private void tellHowToReach() {
         var processes = cluster.brokers().stream().map(broker -> Long.toString(broker.pid())).toList();
-        terminal.say("Still running: process %s at %s. Try next:", String.join(" and ", processes), cluster.bootstrapServers());
+        terminal.say("Still running: process %s at %s. Try:", String.join(" and ", processes), cluster.bootstrapServers());
         terminal.say("  kcat -b %s -L", cluster.bootstrapServers());
         terminal.say("  kcat -b %s -C -t %s -o -5 -e     (the last five lines of each partition)",
             cluster.bootstrapServers(), WordCountApplication.INPUT);
@@ -84,7 +87,7 @@ public record DemoReport(Repository repository, BrokerCluster cluster, boolean m
     }
 
     private void tellHowToStartAgain() {
-        terminal.say("Try next:");
+        terminal.say("To look at the data:");
         terminal.say("  %s run%s%s --data %s     (starts %s with this data on port 9092)", OperatingSystem.labCommand(),
             cluster.isReplicated() ? " --brokers 3" : "", mine ? " --mine" : "",
             OperatingSystem.typed(repository.show(cluster.data())), cluster.isReplicated() ? "the cluster" : "a broker");

@@ -17,25 +17,27 @@ public final class CourseOverview {
     }
 
     static void show(LearnerContext context, boolean all) {
-        if (context.progress().isNew()) {
-            welcome(context);
-        }
         for (var part : context.course().parts()) {
             show(part, context, all);
         }
         context.terminal().say("");
-        context.terminal().say("%s", new NextStep(context).inOneLine());
+        if (context.progress().isNew()) {
+            welcome(context);
+        } else {
+            context.terminal().say("%s", new NextStep(context).inOneLine());
+        }
     }
 
+    /** It follows the list, because the list is longer than a terminal. */
     private static void welcome(LearnerContext context) {
         context.terminal().say("You build a broker for Kafka's own clients. Each lab is one evening.");
-        context.terminal().say("First see the result: %s", LearnerContext.type("demo"));
-        context.terminal().say("Begin where you like. Our code replaces each lab that you leave out:");
+        context.terminal().say("You can begin anywhere, because our code replaces each lab that you leave out:");
         entrance("from the beginning", "00", context);
-        entrance("only one evening", "02", context);
         entrance("clusters that survive a failure", "13", context);
         context.terminal().say("Have you worked in an older clone? Take over your files:%n  %s%n",
             LearnerContext.type("import", "OLD-FOLDER"));
+        context.terminal().say("If you are new here, first see the result: %s", LearnerContext.type("demo"));
+        context.terminal().say("Then %s.", Course.afterTheDemo());
     }
 
     private static void entrance(String wish, String lab, LearnerContext context) {

@@ -10,7 +10,8 @@ record NextStep(LearnerContext context) {
     String inOneLine() {
         var current = context.progress().current().map(context.course()::lab).filter(CourseLab::exists);
         return current.map(lab -> "You are in lab " + lab.folder() + ". " + next(lab.file()))
-            .orElseGet(() -> "No lab is in progress. Start one: " + LearnerContext.type("start", firstUnfinished()));
+            .orElseGet(() -> "No lab is in progress. Start one: "
+                + LearnerContext.type("start", context.course().recommended(context.progress())));
     }
 
     private String next(LabFile lab) {
@@ -38,10 +39,5 @@ record NextStep(LearnerContext context) {
             return progress.isMomentGreen() ? "" : ", but the moment is red now";
         }
         return (red.size() == 1 ? ", but step %s is red now" : ", but steps %s are red now").formatted(String.join(", ", red));
-    }
-
-    /** The recommended lab to begin with, or lab 02 if all are done. */
-    String firstUnfinished() {
-        return context.course().next("", context.progress()).orElse("02");
     }
 }

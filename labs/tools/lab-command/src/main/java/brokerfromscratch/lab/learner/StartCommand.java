@@ -78,7 +78,7 @@ public final class StartCommand extends LearnerCommand {
     /** The current lab, unless it is finished. */
     private static String whereYouWere(LearnerContext context) {
         return context.progress().current().filter(lab -> !context.progress().lab(lab).isFinished())
-            .orElseGet(() -> new NextStep(context).firstUnfinished());
+            .orElseGet(() -> context.course().recommended(context.progress()));
     }
 
     private static void sayWhatToOpen(CourseLab lab, LabFile file, LearnerContext context) {
@@ -88,6 +88,7 @@ public final class StartCommand extends LearnerCommand {
             step.minutes());
         var readme = context.repository().show(lab.home().resolve("README.adoc"));
         terminal.say("  read    %s   (the steps alone: %s)", LearnerContext.type("book", lab.lab()), readme);
+        terminal.say("  IDE     open the folder labs as your project, not the one above it");
         terminal.say("  open    %s", whereToWrite(lab, step, context));
         terminal.say("  then    %s", LearnerContext.type("watch", lab.lab()) + "   checks your code whenever you save");
         terminal.say("  stuck?  %s", LearnerContext.type("hint", lab.lab(), step.number()));

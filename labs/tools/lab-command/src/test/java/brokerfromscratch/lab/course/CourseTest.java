@@ -79,6 +79,15 @@ class CourseTest {
         assertThat(course.labOrCurrent("6", progress).name()).isEqualTo("fetch");
     }
 
+    @ParameterizedTest(name = "{0}")
+    @ValueSource(strings = {"README.md", "labs/README.md", "book/index.adoc"})
+    @DisplayName("has one step after the demo, and the first pages name it in the words of the command")
+    void afterTheDemo(String page) throws IOException {
+        var plain = Files.readString(Path.of("../../..", page)).replaceAll("[`*]", "").replaceAll("\\s+", " ");
+
+        assertThat(plain.replace("./", "")).containsIgnoringCase(Course.afterTheDemo().replace("./", ""));
+    }
+
     private void yaml(String path) throws IOException {
         Files.createDirectories(root.resolve(path).getParent());
         Files.writeString(root.resolve(path), """

@@ -33,6 +33,14 @@ class DemoReportTest {
     }
 
     @Test
+    @DisplayName("names the first lab as its last advice")
+    void advice() {
+        var lines = report(List.of());
+
+        assertThat(lines.get(lines.size() - 3)).endsWith("lab start 02, and open the folder labs in your IDE.");
+    }
+
+    @Test
     @DisplayName("names each broken promise with its number of lines and an example; only lost lines count as lost")
     void broken() {
         var lines = report(List.of(new Finding(Guarantee.NOTHING_LOST, "line 7"), new Finding(Guarantee.NOTHING_LOST, "line 8"),

@@ -29,13 +29,22 @@ class WayTest {
     }
 
     @Test
-    @DisplayName("begins with what to do, and with three entrances; they are gone once a lab is open")
+    @DisplayName("ends with the advice for a newcomer, which is gone once a lab is open")
     void welcome() throws Exception {
-        assertThat(course.overview()).startsWith("You build a broker").contains("lab demo", "from the beginning", "lab start 00",
-            "only one evening", "lab start 02", "lab start 13", "lab import");
+        assertThat(course.overview()).startsWith("I. One partition on disk")
+            .containsSubsequence("Extra", "You build a broker", "lab start 00", "lab start 13", "lab import", "lab demo")
+            .endsWith("lab start 02, and open the folder labs in your IDE.\n");
 
         course.progress().started("02");
-        assertThat(course.overview()).startsWith("I. One partition on disk");
+        assertThat(course.overview()).doesNotContain("You build a broker", "lab demo");
+    }
+
+    @Test
+    @DisplayName("start without a number opens the lab that the advice names, and says which folder the IDE needs")
+    void firstLab() throws Exception {
+        course.addLab("01", "records");
+
+        assertThat(course.say(new StartCommand())).startsWith("Lab 02-segments").contains("open the folder labs");
     }
 
     @Test
