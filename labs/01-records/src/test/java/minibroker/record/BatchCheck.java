@@ -55,7 +55,7 @@ class BatchCheck {
         return "%08x".formatted(crc);
     }
 
-    /** Looks for a common mistake that leads to this number. */
+    /** Looks for a plausible mistake that leads to this number. */
     private String misconception(int computed) {
         return Map.of(
             checksum(new CRC32(), 21, size), "This is the result of the class CRC32, which zip files use. Kafka uses CRC32C.",

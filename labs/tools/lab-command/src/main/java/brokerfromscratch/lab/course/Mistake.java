@@ -4,11 +4,11 @@ import brokerfromscratch.lab.LabException;
 import java.nio.file.Path;
 
 /**
- * A wrong answer from {@code solutions/NN-name/answers/mistakes}: a small change to the finished code that a learner has made
- * or that a public issue describes, and the check that catches it. {@code lab author verify} tests this; {@code lab break} and
- * {@code lab diagnose} start a broker with the mistake.
+ * A wrong answer from {@code solutions/NN-name/answers/mistakes}: a plausible mistake as a small change to the finished
+ * code, and the check that catches it. {@code lab author verify} tests this; {@code lab break} and {@code lab diagnose} start a
+ * broker with the mistake.
  *
- * @param seen     where it was seen: in a learner's lab, or in a public issue
+ * @param seen     the mistake in words; if it is from a public issue, that source follows in parentheses
  * @param step     the step that it belongs to
  * @param file     the file's name
  * @param replace  a text that is in this file exactly once

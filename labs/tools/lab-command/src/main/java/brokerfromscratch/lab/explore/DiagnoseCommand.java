@@ -63,7 +63,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
         if (!Files.exists(lab.program(APPLICATION))) {
             return examineBroker(diagnosis, chosenSeed, repository, lab);
         }
-        terminal.say("This is somebody's code. It has one bug.");
+        terminal.say("We have put one bug into this code.");
         terminal.say("");
         BreakCommand.run(repository, lab, lab.packageName() + "." + APPLICATION, diagnosis.mistake());
         terminal.say("");
