@@ -30,7 +30,7 @@ public record LabFile(String lab, String name, String title, String packageName,
      * A step. Its checks are in classes with {@code @Step(number)}.
      *
      * @param kind    core, or stretch
-     * @param minutes an honest estimate, reading included
+     * @param minutes planned for the step, reading included
      * @param file    the file to open, without its folder
      * @param member  the method or class in it where the learner begins
      * @param hints   each one gives away more; at least one has the level {@code idea}
