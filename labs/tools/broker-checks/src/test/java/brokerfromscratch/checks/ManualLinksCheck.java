@@ -1,0 +1,66 @@
+package brokerfromscratch.checks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The build of the book checks its own links. This checks the pages that are read in the repository. */
+@DisplayName("A page of the manual")
+class ManualLinksCheck {
+    private static final Path ROOT = Path.of("../../..").toAbsolutePath().normalize();
+    private static final List<String> FOLDERS = List.of("", "book", "book/pictures", "labs", "labs/tools/lab-command",
+        "labs/tools/web-console", "mini-broker", "mini-broker/bench", "mini-broker/deploy");
+    /** A relative link in Markdown or AsciiDoc. Its groups are the file and the anchor. */
+    private static final Pattern LINK = Pattern.compile("(?:]\\(|(?<!`)link:)([\\w./-]*)(?:#([\\w-]+))?[)\\[]");
+    private static final Pattern PATH =
+        Pattern.compile("(?<![\\w./-])(?:book|labs|mini-broker|slides|solutions)/[\\w./*-]*[\\w*]");
+    private static final Pattern NOT_IN_THE_REPOSITORY = Pattern.compile("NN|PACKAGE|\\*|/target");
+
+    static List<Path> pages() throws IOException {
+        var pages = new ArrayList<Path>();
+        for (var folder : FOLDERS) {
+            try (var files = Files.newDirectoryStream(ROOT.resolve(folder), "{*.md,README.adoc}")) {
+                files.forEach(pages::add);
+            }
+        }
+        return pages;
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("pages")
+    @DisplayName("links only to files and headings that exist")
+    void links(Path page) throws IOException {
+        for (var link : LINK.matcher(Files.readString(page)).results().toList()) {
+            var target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
+            assertThat(target).exists();
+            if (link.group(2) != null) {
+                assertThat(anchorsOf(target)).as("the headings of %s", target).contains(link.group(2));
+            }
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("pages")
+    @DisplayName("names only paths that exist")
+    void paths(Path page) throws IOException {
+        var missing = PATH.matcher(Files.readString(page)).results().map(path -> path.group())
+            .filter(path -> !NOT_IN_THE_REPOSITORY.matcher(path).find() && !Files.exists(ROOT.resolve(path)));
+
+        assertThat(missing).isEmpty();
+    }
+
+    /** A code host makes an anchor of each heading: in lower case, without punctuation, and with hyphens for blanks. */
+    private static List<String> anchorsOf(Path page) throws IOException {
+        return Files.readAllLines(page).stream().filter(line -> line.startsWith("#"))
+            .map(line -> line.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").strip().replace(' ', '-')).toList();
+    }
+}
