@@ -17,25 +17,27 @@ public final class CourseOverview {
     }
 
     static void show(LearnerContext context, boolean all) {
-        if (context.progress().isNew()) {
-            welcome(context);
-        }
         for (var part : context.course().parts()) {
             show(part, context, all);
         }
         context.terminal().say("");
-        context.terminal().say("%s", new NextStep(context).inOneLine());
+        if (context.progress().isNew()) {
+            welcome(context);
+        } else {
+            context.terminal().say("%s", new NextStep(context).inOneLine());
+        }
     }
 
+    /** It follows the list, because the list is longer than a terminal. */
     private static void welcome(LearnerContext context) {
         context.terminal().say("You build a broker for Kafka's own clients. Each lab is one evening.");
-        context.terminal().say("First see the result: %s", LearnerContext.type("demo"));
-        context.terminal().say("Begin where you like. Our code replaces each lab that you leave out:");
+        context.terminal().say("You can begin anywhere, because our code replaces each lab that you leave out:");
         entrance("from the beginning", "00", context);
-        entrance("only one evening", "02", context);
         entrance("clusters that survive a failure", "13", context);
         context.terminal().say("Have you worked in an older clone? Take over your files:%n  %s%n",
             LearnerContext.type("import", "OLD-FOLDER"));
+        context.terminal().say("If you are new here, first see the result: %s", LearnerContext.type("demo"));
+        context.terminal().say("Then %s.", Course.afterTheDemo());
     }
 
     private static void entrance(String wish, String lab, LearnerContext context) {
@@ -44,8 +46,8 @@ public final class CourseOverview {
 
     private static void show(Course.Part part, LearnerContext context, boolean all) {
         context.terminal().say("%s", part.title());
-        var planned = part.labs().stream().filter(lab -> !lab.exists()).toList();
-        part.labs().stream().filter(lab -> all || lab.exists()).forEach(lab -> show(lab, context));
+        var planned = part.labs().stream().filter(lab -> !lab.exists() && !lab.isChapterOnly()).toList();
+        part.labs().stream().filter(lab -> all || !planned.contains(lab)).forEach(lab -> show(lab, context));
         if (!all && !planned.isEmpty()) {
             var names = planned.stream().map(lab -> lab.lab() + Paragraph.NO_BREAK + lab.name())
                 .collect(Collectors.joining(", "));
@@ -55,6 +57,12 @@ public final class CourseOverview {
 
     private static void show(CourseLab lab, LearnerContext context) {
         var here = context.progress().current().filter(lab.lab()::equals).isPresent();
+        if (lab.isChapterOnly()) {
+            context.terminal().say("   %s %-17s a chapter without a lab: %s", lab.lab(), lab.name(),
+                LearnerContext.type("book", lab.lab()));
+            context.terminal().say("%s", Paragraph.indented("      ", lab.learn()));
+            return;
+        }
         if (!lab.exists()) {
             context.terminal().say("   %s %-17s planned", lab.lab(), lab.name());
             return;
