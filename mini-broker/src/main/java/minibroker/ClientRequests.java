@@ -80,12 +80,12 @@ final class ClientRequests {
     private final ReplicationLeader replication;
     private final LogStates states;
 
-    ClientRequests(Environment env, EventLoop loop, BrokerConfig config, LogDirectory logs, ClusterMetadata metadata,
-            Partitions partitions, ReplicationLeader replication, LogStates states) {
-        this.env = env;
-        this.loop = loop;
-        this.config = config;
-        this.logs = logs;
+    ClientRequests(BrokerContext context, ClusterMetadata metadata, Partitions partitions, ReplicationLeader replication,
+            LogStates states) {
+        this.env = context.env();
+        this.loop = context.loop();
+        this.config = context.config();
+        this.logs = context.logs();
         this.metadata = metadata;
         this.partitions = partitions;
         this.replication = replication;

@@ -4,7 +4,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import minibroker.metadata.MetadataImage.Topic;
 import minibroker.metadata.MetadataRecord.ConfigRecord;
@@ -54,34 +53,35 @@ public final class ClusterMetadata {
         return image;
     }
 
-    /**
-     * Applies all records committed so far, and then tells the listeners about the partitions that exist now. They are not told
-     * about earlier states, because the log of a deleted topic would be created only to be deleted again.
-     */
+    /** Applies all records committed so far, and then tells the listeners about the partitions that exist now. */
     public void start() {
-        start(Runnable::run);
+        catchUp(this::publish);
     }
 
     /**
-     * Does the same, but first lets the caller change what the metadata says about this broker. A process that begins should not
-     * act on a leadership that an earlier process had.
-     *
-     * @param whenCaughtUp is called when all records are applied, with the rest of the start, which it runs then or later
+     * Applies all records committed so far, and each later one. The listeners are not told before {@link #publish}, so a process
+     * that begins can first give up the leadership that an earlier process had.
      */
-    public void start(Consumer<Runnable> whenCaughtUp) {
+    public void catchUp(Runnable then) {
         journal.onReplaced(this::replace);
         journal.onCommitted(this::apply);
-        journal.whenCaughtUp(() -> whenCaughtUp.accept(() -> {
-            started = true;
-            partitionListeners.forEach(this::catchUp);
-        }));
+        journal.whenCaughtUp(then);
+    }
+
+    /**
+     * Tells the listeners about the partitions that exist now, and about each later change. They are not told about earlier
+     * states, because the log of a deleted topic would be created only to be deleted again.
+     */
+    public void publish() {
+        started = true;
+        partitionListeners.forEach(this::publishAllTo);
     }
 
     /** Adds a listener after the existing ones. If the broker has started, it is told about all partitions immediately. */
     public void addPartitionListener(PartitionListener listener) {
         partitionListeners.add(listener);
         if (started) {
-            catchUp(listener);
+            publishAllTo(listener);
         }
     }
 
@@ -172,7 +172,7 @@ public final class ClusterMetadata {
         }
     }
 
-    private void catchUp(PartitionListener listener) {
+    private void publishAllTo(PartitionListener listener) {
         image.topics().values().forEach(topic -> topic.partitions().values().forEach(
                 partition -> partitionChanged(listener, topic, null, partition)));
     }

@@ -1,0 +1,13 @@
+package minibroker;
+
+import minibroker.log.LogDirectory;
+import minibroker.runtime.Environment;
+import minibroker.runtime.EventLoop;
+import minibroker.runtime.Settings;
+
+/** What a broker has before its layers are created, and what nearly all of them need. */
+record BrokerContext(Environment env, EventLoop loop, BrokerConfig config, LogDirectory logs) {
+    Settings settings() {
+        return config.settings();
+    }
+}

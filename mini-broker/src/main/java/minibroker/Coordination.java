@@ -1,0 +1,54 @@
+package minibroker;
+
+import java.io.IOException;
+import minibroker.produce.Partitions;
+import minibroker.wire.RequestTable;
+
+/**
+ * How a broker agrees with the others on the metadata and on a controller. The three forms contain everything in which the three
+ * kinds of cluster differ, and {@link Membership} has the steps that they share.
+ *
+ * <pre>
+ *                             the metadata is                the controller is                   layers
+ *   CoordinationAlone         a log on the broker's disk     not needed                          05
+ *   CoordinationByRaft        a log on a majority of disks   the leader of that log              15, 17, 18
+ *   CoordinationByZooKeeper   the node /metadata             the owner of the node /controller   15, 16
+ * </pre>
+ *
+ * <p>The methods are declared in the order in which a broker calls them. Those with a parameter {@code then} call it when they
+ * are done. Loop thread only.
+ */
+sealed interface Coordination permits CoordinationAlone, CoordinationByRaft, CoordinationByZooKeeper {
+    /** Returns the form that the settings ask for. */
+    static Coordination open(BrokerContext context, Listeners listeners) throws IOException {
+        var config = context.config();
+        if (config.zooKeeper().isPresent()) {
+            return new CoordinationByZooKeeper(context, listeners, config.zooKeeper().get());
+        }
+        if (config.quorum().isPresent()) {
+            return new CoordinationByRaft(context, listeners, config.quorum().get());
+        }
+        return new CoordinationAlone(context, listeners);
+    }
+
+    /** Returns this broker's place in the cluster, with its view of the metadata. */
+    Membership membership();
+
+    /** Begins to talk to the nodes that store the metadata. */
+    void connect(Runnable then) throws IOException;
+
+    /** Gives up what an earlier process of this broker has led, because that process may have lost its last records. */
+    void forgetLeadership(Runnable then);
+
+    /** Finds out the id of the cluster. The first broker of a new cluster gives it one. */
+    void agreeOnClusterId(Runnable then);
+
+    /** Adds the requests of clients that only this form can answer. */
+    default void addRequests(RequestTable table) {}
+
+    /** Takes part in deciding who leads: as one of several brokers, and as the controller if it is elected. */
+    void watchCluster(Partitions partitions);
+
+    /** Lets other brokers lead the partitions of this one before it stops, so that their clients can continue immediately. */
+    void leave(Runnable then);
+}

@@ -1,0 +1,51 @@
+package minibroker;
+
+import java.io.IOException;
+import minibroker.log.LogDirectory;
+import minibroker.metadata.LocalJournal;
+import minibroker.produce.Partitions;
+
+/** A single broker. It decides alone and leads all partitions, so most steps have nothing to do. */
+final class CoordinationAlone implements Coordination {
+    private final LogDirectory logs;
+    private final Membership membership;
+
+    CoordinationAlone(BrokerContext context, Listeners listeners) throws IOException {
+        this.logs = context.logs();
+        var journal = LocalJournal.open(logs, Broker.metadataRecords(), context.env(), context.loop());
+        this.membership = new Membership(context, listeners, journal);
+    }
+
+    @Override
+    public Membership membership() {
+        return membership;
+    }
+
+    @Override
+    public void connect(Runnable then) {
+        then.run();
+    }
+
+    @Override
+    public void forgetLeadership(Runnable then) {
+        then.run();
+    }
+
+    /** The data directory has the id, unless it was created for a cluster that never came up. */
+    @Override
+    public void agreeOnClusterId(Runnable then) {
+        if (logs.clusterId().isEmpty()) {
+            membership.agreeOnClusterId(then);
+        } else {
+            then.run();
+        }
+    }
+
+    @Override
+    public void watchCluster(Partitions partitions) {}
+
+    @Override
+    public void leave(Runnable then) {
+        then.run();
+    }
+}

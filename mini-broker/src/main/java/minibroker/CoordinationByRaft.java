@@ -1,0 +1,90 @@
+package minibroker;
+
+import java.io.IOException;
+import minibroker.controller.Controller;
+import minibroker.produce.Partitions;
+import minibroker.quorum.QuorumConfig;
+import minibroker.quorum.QuorumJournal;
+import minibroker.wire.ApiVersionsHandler;
+import minibroker.wire.ApiVersionsHandler.FinalizedFeatures;
+import minibroker.wire.RequestTable;
+import org.apache.kafka.common.feature.Features;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Several brokers that replicate the metadata log among themselves. The leader of that log is the controller. */
+final class CoordinationByRaft implements Coordination {
+    private static final Logger LOG = LoggerFactory.getLogger(CoordinationByRaft.class);
+
+    private final QuorumConfig quorum;
+    private final Listeners listeners;
+    private final QuorumJournal journal;
+    private final Membership membership;
+
+    CoordinationByRaft(BrokerContext context, Listeners listeners, QuorumConfig quorum) throws IOException {
+        this.quorum = quorum;
+        this.listeners = listeners;
+        this.journal = QuorumJournal.open(context.logs(), Broker.metadataRecords(), quorum, context.env(), context.loop());
+        this.membership = new Membership(context, listeners, journal);
+    }
+
+    @Override
+    public Membership membership() {
+        return membership;
+    }
+
+    @Override
+    public void connect(Runnable then) throws IOException {
+        var table = new RequestTable();
+        table.put(ApiKeys.API_VERSIONS,
+                new ApiVersionsHandler(table, Features.emptySupportedFeatures(), () -> FinalizedFeatures.NONE));
+        listeners.openForQuorum(journal.addTo(table));
+        journal.start();
+        LOG.info("node {} starts when a majority of {} runs", quorum.nodeId(), quorum.voters().keySet());
+        then.run();
+    }
+
+    @Override
+    public void forgetLeadership(Runnable then) {
+        membership.forgetLeadership(then);
+    }
+
+    @Override
+    public void agreeOnClusterId(Runnable then) {
+        membership.agreeOnClusterId(then);
+    }
+
+    @Override
+    public void addRequests(RequestTable table) {
+        table.put(ApiKeys.DESCRIBE_QUORUM, journal.describeQuorum());
+    }
+
+    @Override
+    public void watchCluster(Partitions partitions) {
+        membership.watchCluster(new FetchesAsHeartbeats(journal), partitions);
+    }
+
+    @Override
+    public void leave(Runnable then) {
+        membership.leave(then);
+    }
+
+    /** Each broker fetches the metadata log from the controller all the time, so it needs no other heartbeat. */
+    private record FetchesAsHeartbeats(QuorumJournal journal) implements Controller.Quorum {
+        @Override
+        public boolean isController() {
+            return journal.isLeader();
+        }
+
+        @Override
+        public long silentMs(int brokerId) {
+            return journal.silentMs(brokerId);
+        }
+
+        @Override
+        public boolean isConnected(int brokerId) {
+            return journal.isConnected(brokerId);
+        }
+    }
+}

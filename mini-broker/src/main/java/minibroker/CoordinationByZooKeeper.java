@@ -1,0 +1,52 @@
+package minibroker;
+
+import minibroker.produce.Partitions;
+import minibroker.zookeeper.ZooKeeperConfig;
+import minibroker.zookeeper.ZooKeeperCoordination;
+
+/** Any number of brokers whose metadata is in Apache ZooKeeper. Each has a session there, and one of them is the controller. */
+final class CoordinationByZooKeeper implements Coordination {
+    private final Listeners listeners;
+    private final ZooKeeperCoordination zooKeeper;
+    private final Membership membership;
+
+    CoordinationByZooKeeper(BrokerContext context, Listeners listeners, ZooKeeperConfig servers) {
+        this.listeners = listeners;
+        this.zooKeeper = new ZooKeeperCoordination(context.env(), context.loop(), servers, context.config().nodeId(),
+                context.logs(), Broker.metadataRecords());
+        this.membership = new Membership(context, listeners, zooKeeper.journal());
+    }
+
+    @Override
+    public Membership membership() {
+        return membership;
+    }
+
+    /** The client of ZooKeeper connects by itself, and requests wait until it has a session. */
+    @Override
+    public void connect(Runnable then) {
+        then.run();
+    }
+
+    @Override
+    public void forgetLeadership(Runnable then) {
+        membership.forgetLeadership(then);
+    }
+
+    /** The node {@code /metadata} has the id from its creation on. */
+    @Override
+    public void agreeOnClusterId(Runnable then) {
+        then.run();
+    }
+
+    @Override
+    public void watchCluster(Partitions partitions) {
+        zooKeeper.start(membership.metadata(), listeners.advertised(), membership::mayLoseRecords);
+        membership.watchCluster(zooKeeper, partitions);
+    }
+
+    @Override
+    public void leave(Runnable then) {
+        membership.leave(() -> zooKeeper.stop(then));
+    }
+}

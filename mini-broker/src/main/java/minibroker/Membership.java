@@ -1,0 +1,101 @@
+package minibroker;
+
+import java.util.List;
+import java.util.function.Consumer;
+import minibroker.controller.BrokerLifecycle;
+import minibroker.controller.Controller;
+import minibroker.log.TopicSettings;
+import minibroker.metadata.ClusterMetadata;
+import minibroker.metadata.MetadataChange;
+import minibroker.metadata.MetadataImage;
+import minibroker.metadata.MetadataJournal;
+import minibroker.metadata.MetadataRecord;
+import minibroker.metadata.MetadataRecord.ClusterIdRecord;
+import minibroker.produce.Partitions;
+import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The changes of metadata with which a broker joins its cluster and leaves it. They are the same for each kind of journal, and
+ * the broker's {@link Coordination} chooses the ones that it needs.
+ *
+ * <p>A change fails if the disk is full or if there is no majority. A broker cannot start without it, so it is repeated until it
+ * is committed. Loop thread only.
+ */
+final class Membership {
+    private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
+    private static final long SHORT_PAUSE_MS = 100;
+    private static final long LONG_PAUSE_MS = 5_000;
+
+    private final BrokerContext context;
+    private final Listeners listeners;
+    private final ClusterMetadata metadata;
+    private final BrokerLifecycle lifecycle;
+
+    Membership(BrokerContext context, Listeners listeners, MetadataJournal journal) {
+        this.context = context;
+        this.listeners = listeners;
+        this.metadata = new ClusterMetadata(context.config().nodeId(), journal);
+        this.lifecycle = new BrokerLifecycle(context.loop(), metadata, this::mayLoseRecords);
+    }
+
+    ClusterMetadata metadata() {
+        return metadata;
+    }
+
+    /** Returns whether a topic prefers a leader that lacks records to none. */
+    boolean mayLoseRecords(MetadataImage image, String topic) {
+        return context.config().configuration().topic(image, topic).get(TopicSettings.UNCLEAN_LEADER_ELECTION_ENABLE);
+    }
+
+    /** Fences the registration of an earlier process of this broker. */
+    void forgetLeadership(Runnable then) {
+        untilCommitted(lifecycle::leave, SHORT_PAUSE_MS, then);
+    }
+
+    /** Gives the cluster an id, unless another broker has done that. */
+    void agreeOnClusterId(Runnable then) {
+        untilCommitted(done -> metadata.change(image -> new MetadataChange(missingClusterId(image), done)), LONG_PAUSE_MS, then);
+    }
+
+    private List<MetadataRecord> missingClusterId(MetadataImage image) {
+        return image.part(ClusterIdRecord.class).isPresent()
+                ? List.of() : List.of(new ClusterIdRecord(context.logs().proposedClusterId()));
+    }
+
+    /** Registers this broker's addresses. A client receives the addresses of the listener that it uses. */
+    void register(Runnable then) {
+        lifecycle.register(listeners.advertised(), context.config().rack(), error -> {
+            if (error == Errors.NONE) {
+                then.run();
+            } else {
+                LOG.error("cannot register this broker, trying again: {}", error);
+                var pauseMs = error == Errors.KAFKA_STORAGE_ERROR ? LONG_PAUSE_MS : SHORT_PAUSE_MS;
+                context.loop().schedule(pauseMs, () -> register(then));
+            }
+        });
+    }
+
+    /** Keeps this broker registered, and does the work of the controller whenever {@code quorum} has elected it. */
+    void watchCluster(Controller.Quorum quorum, Partitions partitions) {
+        lifecycle.stayRegistered(listeners.advertised(), context.config().rack());
+        lifecycle.resignFrom(partitions::offline);
+        new Controller(context.loop(), metadata, quorum, context.settings(), this::mayLoseRecords).start();
+    }
+
+    /** Fences this broker. This is tried only once, because the controller does the same when the broker is silent. */
+    void leave(Runnable then) {
+        lifecycle.stop(error -> then.run());
+    }
+
+    private void untilCommitted(Consumer<Consumer<Errors>> change, long pauseMs, Runnable then) {
+        change.accept(error -> {
+            if (error == Errors.NONE) {
+                then.run();
+            } else {
+                context.loop().schedule(pauseMs, () -> untilCommitted(change, pauseMs, then));
+            }
+        });
+    }
+}
