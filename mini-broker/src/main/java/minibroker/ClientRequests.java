@@ -14,6 +14,7 @@ import minibroker.idempotence.InitProducerIdHandler;
 import minibroker.idempotence.ProducerIds;
 import minibroker.log.LogDirectory;
 import minibroker.metadata.ClusterMetadata;
+import minibroker.metadata.PartitionListener;
 import minibroker.offset.CoordinatorLog;
 import minibroker.offset.OffsetCoordinator;
 import minibroker.offset.OffsetSettings;
@@ -29,6 +30,7 @@ import minibroker.replication.DeletedEverywhere;
 import minibroker.replication.ReplicationLeader;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
+import minibroker.runtime.Settings;
 import minibroker.topics.AlterConfigsHandler;
 import minibroker.topics.AutoTopicCreation;
 import minibroker.topics.CreatePartitionsHandler;
@@ -67,24 +69,27 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 
 /**
- * Creates the handlers for the requests of clients and followers, and connects them to the layers of one broker. A new API is
- * one more line in {@link #table}.
+ * Creates the handlers for the requests of clients and followers, and connects them to the layers of one broker. {@link #table}
+ * lists the families of requests, and a new request is one more line in the method of its family.
  */
 final class ClientRequests {
     private final Environment env;
     private final EventLoop loop;
     private final BrokerConfig config;
+    private final Settings settings;
     private final LogDirectory logs;
     private final ClusterMetadata metadata;
     private final Partitions partitions;
     private final ReplicationLeader replication;
     private final LogStates states;
+    private final RequestTable table = new RequestTable();
 
     ClientRequests(BrokerContext context, ClusterMetadata metadata, Partitions partitions, ReplicationLeader replication,
             LogStates states) {
         this.env = context.env();
         this.loop = context.loop();
         this.config = context.config();
+        this.settings = context.settings();
         this.logs = context.logs();
         this.metadata = metadata;
         this.partitions = partitions;
@@ -92,55 +97,75 @@ final class ClientRequests {
         this.states = states;
     }
 
-    /** Returns all handlers. Some of them are told from now on when partitions change. */
+    /** Returns all handlers. Call this once, because some of them are told from now on when partitions change. */
     RequestTable table() {
-        var configuration = config.configuration();
-        var creation = new TopicCreation(configuration, env.random(), new StripedReplicaPlacer(env.random()), logs.ignoresCase());
-        var acksAll = new AcksAll(loop, partitions, replication);
-        metadata.addPartitionListener(acksAll);
-        var deletion = new DeletedEverywhere(loop, replication);
-        metadata.addPartitionListener(deletion);
-        var transactional = new TransactionalProduce(metadata::image);
-        var leader = new LeaderAppend(env.clock(), partitions, transactional.and(replication), acksAll);
-        var fetch = new FetchHandler(loop, metadata::image, partitions, config.settings().get(FetchSettings.FETCH_MAX_BYTES),
-                replication, states.fetchAnnotator(), Broker.heapShareBytes());
-        metadata.addPartitionListener(fetch);
+        var creation = new TopicCreation(config.configuration(), env.random(), new StripedReplicaPlacer(env.random()),
+                logs.ignoresCase());
         var autoCreation = new AutoTopicCreation(metadata, creation);
+        var transactional = new TransactionalProduce(metadata::image);
+        var leader = new LeaderAppend(env.clock(), partitions, transactional.and(replication),
+                notified(new AcksAll(loop, partitions, replication)));
 
-        var alterConfigs = new IncrementalAlterConfigsHandler(loop, metadata, configuration);
+        putRecords(leader);
+        putCluster(autoCreation);
+        putTopics(creation);
+        putSettings();
+        putAcls();
+        var groups = putGroups(leader, autoCreation);
+        putTransactions(leader, transactional, groups);
+        return table;
+    }
 
-        var table = new RequestTable();
-        putProducers(table, leader, transactional, putGroups(table, leader, autoCreation));
-        return table
-                .put(ApiKeys.API_VERSIONS, new MisroutedConnections(logs.clusterId(), config.nodeId(), apiVersions(table)))
-                .put(ApiKeys.METADATA, new MetadataHandler(logs.clusterId(), metadata, configuration,
-                        autoCreation, partitions.offline()))
-                .put(ApiKeys.DESCRIBE_CLUSTER, new DescribeClusterHandler(logs.clusterId(), metadata))
-                .put(ApiKeys.CREATE_TOPICS, new CreateTopicsHandler(loop, metadata, configuration, creation))
-                .put(ApiKeys.CREATE_PARTITIONS, new CreatePartitionsHandler(loop, metadata, creation))
-                .put(ApiKeys.DELETE_TOPICS, new DeleteTopicsHandler(loop, metadata, configuration))
-                .put(ApiKeys.DESCRIBE_CONFIGS, new DescribeConfigsHandler(metadata, configuration))
-                .put(ApiKeys.INCREMENTAL_ALTER_CONFIGS, alterConfigs)
-                .put(ApiKeys.ALTER_CONFIGS, new AlterConfigsHandler(loop, metadata, alterConfigs))
-                .put(ApiKeys.DESCRIBE_ACLS, ClientRequests::withoutAuthorizer)
-                .put(ApiKeys.CREATE_ACLS, ClientRequests::withoutAuthorizer)
-                .put(ApiKeys.DELETE_ACLS, ClientRequests::withoutAuthorizer)
-                .put(ApiKeys.DESCRIBE_LOG_DIRS, new DescribeLogDirsHandler(logs,
-                        () -> !partitions.offline().isEmpty()))
-                .put(ApiKeys.DELETE_RECORDS, new DeleteRecordsHandler(metadata::image, partitions, deletion))
+    // ---- records ----
+
+    private void putRecords(LeaderAppend leader) {
+        var deletion = notified(new DeletedEverywhere(loop, replication));
+        var fetch = notified(new FetchHandler(loop, metadata::image, partitions, settings.get(FetchSettings.FETCH_MAX_BYTES),
+                replication, states.fetchAnnotator(), Broker.heapShareBytes()));
+        table.put(ApiKeys.PRODUCE, new ProduceHandler(metadata::image, leader))
                 .put(ApiKeys.FETCH, fetch)
+                .put(ApiKeys.LIST_OFFSETS, new AvailableOffsetsHandler(metadata::image, replication::isBehindEarlierLeaders,
+                        new ListOffsetsHandler(metadata::image, partitions)))
                 .put(ApiKeys.OFFSET_FOR_LEADER_EPOCH,
                         new OffsetForLeaderEpochHandler(metadata::image, partitions, states.epochs()))
-                .put(ApiKeys.ELECT_LEADERS, new ElectLeadersHandler(loop, metadata))
-                .put(ApiKeys.LIST_OFFSETS, new AvailableOffsetsHandler(metadata::image, replication::isBehindEarlierLeaders,
-                        new ListOffsetsHandler(metadata::image, partitions)));
+                .put(ApiKeys.DELETE_RECORDS, new DeleteRecordsHandler(metadata::image, partitions, deletion));
+    }
+
+    // ---- the cluster, its topics and its settings ----
+
+    private void putCluster(AutoTopicCreation autoCreation) {
+        table.put(ApiKeys.API_VERSIONS, new MisroutedConnections(logs.clusterId(), config.nodeId(), apiVersions()))
+                .put(ApiKeys.METADATA, new MetadataHandler(logs.clusterId(), metadata, config.configuration(), autoCreation,
+                        partitions.offline()))
+                .put(ApiKeys.DESCRIBE_CLUSTER, new DescribeClusterHandler(logs.clusterId(), metadata))
+                .put(ApiKeys.DESCRIBE_LOG_DIRS, new DescribeLogDirsHandler(logs, () -> !partitions.offline().isEmpty()))
+                .put(ApiKeys.ELECT_LEADERS, new ElectLeadersHandler(loop, metadata));
     }
 
     /** All brokers of a cluster run the same release, so the level of a feature is fixed, and is not stored in the metadata. */
-    private static ApiVersionsHandler apiVersions(RequestTable table) {
+    private ApiVersionsHandler apiVersions() {
         var supported = Map.of("transaction.version", new SupportedVersionRange((short) 1, (short) 2));
         var finalized = new FinalizedFeatures(Map.of("transaction.version", (short) 2), 1);
         return new ApiVersionsHandler(table, Features.supportedFeatures(supported), () -> finalized);
+    }
+
+    private void putTopics(TopicCreation creation) {
+        table.put(ApiKeys.CREATE_TOPICS, new CreateTopicsHandler(loop, metadata, config.configuration(), creation))
+                .put(ApiKeys.CREATE_PARTITIONS, new CreatePartitionsHandler(loop, metadata, creation))
+                .put(ApiKeys.DELETE_TOPICS, new DeleteTopicsHandler(loop, metadata, config.configuration()));
+    }
+
+    private void putSettings() {
+        var alter = new IncrementalAlterConfigsHandler(loop, metadata, config.configuration());
+        table.put(ApiKeys.DESCRIBE_CONFIGS, new DescribeConfigsHandler(metadata, config.configuration()))
+                .put(ApiKeys.INCREMENTAL_ALTER_CONFIGS, alter)
+                .put(ApiKeys.ALTER_CONFIGS, new AlterConfigsHandler(loop, metadata, alter));
+    }
+
+    private void putAcls() {
+        table.put(ApiKeys.DESCRIBE_ACLS, ClientRequests::withoutAuthorizer)
+                .put(ApiKeys.CREATE_ACLS, ClientRequests::withoutAuthorizer)
+                .put(ApiKeys.DELETE_ACLS, ClientRequests::withoutAuthorizer);
     }
 
     /** Rejects requests about ACLs as Kafka does without an authorizer. Clients such as MirrorMaker know this error. */
@@ -148,12 +173,12 @@ final class ClientRequests {
         responder.reply(request.getErrorResponse(0, new SecurityDisabledException("No Authorizer is configured on the broker")));
     }
 
+    // ---- consumer groups and their offsets ----
+
     /** The parts of the group coordinator that transactions use. */
     private record Groups(CoordinatorLog log, GroupCoordinator coordinator, PendingOffsets pending, OffsetsHandler commits) {}
 
-    /** Consumer groups and their offsets. */
-    private Groups putGroups(RequestTable table, LeaderAppend leader, AutoTopicCreation creation) {
-        var settings = config.settings();
+    private Groups putGroups(LeaderAppend leader, AutoTopicCreation creation) {
         var nodes = config.mostBrokers();
         var log = new CoordinatorLog(OffsetSettings.TOPIC, loop, metadata::image, partitions, leader,
                 settings.get(OffsetSettings.OFFSETS_COMMIT_TIMEOUT_MS));
@@ -184,22 +209,23 @@ final class ClientRequests {
         return new Groups(log, groups, pending, commits);
     }
 
-    /** Producers and their transactions. */
-    private void putProducers(RequestTable table, LeaderAppend leader, TransactionalProduce transactional, Groups groups) {
+    // ---- producer ids and transactions ----
+
+    private void putTransactions(LeaderAppend leader, TransactionalProduce transactional, Groups groups) {
         var ids = new ProducerIds(metadata);
         var log = new CoordinatorLog(TransactionSettings.TOPIC, loop, metadata::image, partitions, leader,
                 TransactionSettings.WRITE_TIMEOUT_MS);
         var markers = new MarkerWriter(env.clock(), metadata::image, states.transactions(), leader, groups.log());
-        var coordinator = new TransactionCoordinator(loop, env.clock(), config.settings(), log, ids,
+        var coordinator = new TransactionCoordinator(loop, env.clock(), settings, log, ids,
                 new MarkerSender(loop, newLeaders(), markers));
         metadata.addPartitionListener(log);
 
         var verification = new Verification(states.transactions(), coordinator, newLeaders());
         var transactions = new TransactionHandler(metadata::image, coordinator,
-                config.settings().get(OffsetSettings.OFFSETS_TOPIC_NUM_PARTITIONS));
+                settings.get(OffsetSettings.OFFSETS_TOPIC_NUM_PARTITIONS));
         var admin = new TransactionAdminHandler(env.clock(), coordinator);
-        table.put(ApiKeys.INIT_PRODUCER_ID, transactions.initProducerId(new InitProducerIdHandler(metadata::image, ids)))
-                .put(ApiKeys.PRODUCE, transactional.around(new ProduceHandler(metadata::image, leader), verification))
+        table.wrap(ApiKeys.PRODUCE, produce -> transactional.around(produce, verification))
+                .put(ApiKeys.INIT_PRODUCER_ID, transactions.initProducerId(new InitProducerIdHandler(metadata::image, ids)))
                 .put(ApiKeys.ADD_PARTITIONS_TO_TXN, transactions::addPartitions)
                 .put(ApiKeys.ADD_OFFSETS_TO_TXN, transactions::addOffsets)
                 .put(ApiKeys.TXN_OFFSET_COMMIT, new TxnOffsetCommitHandler(env.clock(), metadata::image, groups.coordinator(),
@@ -214,5 +240,11 @@ final class ClientRequests {
 
     private Leaders newLeaders() {
         return new Leaders(loop, env.transport(), metadata, config.interBrokerListener());
+    }
+
+    /** Returns {@code listener}, which is notified from now on when partitions change. */
+    private <T extends PartitionListener> T notified(T listener) {
+        metadata.addPartitionListener(listener);
+        return listener;
     }
 }
