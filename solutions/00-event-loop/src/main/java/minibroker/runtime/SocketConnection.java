@@ -35,6 +35,7 @@ final class SocketConnection implements Connection, ReadyHandler {
     private SocketChannel channel;     // null, like key, until attached
     private SelectionKey key;
     private boolean connecting;
+    private boolean untried;           // the address comes from a host name, and no frame has come from it yet
     private boolean handling;          // a frame was delivered, and resume() was not called yet
     private boolean released;          // the bytes of that frame are no longer needed
     private boolean delivering;        // inside handler.frame(), or writing what it has sent
@@ -64,6 +65,7 @@ final class SocketConnection implements Connection, ReadyHandler {
         id = transport.newId(null, remoteAddress);         // if there will never be a socket
         if (remoteAddress.isUnresolved()) {
             connecting = true;
+            untried = true;
             transport.resolve(remoteAddress, this::open);
         } else {
             open(remoteAddress);
@@ -166,6 +168,9 @@ final class SocketConnection implements Connection, ReadyHandler {
             return;
         }
         closedBecause = why;
+        if (untried) {
+            transport.hostAddresses().failed(remoteAddress);
+        }
         try (var socket = channel) {       // closing it cancels the key, too
             writeCoalesced();              // responses to earlier requests are still sent
         } catch (IOException e) {
@@ -282,6 +287,7 @@ final class SocketConnection implements Connection, ReadyHandler {
     }
 
     private void deliver(ByteBuffer frame) throws IOException {
+        untried = false;
         handling = true;
         delivering = true;
         try {

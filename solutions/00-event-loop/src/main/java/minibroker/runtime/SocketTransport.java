@@ -2,7 +2,9 @@ package minibroker.runtime;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -18,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,6 +60,7 @@ public final class SocketTransport implements Transport {
     private final List<SocketListener> pausedListeners = new ArrayList<>();
     private final ExecutorService resolver = Executors.newCachedThreadPool(SocketTransport::resolverThread);
     private final ConcurrentLinkedQueue<Runnable> resolved = new ConcurrentLinkedQueue<>();
+    private final HostAddresses hostAddresses = new HostAddresses();
     private long unsentBytes;          // of all connections
     private long connectionsOpened;    // makes ids unique
     private long nowNanos;             // read once in each poll, which is precise enough here
@@ -118,10 +122,24 @@ public final class SocketTransport implements Transport {
     /** Resolves a host name on another thread, because DNS may take many seconds. Then calls {@code then} on the loop. */
     void resolve(InetSocketAddress address, Consumer<InetSocketAddress> then) {
         resolver.execute(() -> {
-            var found = new InetSocketAddress(address.getHostString(), address.getPort());       // asks DNS
-            resolved.add(() -> then.accept(found));
+            var found = lookUp(address);
+            resolved.add(() -> then.accept(hostAddresses.choose(found)));
             wakeup();
         });
+    }
+
+    /** Returns all addresses of a name, or only the unresolved one if the name is unknown. */
+    private static List<InetSocketAddress> lookUp(InetSocketAddress name) {
+        try {
+            return Stream.of(InetAddress.getAllByName(name.getHostString()))
+                    .map(each -> new InetSocketAddress(each, name.getPort())).toList();
+        } catch (UnknownHostException e) {
+            return List.of(name);
+        }
+    }
+
+    HostAddresses hostAddresses() {
+        return hostAddresses;
     }
 
     /** {@code localHost:port-remoteHost:port-n}; {@code local} is null while there is no socket. */
