@@ -60,8 +60,9 @@ final class StoredImage {
             }
             zooKeeper.read(Nodes.METADATA, ofFasterBroker -> {
                 if (!ofFasterBroker.exists()) {
-                    throw unusable(new IOException(result.failedPath() + " cannot be created. Does another program, such as "
-                            + "Apache Kafka, use this ZooKeeper? Then add a path to zookeeper.connect, such as /mini-broker"));
+                    throw unusable(new IOException(result.failedPath() + " cannot be created (" + result.error() + "). Does "
+                            + "another program, such as Apache Kafka, use this ZooKeeper? Then add a path to zookeeper.connect, "
+                            + "such as /mini-broker"));
                 }
                 refresh(then);
             });

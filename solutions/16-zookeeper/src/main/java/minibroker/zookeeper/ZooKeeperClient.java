@@ -3,12 +3,16 @@ package minibroker.zookeeper;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Transport;
 import minibroker.zookeeper.WriteResult.Outcome;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads, watches and writes the nodes of ZooKeeper. Each method returns immediately, and calls {@code then} later, on the event
@@ -21,6 +25,7 @@ import minibroker.zookeeper.WriteResult.Outcome;
  * {@link Transport}, and has no TLS, SASL or ACLs. Loop thread only. Kafka: {@code kafka.zookeeper.ZooKeeperClient}.
  */
 public final class ZooKeeperClient {
+    private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperClient.class);
     private static final int CREATE = 1;
     private static final int DELETE = 2;
     private static final int EXISTS = 3;
@@ -38,6 +43,7 @@ public final class ZooKeeperClient {
     private final ZooKeeperSession session;
     private final String root;
     private final Map<String, Runnable> watches = new TreeMap<>();                  // by path, with the root
+    private final Set<String> loggedErrors = new TreeSet<>();
 
     /** Connects in the next turn of the loop. */
     public ZooKeeperClient(EventLoop loop, Transport transport, ZooKeeperConfig config) {
@@ -100,7 +106,7 @@ public final class ZooKeeperClient {
     private void write(String below, List<Op> ops, Consumer<WriteResult> then) {
         var request = session.request(MULTI);
         ops.forEach(op -> add(request, op, below + op.path()));
-        session.send(header(request, NO_TYPE), response -> then.accept(result(ops, response.slice())),
+        session.send(header(request, NO_TYPE), response -> then.accept(logged(result(ops, response.slice()))),
                 () -> then.accept(new WriteResult(Outcome.CONNECTION_LOST, "")));
     }
 
@@ -136,11 +142,20 @@ public final class ZooKeeperClient {
     /** In a rejected transaction, no result has a type, and those before the failed operation have the error 0. */
     private static WriteResult result(List<Op> ops, ByteBuffer results) {
         for (int i = 0; i < ops.size() && results.getInt(0) == NO_TYPE; i++) {
-            if (results.getInt((i + 1) * FAILED_OP_BYTES - Integer.BYTES) != 0) {
-                return new WriteResult(Outcome.REJECTED, ops.get(i).path());
+            var error = results.getInt((i + 1) * FAILED_OP_BYTES - Integer.BYTES);
+            if (error != 0) {
+                return new WriteResult(Outcome.REJECTED, ops.get(i).path(), error);
             }
         }
         return new WriteResult(Outcome.DONE, "");
+    }
+
+    /** Logs each kind of refusal once. Callers try again and again, and only an administrator can remove the cause. */
+    private WriteResult logged(WriteResult result) {
+        if (result.isRefusal() && loggedErrors.add(result.error())) {
+            LOG.warn("ZooKeeper refuses to change {}: {}. Check its ACLs and quotas", result.failedPath(), result.error());
+        }
+        return result;
     }
 
     /** Ends the session, so that its ephemeral nodes are deleted immediately. */
