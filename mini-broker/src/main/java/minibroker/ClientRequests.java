@@ -101,7 +101,9 @@ final class ClientRequests {
     RequestTable table() {
         var creation = new TopicCreation(config.configuration(), env.random(), new StripedReplicaPlacer(env.random()),
                 logs.ignoresCase());
-        var autoCreation = new AutoTopicCreation(metadata, creation);
+        var autoCreation = new AutoTopicCreation(metadata, creation, Map.of(
+                OffsetSettings.TOPIC, "offsets.topic.replication.factor",
+                TransactionSettings.TOPIC, TransactionSettings.REPLICATION_FACTOR.name()));
         var transactional = new TransactionalProduce(metadata::image);
         var leader = new LeaderAppend(env.clock(), partitions, transactional.and(replication),
                 notified(new AcksAll(loop, partitions, replication)));

@@ -2,6 +2,7 @@ package minibroker.topics;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataChange;
@@ -9,6 +10,7 @@ import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.protocol.Errors;
@@ -27,10 +29,17 @@ public final class AutoTopicCreation {
 
     private final ClusterMetadata metadata;
     private final TopicCreation creation;
+    private final Map<String, String> replicationSettings;
     private final Set<String> underWay = new LinkedHashSet<>();
     private final Set<String> logged = new LinkedHashSet<>();
 
     public AutoTopicCreation(ClusterMetadata metadata, TopicCreation creation) {
+        this(metadata, creation, Map.of());
+    }
+
+    /** @param replicationSettings for each internal topic, the name of the setting that has its replication factor */
+    public AutoTopicCreation(ClusterMetadata metadata, TopicCreation creation, Map<String, String> replicationSettings) {
+        this.replicationSettings = replicationSettings;
         this.metadata = metadata;
         this.creation = creation;
     }
@@ -53,6 +62,11 @@ public final class AutoTopicCreation {
         }
     }
 
+    private String advice(CreatableTopic topic, RuntimeException refusal) {
+        var setting = replicationSettings.getOrDefault(topic.name(), "default.replication.factor");
+        return refusal instanceof InvalidReplicationFactorException ? " Start more brokers, or lower " + setting : "";
+    }
+
     private MetadataChange decide(MetadataImage image, CreatableTopic topic) {
         var records = new ArrayList<MetadataRecord>();
         try {
@@ -61,7 +75,7 @@ public final class AutoTopicCreation {
             log.debug("another broker has created topic {} meanwhile", topic.name());
         } catch (ApiException | ConfigException e) {
             if (logged.size() < MOST_LOGGED && logged.add(topic.name())) {
-                log.warn("cannot create topic {}, which a client uses: {}", topic.name(), e.getMessage());
+                log.warn("cannot create topic {}, which a client uses: {}{}", topic.name(), e.getMessage(), advice(topic, e));
             }
         }
         return new MetadataChange(records, error -> {
