@@ -67,10 +67,11 @@ public final class Broker {
         try {
             var broker = new Broker(new BrokerContext(env, loop, config, logs), states);
             var coordination = broker.coordination;             // alone, by Raft or by ZooKeeper
-            new Steps()
+            new Steps(loop)
                     .run(broker.cleaner::start)                 // it compacts each log once that is open
                     .await(coordination::connect)
                     .await(broker.metadata::catchUp)            // in a cluster, this waits until a majority runs
+                    .await(coordination::claimId)               // a copy of another broker ends here
                     .await(coordination::forgetLeadership)      // an earlier process may have lost its last records
                     .run(broker.metadata::publish)              // each layer learns which partitions this broker has
                     .await(broker.partitions::whenOpen)         // their logs are recovered, a few in each turn

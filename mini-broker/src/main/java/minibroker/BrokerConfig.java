@@ -149,6 +149,11 @@ public final class BrokerConfig {
         return coordination.zooKeeper();
     }
 
+    /** Returns the id of the data directory that may replace a lost one; "" if there is none. */
+    String replacementDirectoryId() {
+        return coordination.replacementDirectoryId();
+    }
+
     /** Returns how many brokers the cluster can have. With ZooKeeper, any number of them can join. */
     int mostBrokers() {
         return zooKeeper().isPresent() ? Integer.MAX_VALUE : quorum.map(nodes -> nodes.voters().size()).orElse(1);

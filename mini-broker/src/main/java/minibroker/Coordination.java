@@ -37,6 +37,9 @@ sealed interface Coordination permits CoordinationAlone, CoordinationByRaft, Coo
     /** Begins to talk to the nodes that store the metadata. */
     void connect(Runnable then) throws IOException;
 
+    /** Makes sure that the broker's id belongs to this process and its data directory. Otherwise the broker ends. */
+    void claimId(Runnable then);
+
     /** Gives up what an earlier process of this broker has led, because that process may have lost its last records. */
     void forgetLeadership(Runnable then);
 

@@ -27,6 +27,11 @@ final class CoordinationAlone implements Coordination {
     }
 
     @Override
+    public void claimId(Runnable then) {
+        then.run();
+    }
+
+    @Override
     public void forgetLeadership(Runnable then) {
         then.run();
     }

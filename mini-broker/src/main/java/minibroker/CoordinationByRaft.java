@@ -2,9 +2,11 @@ package minibroker;
 
 import java.io.IOException;
 import minibroker.controller.Controller;
+import minibroker.controller.IdConflictException;
 import minibroker.produce.Partitions;
 import minibroker.quorum.QuorumConfig;
 import minibroker.quorum.QuorumJournal;
+import minibroker.quorum.QuorumSettings;
 import minibroker.wire.ApiVersionsHandler;
 import minibroker.wire.ApiVersionsHandler.FinalizedFeatures;
 import minibroker.wire.RequestTable;
@@ -17,12 +19,14 @@ import org.slf4j.LoggerFactory;
 final class CoordinationByRaft implements Coordination {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinationByRaft.class);
 
+    private final BrokerContext context;
     private final QuorumConfig quorum;
     private final Listeners listeners;
     private final QuorumJournal journal;
     private final Membership membership;
 
     CoordinationByRaft(BrokerContext context, Listeners listeners, QuorumConfig quorum) throws IOException {
+        this.context = context;
         this.quorum = quorum;
         this.listeners = listeners;
         this.journal = QuorumJournal.open(context.logs(), Broker.metadataRecords(), quorum, context.env(), context.loop());
@@ -34,15 +38,40 @@ final class CoordinationByRaft implements Coordination {
         return membership;
     }
 
+    /** Two processes with one id could vote twice, so this first looks for another one at the address of this voter. */
     @Override
-    public void connect(Runnable then) throws IOException {
+    public void connect(Runnable then) {
+        new Steps(context.loop()).await(this::requireFreeAddress).run(this::joinQuorum).run(then::run).begin();
+    }
+
+    private void requireFreeAddress(Runnable then) {
+        var voter = quorum.voters().get(quorum.nodeId());
+        var own = context.config().controllerListener();
+        if (own.host().equals(voter.getHostString()) && own.port() == voter.getPort()) {
+            then.run();                                         // the listener cannot be opened if another process has it
+            return;
+        }
+        membership.probe().ask(voter, null, answers -> {
+            if (answers) {
+                throw IdConflictException.inUse(quorum.nodeId(), "another process answers at %s:%d, the address of this id in %s"
+                        .formatted(voter.getHostString(), voter.getPort(), QuorumSettings.VOTERS.name()));
+            }
+            then.run();
+        });
+    }
+
+    private void joinQuorum() throws IOException {
         var table = new RequestTable();
         table.put(ApiKeys.API_VERSIONS,
                 new ApiVersionsHandler(table, Features.emptySupportedFeatures(), () -> FinalizedFeatures.NONE));
         listeners.openForQuorum(journal.addTo(table));
         journal.start();
         LOG.info("node {} starts when a majority of {} runs", quorum.nodeId(), quorum.voters().keySet());
-        then.run();
+    }
+
+    @Override
+    public void claimId(Runnable then) {
+        membership.claimId(then);
     }
 
     @Override

@@ -15,6 +15,7 @@ final class CoordinationByZooKeeper implements Coordination {
         this.zooKeeper = new ZooKeeperCoordination(context.env(), context.loop(), servers, context.config().nodeId(),
                 context.logs(), Broker.metadataRecords());
         this.membership = new Membership(context, listeners, zooKeeper.journal());
+        zooKeeper.beforeRegistering(membership::requireOwnDirectory);       // a copy must not take the node even for a moment
     }
 
     @Override
@@ -26,6 +27,11 @@ final class CoordinationByZooKeeper implements Coordination {
     @Override
     public void connect(Runnable then) {
         then.run();
+    }
+
+    @Override
+    public void claimId(Runnable then) {
+        membership.claimId(then);
     }
 
     @Override

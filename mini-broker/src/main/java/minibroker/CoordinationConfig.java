@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import minibroker.controller.IdOwnership;
 import minibroker.quorum.QuorumSettings;
 import minibroker.runtime.Setting;
 import minibroker.runtime.Settings;
@@ -16,19 +17,24 @@ import org.apache.kafka.common.config.ConfigException;
  * The choice between the brokers' own metadata log and ZooKeeper. Only {@code coordination=zookeeper} chooses ZooKeeper, because
  * many old files have a {@code zookeeper.connect} that nobody needs any more.
  *
- * @param others the properties that have nothing to do with this choice
- * @param notes  remarks about settings without effect
+ * @param replacementDirectoryId the data directory that may take the id of a lost one; "" if there is none
+ * @param others                 the properties that have nothing to do with this choice
+ * @param notes                  remarks about settings without effect
  */
-record CoordinationConfig(Optional<ZooKeeperConfig> zooKeeper, Map<String, String> others, List<String> notes) {
+record CoordinationConfig(Optional<ZooKeeperConfig> zooKeeper, String replacementDirectoryId, Map<String, String> others,
+        List<String> notes) {
     private static final Setting<String> COORDINATION = Setting.of("coordination", Type.STRING, "raft",
             ValidString.in("raft", "zookeeper"), "Where the metadata is. Kafka does not have this setting.");
+    private static final Setting<String> REPLACEMENT = Setting.of(IdOwnership.REPLACEMENT, Type.STRING, "", null,
+            "The directory.id of a new disk that replaces the lost one of this broker. Kafka does not have this setting.");
 
     static CoordinationConfig of(Map<String, String> properties) {
         var others = new TreeMap<>(properties);
         var choice = Settings.of(List.of(COORDINATION), take(List.of(COORDINATION), others)).get(COORDINATION);
+        var replacement = Settings.of(List.of(REPLACEMENT), take(List.of(REPLACEMENT), others)).get(REPLACEMENT);
         var texts = take(ZooKeeperConfig.ALL, others);
         if (choice.equals("raft")) {
-            return new CoordinationConfig(Optional.empty(), others, texts.isEmpty() ? List.of()
+            return new CoordinationConfig(Optional.empty(), replacement, others, texts.isEmpty() ? List.of()
                     : List.of("without effect unless coordination=zookeeper: " + String.join(", ", texts.keySet())));
         }
         var voters = others.getOrDefault(QuorumSettings.VOTERS.name(), "");
@@ -38,7 +44,7 @@ record CoordinationConfig(Optional<ZooKeeperConfig> zooKeeper, Map<String, Strin
         }
         var settings = Settings.of(ZooKeeperConfig.ALL, texts);
         var servers = ZooKeeperConfig.of(settings.get(ZooKeeperConfig.CONNECT), settings.get(ZooKeeperConfig.SESSION_TIMEOUT_MS));
-        return new CoordinationConfig(Optional.of(servers), others, List.of());
+        return new CoordinationConfig(Optional.of(servers), replacement, others, List.of());
     }
 
     /** Removes these settings from the properties, and returns them. */

@@ -44,9 +44,10 @@ final class Listeners {
         return forClients.values().iterator().next().address();
     }
 
-    /** Returns the addresses that clients are told, by listener. Port 0 is replaced by the real one. */
+    /** Returns the addresses that clients are told, by listener. Port 0 is replaced by the real one once that is open. */
     Map<String, Endpoint> advertised() {
         var ports = new LinkedHashMap<String, Integer>();
+        config.listeners().forEach(listener -> ports.put(listener.name(), listener.port()));
         forClients.forEach((name, listening) -> ports.put(name, listening.address().getPort()));
         return config.advertised(ports);
     }

@@ -1,9 +1,12 @@
 package minibroker;
 
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Consumer;
 import minibroker.controller.BrokerLifecycle;
 import minibroker.controller.Controller;
+import minibroker.controller.IdConflictException;
+import minibroker.controller.IdOwnership;
 import minibroker.log.TopicSettings;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataChange;
@@ -49,6 +52,56 @@ final class Membership {
         return context.config().configuration().topic(image, topic).get(TopicSettings.UNCLEAN_LEADER_ELECTION_ENABLE);
     }
 
+    /** Gives the id to this data directory, unless it belongs to another one, or a running process has it. */
+    void claimId(Runnable then) {
+        new Steps(context.loop())
+                .await(this::requireNoOtherProcess)
+                .await(next -> untilCommitted(this::claim, SHORT_PAUSE_MS, next))
+                .run(this::requireOwnDirectory)                 // the claim is empty if it is refused
+                .run(then::run)
+                .begin();
+    }
+
+    /** A copy of a data directory has the same directory id, so only an answer at the registered address shows the original. */
+    private void requireNoOtherProcess(Runnable then) {
+        var listener = context.config().interBrokerListener();
+        var registered = metadata.image().broker(metadata.nodeId()).flatMap(broker -> broker.endpoint(listener)).orElse(null);
+        var clusterId = metadata.image().part(ClusterIdRecord.class).map(ClusterIdRecord::clusterId).orElse("");
+        if (!metadata.image().isAvailable(metadata.nodeId()) || registered == null
+                || registered.equals(listeners.advertised().get(listener))) {
+            then.run();
+            return;
+        }
+        probe().ask(InetSocketAddress.createUnresolved(registered.host(), registered.port()), clusterId, answers -> {
+            if (answers) {
+                throw IdConflictException.inUse(metadata.nodeId(), "a running broker has it at " + registered);
+            }
+            then.run();
+        });
+    }
+
+    BrokerProbe probe() {
+        return new BrokerProbe(context.loop(), context.env().transport(), metadata.nodeId());
+    }
+
+    private void claim(Consumer<Errors> then) {
+        metadata.change(image -> new MetadataChange(ownership().claim(image), then));
+    }
+
+    /** @throws IdConflictException if the id belongs to another data directory */
+    void requireOwnDirectory() {
+        ownership().refusal(metadata.image()).ifPresent(why -> {
+            throw new IdConflictException(metadata.nodeId(), why);
+        });
+    }
+
+    private IdOwnership ownership() {
+        var directoryId = context.logs().directoryId().toString();
+        return new IdOwnership(metadata.nodeId(), directoryId, listeners.advertised(),
+                directoryId.equals(context.config().replacementDirectoryId()),
+                partition -> context.logs().storage().exists(partition.toString()));
+    }
+
     /** Fences the registration of an earlier process of this broker. */
     void forgetLeadership(Runnable then) {
         untilCommitted(lifecycle::leave, SHORT_PAUSE_MS, then);
@@ -79,6 +132,7 @@ final class Membership {
 
     /** Keeps this broker registered, and does the work of the controller whenever {@code quorum} has elected it. */
     void watchCluster(Controller.Quorum quorum, Partitions partitions) {
+        lifecycle.endIfReplaced();
         lifecycle.stayRegistered(listeners.advertised(), context.config().rack());
         lifecycle.resignFrom(partitions::offline);
         new Controller(context.loop(), metadata, quorum, context.settings(), this::mayLoseRecords).start();

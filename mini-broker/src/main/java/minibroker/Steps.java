@@ -3,6 +3,7 @@ package minibroker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
+import minibroker.runtime.EventLoop;
 
 /**
  * Runs steps one after the other, although some of them must wait for the disk or for other brokers. The event loop must never
@@ -20,7 +21,13 @@ final class Steps {
         void run(Runnable then) throws IOException;
     }
 
+    private final EventLoop loop;
     private final ArrayDeque<Waiting> remaining = new ArrayDeque<>();
+    private boolean hasWaited;
+
+    Steps(EventLoop loop) {
+        this.loop = loop;
+    }
 
     Steps run(Immediate step) {
         return await(then -> {
@@ -34,9 +41,10 @@ final class Steps {
         return this;
     }
 
-    /** Runs the steps until one has to wait. If a step throws an exception, the later ones never run. */
+    /** Runs the steps until one has to wait. The exception of a step is thrown from here, or else it ends the event loop. */
     void begin() {
         runNext();
+        hasWaited = true;
     }
 
     private void runNext() {
@@ -45,7 +53,19 @@ final class Steps {
                 remaining.remove().run(this::runNext);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(e.getMessage(), e);
+            fail(new UncheckedIOException(e.getMessage(), e));
+        } catch (RuntimeException e) {
+            fail(e);
         }
+    }
+
+    /** A step may continue inside the handler of a response, where an exception would only close that connection. */
+    private void fail(RuntimeException failure) {
+        if (!hasWaited) {
+            throw failure;
+        }
+        loop.submit(() -> {
+            throw failure;
+        });
     }
 }

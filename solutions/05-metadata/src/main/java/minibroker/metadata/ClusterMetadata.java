@@ -35,6 +35,7 @@ public final class ClusterMetadata {
     private final MetadataJournal journal;
     private final List<PartitionListener> partitionListeners = new ArrayList<>();
     private final List<ConfigListener> configListeners = new ArrayList<>();
+    private final List<Runnable> imageListeners = new ArrayList<>();
     private final ArrayDeque<Function<MetadataImage, MetadataChange>> undecided = new ArrayDeque<>();
     private MetadataImage image = MetadataImage.EMPTY;
     private boolean started;
@@ -89,6 +90,11 @@ public final class ClusterMetadata {
         configListeners.add(listener);
     }
 
+    /** Calls {@code listener} for each new image, before the other listeners are told. */
+    public void addImageListener(Runnable listener) {
+        imageListeners.add(listener);
+    }
+
     // ---- changes ----
 
     /**
@@ -128,6 +134,7 @@ public final class ClusterMetadata {
     private void apply(MetadataRecord record, long offset) {
         var before = image;
         image = before.with(record);
+        imageListeners.forEach(Runnable::run);
         if (started) {
             publish(record, before);
         }
@@ -137,6 +144,7 @@ public final class ClusterMetadata {
     private void replace(MetadataImage snapshot) {
         var before = image;
         image = snapshot;
+        imageListeners.forEach(Runnable::run);
         if (started) {
             before.topicsById().values().stream().filter(topic -> !image.topicsById().containsKey(topic.id()))
                     .forEach(topic -> publish(new RemoveTopicRecord(topic.id()), before));

@@ -12,6 +12,7 @@ import minibroker.metadata.Endpoint;
 import minibroker.metadata.MetadataChange;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
+import minibroker.metadata.MetadataRecord.RegisterBrokerRecord;
 import minibroker.runtime.EventLoop;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -42,6 +43,8 @@ public final class BrokerLifecycle {
     private final ClusterMetadata metadata;
     private final BiPredicate<MetadataImage, String> uncleanAllowed;
     private boolean hasLeft;
+    private RegisterBrokerRecord proposed;                      // the latest registration of this process; null before the first
+    private boolean isReplaced;
 
     /** @param uncleanAllowed whether a topic may have an unclean leader election */
     public BrokerLifecycle(EventLoop loop, ClusterMetadata metadata, BiPredicate<MetadataImage, String> uncleanAllowed) {
@@ -72,7 +75,26 @@ public final class BrokerLifecycle {
     /** Registers this broker in a new broker epoch. From now on it may lead partitions. */
     public void register(Map<String, Endpoint> endpoints, String rack, Consumer<Errors> then) {
         hasLeft = false;
-        metadata.change(image -> new MetadataChange(registration(image).join(endpoints, rack), then));
+        metadata.change(image -> {
+            var records = isReplaced ? List.<MetadataRecord>of() : registration(image).join(endpoints, rack);
+            records.stream().filter(RegisterBrokerRecord.class::isInstance).forEach(own -> proposed = (RegisterBrokerRecord) own);
+            return new MetadataChange(records, then);
+        });
+    }
+
+    /**
+     * Ends the event loop as soon as another process registers with this broker's id. Otherwise both would lead the same
+     * partitions, and acknowledge different records. Call this after {@link #register}.
+     */
+    public void endIfReplaced() {
+        metadata.addImageListener(() -> metadata.image().broker(metadata.nodeId()).ifPresent(now -> {
+            if (!isReplaced && (now.epoch() > proposed.brokerEpoch() || !now.endpoints().equals(proposed.endpoints()))) {
+                isReplaced = true;
+                loop.submit(() -> {
+                    throw IdConflictException.inUse(now.id(), "another process has registered with it at " + now.endpoints());
+                });
+            }
+        }));
     }
 
     /** Registers this broker again whenever the controller has fenced it. Call this after {@link #register}. */

@@ -10,5 +10,7 @@
  *
  * <p>{@link minibroker.controller.PartitionElection} contains the idea: which replica should lead follows from the metadata
  * alone. The three classes on the left propose the resulting records to the metadata journal. The others only decide.
+ *
+ * <p>Before a broker joins, {@link minibroker.controller.IdOwnership} makes sure that its id belongs to its data directory.
  */
 package minibroker.controller;

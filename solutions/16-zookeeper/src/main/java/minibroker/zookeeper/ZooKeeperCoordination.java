@@ -33,6 +33,7 @@ public final class ZooKeeperCoordination implements Controller.Quorum, ZooKeeper
     private final ZooKeeperJournal journal;
     private ClusterMetadata metadata;                           // null until start, like the next one
     private BiPredicate<MetadataImage, String> uncleanAllowed;
+    private Runnable beforeRegistering = () -> {};
     private boolean fencing;
 
     public ZooKeeperCoordination(Environment env, EventLoop loop, ZooKeeperConfig config, int nodeId, LogDirectory logs,
@@ -46,6 +47,11 @@ public final class ZooKeeperCoordination implements Controller.Quorum, ZooKeeper
 
     public MetadataJournal journal() {
         return journal;
+    }
+
+    /** Sets a check that runs when the metadata is read. If it throws an exception, this broker never creates its node. */
+    public void beforeRegistering(Runnable check) {
+        beforeRegistering = check;
     }
 
     /** Takes part in the elections of the controller. Call this when the broker serves clients. */
@@ -93,6 +99,7 @@ public final class ZooKeeperCoordination implements Controller.Quorum, ZooKeeper
 
     @Override
     public void register() {
+        beforeRegistering.run();
         registration.keep();
     }
 

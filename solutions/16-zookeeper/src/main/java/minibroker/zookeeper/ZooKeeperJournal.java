@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import minibroker.controller.IdOwnership;
 import minibroker.log.LogDirectory;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataJournal;
@@ -119,7 +120,7 @@ final class ZooKeeperJournal implements MetadataJournal {
 
     private static boolean isGrowth(MetadataRecord record) {
         return record instanceof PartitionRecord partition && partition.partitionEpoch() == 0
-                || record instanceof ConfigRecord config && config.value() != null;
+                || record instanceof ConfigRecord config && config.value() != null && !IdOwnership.isOwner(config);
     }
 
     private final class Proposal {

@@ -1,6 +1,7 @@
 package minibroker.quorum;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,7 @@ final class RaftNode {
     private final Runnable onProgress;
     private final QuorumConfig config;
     private final int nodeId;
+    private final DuplicateLeader duplicate;
     private Leader leader;                              // null unless this node leads
     private int askedBallot;
     private EventLoop.Timer timer;
@@ -55,6 +57,7 @@ final class RaftNode {
         this.nodeId = config.nodeId();
         this.voters = List.copyOf(config.voters().keySet());
         this.config = config;
+        this.duplicate = new DuplicateLeader(config.timeouts());
         this.file = file;
         this.log = log;
         this.onProgress = onProgress;
@@ -159,9 +162,20 @@ final class RaftNode {
         if (state.isAsking()) {
             var request = state.request(log.end());
             voters.stream().filter(voter -> voter != nodeId).forEach(voter -> requests.vote(voter, request, response -> {
+                endIfAnotherProcessLeads(response);
                 state.answered(voter, ballot, response, nowMs());
                 settle();
             }));
+        }
+    }
+
+    private void endIfAnotherProcessLeads(Vote.Response response) {
+        if (response.leaderId() == nodeId && !state.isLeader() && duplicate.isProvenBy(response.epoch(), nowMs())) {
+            var why = new IOException("another process leads the quorum with it. Give each broker a node.id and a data directory "
+                    + "of its own");
+            loop.submit(() -> {
+                throw new UncheckedIOException("this broker cannot use the id " + nodeId, why);
+            });
         }
     }
 

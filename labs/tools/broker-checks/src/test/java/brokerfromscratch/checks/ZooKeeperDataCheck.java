@@ -7,6 +7,7 @@ import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.zookeeper.SteppedClient;
 import brokerfromscratch.testkit.zookeeper.TemporaryZooKeeper;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,18 @@ class ZooKeeperDataCheck {
         }
     }
 
+    @Test
+    @DisplayName("that is empty does not get the id of a broker with records, unless it is named as the replacement")
+    void copiedId() throws Exception {
+        fill(place);
+        assertThatThrownBy(() -> start("copy", place)).hasStackTraceContaining("it belongs to another data directory");
+        assertComplete(place);
+
+        var id = Files.readString(folder.resolve("copy/meta.properties")).split("directory.id=")[1].strip();
+        start("copy", place, Map.of("replacement.directory.id", id)).close();
+        assertThatThrownBy(() -> start("data", place)).hasStackTraceContaining("it belongs to another data directory");
+    }
+
     private void fill(String connect) throws Exception {
         try (var broker = start("data", connect); var clients = Clients.of("127.0.0.1:" + broker.port())) {
             clients.createTopic("readings", 2, Map.of("retention.ms", "60000"));
@@ -78,8 +91,13 @@ class ZooKeeperDataCheck {
 
     /** @param connect null for a broker without ZooKeeper */
     private EmbeddedBroker start(String directory, String connect) throws IOException {
+        return start(directory, connect, Map.of());
+    }
+
+    private EmbeddedBroker start(String directory, String connect, Map<String, String> more) throws IOException {
         var settings = new TreeMap<>(Map.of("node.id", "1", "listeners", "PLAINTEXT://127.0.0.1:0",
             "log.dirs", folder.resolve(directory).toString()));
+        settings.putAll(more);
         if (connect != null) {
             settings.putAll(Map.of("coordination", "zookeeper", "zookeeper.connect", connect));
         }
