@@ -1,0 +1,155 @@
+package minibroker;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.function.Consumer;
+import minibroker.controller.BrokerLifecycle;
+import minibroker.controller.Controller;
+import minibroker.controller.IdConflictException;
+import minibroker.controller.IdOwnership;
+import minibroker.log.TopicSettings;
+import minibroker.metadata.ClusterMetadata;
+import minibroker.metadata.MetadataChange;
+import minibroker.metadata.MetadataImage;
+import minibroker.metadata.MetadataJournal;
+import minibroker.metadata.MetadataRecord;
+import minibroker.metadata.MetadataRecord.ClusterIdRecord;
+import minibroker.produce.Partitions;
+import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The changes of metadata with which a broker joins its cluster and leaves it. They are the same for each kind of journal, and
+ * the broker's {@link Coordination} chooses the ones that it needs.
+ *
+ * <p>A change fails if the disk is full or if there is no majority. A broker cannot start without it, so it is repeated until it
+ * is committed. Loop thread only.
+ */
+final class Membership {
+    private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
+    private static final long SHORT_PAUSE_MS = 100;
+    private static final long LONG_PAUSE_MS = 5_000;
+
+    private final BrokerContext context;
+    private final Listeners listeners;
+    private final ClusterMetadata metadata;
+    private final BrokerLifecycle lifecycle;
+
+    Membership(BrokerContext context, Listeners listeners, MetadataJournal journal) {
+        this.context = context;
+        this.listeners = listeners;
+        this.metadata = new ClusterMetadata(context.config().nodeId(), journal);
+        this.lifecycle = new BrokerLifecycle(context.loop(), metadata, this::mayLoseRecords);
+    }
+
+    ClusterMetadata metadata() {
+        return metadata;
+    }
+
+    /** Returns whether a topic prefers a leader that lacks records to none. */
+    boolean mayLoseRecords(MetadataImage image, String topic) {
+        return context.config().configuration().topic(image, topic).get(TopicSettings.UNCLEAN_LEADER_ELECTION_ENABLE);
+    }
+
+    /** Gives the id to this data directory, unless it belongs to another one, or a running process has it. */
+    void claimId(Runnable then) {
+        new Steps(context.loop())
+                .await(this::requireNoOtherProcess)
+                .await(next -> untilCommitted(this::claim, SHORT_PAUSE_MS, next))
+                .run(this::requireOwnDirectory)                 // the claim is empty if it is refused
+                .run(then::run)
+                .begin();
+    }
+
+    /** A copy of a data directory has the same directory id, so only an answer at the registered address shows the original. */
+    private void requireNoOtherProcess(Runnable then) {
+        var listener = context.config().interBrokerListener();
+        var registered = metadata.image().broker(metadata.nodeId()).flatMap(broker -> broker.endpoint(listener)).orElse(null);
+        var clusterId = metadata.image().part(ClusterIdRecord.class).map(ClusterIdRecord::clusterId).orElse("");
+        if (!metadata.image().isAvailable(metadata.nodeId()) || registered == null
+                || registered.equals(listeners.advertised().get(listener))) {
+            then.run();
+            return;
+        }
+        probe().ask(InetSocketAddress.createUnresolved(registered.host(), registered.port()), clusterId, answers -> {
+            if (answers) {
+                throw IdConflictException.inUse(metadata.nodeId(), "a running broker has it at " + registered);
+            }
+            then.run();
+        });
+    }
+
+    BrokerProbe probe() {
+        return new BrokerProbe(context.loop(), context.env().transport(), metadata.nodeId());
+    }
+
+    private void claim(Consumer<Errors> then) {
+        metadata.change(image -> new MetadataChange(ownership().claim(image), then));
+    }
+
+    /** @throws IdConflictException if the id belongs to another data directory */
+    void requireOwnDirectory() {
+        ownership().refusal(metadata.image()).ifPresent(why -> {
+            throw new IdConflictException(metadata.nodeId(), why);
+        });
+    }
+
+    private IdOwnership ownership() {
+        var directoryId = context.logs().directoryId().toString();
+        return new IdOwnership(metadata.nodeId(), directoryId, listeners.advertised(),
+                directoryId.equals(context.config().replacementDirectoryId()),
+                partition -> context.logs().storage().exists(partition.toString()));
+    }
+
+    /** Fences the registration of an earlier process of this broker. */
+    void forgetLeadership(Runnable then) {
+        untilCommitted(lifecycle::leave, SHORT_PAUSE_MS, then);
+    }
+
+    /** Gives the cluster an id, unless another broker has done that. */
+    void agreeOnClusterId(Runnable then) {
+        untilCommitted(done -> metadata.change(image -> new MetadataChange(missingClusterId(image), done)), LONG_PAUSE_MS, then);
+    }
+
+    private List<MetadataRecord> missingClusterId(MetadataImage image) {
+        return image.part(ClusterIdRecord.class).isPresent()
+                ? List.of() : List.of(new ClusterIdRecord(context.logs().proposedClusterId()));
+    }
+
+    /** Registers this broker's addresses. A client receives the addresses of the listener that it uses. */
+    void register(Runnable then) {
+        lifecycle.register(listeners.advertised(), context.config().rack(), error -> {
+            if (error == Errors.NONE) {
+                then.run();
+            } else {
+                LOG.error("cannot register this broker, trying again: {}", error);
+                var pauseMs = error == Errors.KAFKA_STORAGE_ERROR ? LONG_PAUSE_MS : SHORT_PAUSE_MS;
+                context.loop().schedule(pauseMs, () -> register(then));
+            }
+        });
+    }
+
+    /** Keeps this broker registered, and does the work of the controller whenever {@code quorum} has elected it. */
+    void watchCluster(Controller.Quorum quorum, Partitions partitions) {
+        lifecycle.endIfReplaced();
+        lifecycle.stayRegistered(listeners.advertised(), context.config().rack());
+        lifecycle.resignFrom(partitions::offline);
+        new Controller(context.loop(), metadata, quorum, context.settings(), this::mayLoseRecords).start();
+    }
+
+    /** Fences this broker. This is tried only once, because the controller does the same when the broker is silent. */
+    void leave(Runnable then) {
+        lifecycle.stop(error -> then.run());
+    }
+
+    private void untilCommitted(Consumer<Consumer<Errors>> change, long pauseMs, Runnable then) {
+        change.accept(error -> {
+            if (error == Errors.NONE) {
+                then.run();
+            } else {
+                context.loop().schedule(pauseMs, () -> untilCommitted(change, pauseMs, then));
+            }
+        });
+    }
+}
