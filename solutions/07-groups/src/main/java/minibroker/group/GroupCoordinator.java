@@ -64,7 +64,7 @@ public final class GroupCoordinator {
         }
         store.delete(groupId, answer -> {
             if (answer == Errors.NONE && deleteError(groupId) == Errors.NONE) {              // a member may have joined meanwhile
-                drop(groupId::equals);
+                groups.remove(groupId).stop();
             }
             then.accept(answer);
         });
@@ -75,7 +75,7 @@ public final class GroupCoordinator {
                 .orElse(Errors.GROUP_ID_NOT_FOUND);
     }
 
-    /** Drops groups that were deleted or have another coordinator now. Requests that wait are answered with an error. */
+    /** Drops groups that have another coordinator now. Requests that wait are answered with an error. */
     public void drop(Predicate<String> groupIds) {
         for (var groupId : List.copyOf(groups.keySet())) {
             if (groupIds.test(groupId)) {
