@@ -46,7 +46,8 @@ final class ProducerEntry {
             batches = new ProducerBatches(epoch);
         }
         endOffset = batch.nextOffset();
-        lastTimestampMs = batch.isTransactional() && !batch.isControl() ? Long.MAX_VALUE : batch.maxTimestamp();
+        var isOpen = batch.isTransactional() && !batch.isControl();
+        lastTimestampMs = isOpen ? Long.MAX_VALUE : Math.min(batch.maxTimestamp(), Long.MAX_VALUE - 1);
         if (!batch.isControl()) {
             hasForgottenBatches |= batches.batches().size() == ProducerBatches.MAX_BATCHES;
             batches.appended(BatchMetadata.of(batch));

@@ -1,57 +1,67 @@
 package minibroker.idempotence;
 
-import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import minibroker.log.DerivedState;
 import minibroker.log.DerivedStateFactory;
-import minibroker.log.StateSnapshots;
 import minibroker.metadata.PartitionListener;
 import minibroker.runtime.Clock;
 import minibroker.runtime.Storage;
 import org.apache.kafka.common.TopicIdPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Gives each log of a broker its {@link ProducerState}, and lists the producers for tools. Loop thread only. */
 public final class KnownProducers implements DerivedStateFactory, PartitionListener {
+    private static final Logger LOG = LoggerFactory.getLogger(KnownProducers.class);
+
     /** A producer of one partition. Its last sequence number is -1 if it has written nothing in this epoch. */
     public record Producer(long id, short epoch, int lastSequence, long lastTimestampMs) {}
 
-    private final Clock clock;
-    private final long expirationMs;
-    private final ProducerLimit limit;
-    private final Map<TopicIdPartition, ProducerState> states = new LinkedHashMap<>();
+    /** What all logs of a broker use. */
+    record Shared(Clock clock, LongSupplier expirationMs, ProducerLimit limit, NewProducers newProducers) {}
+
+    private final Shared shared;
+    private final Map<TopicIdPartition, LimitedProducerState> states = new LinkedHashMap<>();
 
     /** @param heapBytes heap memory for the producers of all logs */
     public KnownProducers(Clock clock, long expirationMs, long heapBytes) {
-        this.clock = clock;
-        this.expirationMs = expirationMs;
-        this.limit = new ProducerLimit(heapBytes / ProducerLimit.BYTES_PER_PRODUCER);
+        this(clock, () -> expirationMs, heapBytes);
+    }
+
+    KnownProducers(Clock clock, LongSupplier expirationMs, long heapBytes) {
+        this(clock, expirationMs, heapBytes / ProducerLimit.BYTES_PER_PRODUCER, LOG::warn);
+    }
+
+    KnownProducers(Clock clock, LongSupplier expirationMs, long maxProducers, Consumer<String> warn) {
+        var warnings = new LimitWarnings(clock, expirationMs, maxProducers, warn);
+        var limit = new ProducerLimit(maxProducers, warnings::forcedOut);
+        this.shared = new Shared(clock, expirationMs, limit, new NewProducers(limit, warnings));
     }
 
     @Override
     public List<DerivedState> create(TopicIdPartition partition, Storage storage, String directory) {
-        var state = new ProducerState(clock, () -> expirationMs, limit, new StateSnapshots(storage, directory, ".producers"));
+        gone(partition);                     // an earlier attempt to open the log may have failed halfway
+        var state = new LimitedProducerState(shared, storage, directory);
         states.put(partition, state);
         return List.of(state);
     }
 
     @Override
     public void gone(TopicIdPartition partition) {
-        states.remove(partition);
+        Optional.ofNullable(states.remove(partition)).ifPresent(LimitedProducerState::close);
     }
 
     /** Returns the producers that the partition remembers. */
     public List<Producer> of(TopicIdPartition partition) {
-        return limit.producersOf(states.get(partition)).map(KnownProducers::describe).toList();
-    }
-
-    /** Reads the entry's snapshot, which has the epoch after the id, and ends with the last batch. */
-    private static Producer describe(ProducerEntry entry) {
-        var saved = ByteBuffer.allocate(ProducerEntry.MAX_BYTES);
-        entry.write(saved);
-        var hasBatch = saved.remaining() < ProducerBatches.MAX_BATCHES * BatchMetadata.BYTES;
-        var sequence = hasBatch ? BatchMetadata.read(saved.position(saved.position() - BatchMetadata.BYTES)).lastSequence() : -1;
-        return new Producer(entry.producerId(), saved.getShort(Long.BYTES), sequence, entry.lastTimestampMs());
+        return Stream.ofNullable(states.get(partition)).flatMap(LimitedProducerState::producers).map(entry -> {
+            var saved = SavedEntry.of(entry);
+            return new Producer(entry.producerId(), saved.epoch(), saved.lastSequence(), entry.lastTimestampMs());
+        }).toList();
     }
 }

@@ -1,50 +1,179 @@
 package minibroker.idempotence;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Limits how many producers all logs of a broker remember together. When there are too many, the one that has not written for the
- * longest time is forgotten.
+ * Limits how many producers all logs of a broker remember together, and chooses the one to forget when there are too many.
  *
- * <p>Without this limit, a client that invents producer ids could fill the heap, and the broker could not even start again,
- * because its logs would contain all those ids. A forgotten producer may continue like any unknown one (KIP-360); only a retry of
- * a batch that it wrote before would be appended again. Kafka has no such limit; KIP-936 proposes one. Loop thread only.
+ * <pre>
+ *   a batch ──▶ the newest producers of its log ──▶ the older ones of all logs, by age ──▶ forgotten
+ *           └─▶ with an open transaction: never forgotten
+ * </pre>
+ *
+ * <p>Without a limit, a client that invents producer ids could fill the heap. But the retry of a forgotten producer is stored
+ * again, so the one whose last batch is the oldest goes first. The order in which the broker reads its logs plays no part.
+ *
+ * <p>An age can be wrong, because it may come from a client's clock ({@link LimitedProducerState}). The order within one log is
+ * always right. So a quarter of the limit is divided among the logs, and each keeps its newest producers there, whatever their
+ * age. Kafka has no limit; KIP-936 proposes one. Loop thread only.
  */
 final class ProducerLimit {
-    /** Heap memory for a producer with five batches, and for its places in two maps. */
+    /** Heap memory for a typical producer, and for its places in the maps. */
     static final int BYTES_PER_PRODUCER = 512;
 
-    private final long maxProducers;
-    private final LinkedHashMap<ProducerEntry, ProducerState> byLastWrite = new LinkedHashMap<>(16, 0.75f, true);
+    /**
+     * The last batch of a producer in one log.
+     *
+     * @param endOffset the first offset after the batch
+     * @param writtenMs when it was written, as far as this broker can tell. It never decreases within a log
+     * @param seenMs    when this broker has written, copied or replayed it
+     * @param isOpen    true if it belongs to a transaction that has no marker yet
+     */
+    record LastBatch(Log log, ProducerEntry entry, long endOffset, long writtenMs, long seenMs, boolean isOpen) {}
 
-    /** @param maxProducers at least one producer is remembered in any case */
-    ProducerLimit(long maxProducers) {
-        this.maxProducers = Math.max(1, maxProducers);
+    /** A log that shares the limit. */
+    static final class Log {
+        private final String name;
+        private final ProducerState state;
+        private final Consumer<ProducerEntry> whenWritten;
+        private final Map<ProducerEntry, LastBatch> newest = new LinkedHashMap<>();       // in the order of the log
+        private final Set<Long> open = new LinkedHashSet<>();                             // producers with an open transaction
+
+        private Log(String name, ProducerState state, Consumer<ProducerEntry> whenWritten) {
+            this.name = name;
+            this.state = state;
+            this.whenWritten = whenWritten;
+        }
+
+        String name() {
+            return name;
+        }
     }
 
-    /** Called when the producer {@code entry} has written to the log of {@code state}. */
-    void written(ProducerEntry entry, ProducerState state) {
-        byLastWrite.put(entry, state);
-        if (byLastWrite.size() > maxProducers) {
-            var oldest = byLastWrite.entrySet().iterator().next();
-            oldest.getValue().forget(oldest.getKey());
+    private static final Comparator<LastBatch> OLDEST_FIRST = Comparator.comparingLong(LastBatch::writtenMs)
+            .thenComparingLong(LastBatch::endOffset).thenComparing(batch -> batch.log().name)
+            .thenComparingLong(batch -> batch.entry().producerId());
+
+    private final long maxProducers;
+    private final Consumer<LastBatch> whenForcedOut;
+    private final Map<ProducerState, Log> logs = new LinkedHashMap<>();
+    private final Map<ProducerEntry, LastBatch> all = new LinkedHashMap<>();
+    private final TreeSet<LastBatch> older = new TreeSet<>(OLDEST_FIRST);
+    private long newestPerLog;
+    private int open;                        // the sum over all logs
+
+    ProducerLimit(long maxProducers) {
+        this(maxProducers, batch -> {});
+    }
+
+    /** @param maxProducers at least one producer is remembered in any case */
+    ProducerLimit(long maxProducers, Consumer<LastBatch> whenForcedOut) {
+        this.maxProducers = Math.max(1, maxProducers);
+        this.whenForcedOut = whenForcedOut;
+    }
+
+    // ---- logs ----
+
+    /** Adds a log. {@code whenWritten} receives each of its producers that has written, and must {@link #remember} it. */
+    Log add(String name, ProducerState state, Consumer<ProducerEntry> whenWritten) {
+        var log = new Log(name, state, whenWritten);
+        logs.put(state, log);
+        divideAmongLogs();
+        return log;
+    }
+
+    /** Removes a log, which must have forgotten its producers. */
+    void remove(Log log) {
+        logs.remove(log.state);
+        divideAmongLogs();
+    }
+
+    private void divideAmongLogs() {
+        var before = newestPerLog;
+        newestPerLog = maxProducers / 4 / Math.max(1, logs.size());
+        if (newestPerLog < before) {
+            logs.values().forEach(log -> keepNewest(log, newestPerLog));
         }
+    }
+
+    private void keepNewest(Log log, long count) {
+        while (log.newest.size() > count) {
+            older.add(log.newest.remove(log.newest.keySet().iterator().next()));
+        }
+    }
+
+    // ---- producers ----
+
+    /** Called when the producer {@code entry} has written to the log of {@code state}. Only logs that were added are limited. */
+    void written(ProducerEntry entry, ProducerState state) {
+        var log = logs.get(state);
+        if (log != null) {
+            log.whenWritten.accept(entry);
+        }
+    }
+
+    /** Replaces the last batch of a producer, and forgets other producers if there are too many. */
+    void remember(LastBatch batch) {
+        takeOut(all.put(batch.entry(), batch));
+        if (batch.isOpen()) {
+            batch.log().open.add(batch.entry().producerId());
+            open++;
+        } else {
+            batch.log().newest.put(batch.entry(), batch);
+            keepNewest(batch.log(), newestPerLog);
+        }
+        var staying = batch.isOpen() ? open : open + 1;
+        while (all.size() > Math.max(maxProducers, staying)) {
+            var oldest = oldestExcept(batch);
+            oldest.log().state.forget(oldest.entry());
+            whenForcedOut.accept(oldest);
+        }
+    }
+
+    private LastBatch oldestExcept(LastBatch written) {
+        if (older.isEmpty() || older.size() == 1 && older.first() == written) {        // open transactions have taken the room
+            logs.values().forEach(log -> keepNewest(log, 0));
+        }
+        return older.first() == written ? older.higher(written) : older.first();
     }
 
     /** Called when a log has forgotten the producer {@code entry}. */
     void forgotten(ProducerEntry entry) {
-        byLastWrite.remove(entry);
+        takeOut(all.remove(entry));
+    }
+
+    private void takeOut(LastBatch batch) {
+        if (batch == null) {
+            return;
+        }
+        if (batch.isOpen()) {
+            batch.log().open.remove(batch.entry().producerId());
+            open--;
+        } else if (batch.log().newest.remove(batch.entry()) == null) {
+            older.remove(batch);
+        }
+    }
+
+    /** Returns false if open transactions fill the limit, and the producer has none in this log. */
+    boolean hasRoomFor(Log log, long producerId) {
+        return open < maxProducers || log.open.contains(producerId);
+    }
+
+    /** Returns true if the producer's last batch was written after the first time, or seen after the second one. */
+    boolean isActive(ProducerEntry entry, long writtenAfterMs, long seenAfterMs) {
+        var batch = all.get(entry);
+        return batch != null && (batch.writtenMs() > writtenAfterMs || batch.seenMs() > seenAfterMs);
     }
 
     /** Returns the producers that one log remembers. */
-    Stream<ProducerEntry> producersOf(ProducerState state) {
-        return byLastWrite.entrySet().stream().filter(each -> each.getValue() == state).map(Map.Entry::getKey);
-    }
-
-    /** The number of producers that all logs remember. */
-    int size() {
-        return byLastWrite.size();
+    Stream<ProducerEntry> producersOf(Log log) {
+        return all.values().stream().filter(batch -> batch.log() == log).map(LastBatch::entry);
     }
 }

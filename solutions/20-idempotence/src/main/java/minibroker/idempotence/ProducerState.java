@@ -2,10 +2,10 @@ package minibroker.idempotence;
 
 import java.nio.ByteBuffer;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import minibroker.log.AppendDecision;
@@ -26,8 +26,8 @@ import minibroker.runtime.Clock;
  *
  * <p>An unknown producer may start with any sequence number (KIP-360). Its batches may have been deleted by retention, or
  * the producer was forgotten, after {@code producer.id.expiration.ms} or because of a {@link ProducerLimit}, and it cannot
- * know that. As in Kafka, the age of a producer is that of its last batch's timestamp, and is checked every ten minutes.
- * There is no timer; the next batch triggers the check. So a producer that sends old timestamps is forgotten at every check.
+ * know that. Expiration is checked every ten minutes. There is no timer; the next batch triggers the check. Kafka looks only
+ * at the last timestamp, so it forgets a producer that sends old records at every check. Here it stays while it writes.
  *
  * <p>The state is saved when a segment begins, so a start reads only the batch headers of the last segment. Kafka's
  * {@code .snapshot} files contain one batch for each producer; ours contain all that are remembered, because a producer may
@@ -44,7 +44,7 @@ public final class ProducerState implements DerivedState {
     private final LongSupplier expirationMs;
     private final ProducerLimit limit;
     private final StateSnapshots snapshots;
-    private final Map<Long, ProducerEntry> producers = new LinkedHashMap<>();
+    private final Map<Long, ProducerEntry> producers = new TreeMap<>();         // a hash table would never shrink
     private long nextExpirationCheckMs;
     private long appliedUpTo;                // all headers below this offset are included
 
@@ -68,9 +68,7 @@ public final class ProducerState implements DerivedState {
      * @param heapBytes heap memory for the producers of all logs
      */
     public static DerivedStateFactory forEachLog(Clock clock, LongSupplier expirationMs, long heapBytes) {
-        var limit = new ProducerLimit(heapBytes / ProducerLimit.BYTES_PER_PRODUCER);
-        return (partition, storage, directory) -> List.of(new ProducerState(clock, expirationMs, limit,
-                new StateSnapshots(storage, directory, FILE_SUFFIX)));
+        return new KnownProducers(clock, expirationMs, heapBytes);
     }
 
     /**
@@ -116,7 +114,9 @@ public final class ProducerState implements DerivedState {
         if (nowMs >= nextExpirationCheckMs) {
             nextExpirationCheckMs = nowMs + EXPIRATION_CHECK_INTERVAL_MS;
             var oldest = nowMs - expirationMs.getAsLong();
-            forgetAll(producers.values().stream().filter(entry -> entry.lastTimestampMs() <= oldest).toList());
+            var recently = Math.max(oldest, nowMs - EXPIRATION_CHECK_INTERVAL_MS);
+            forgetAll(producers.values().stream()
+                    .filter(entry -> entry.lastTimestampMs() <= oldest && !limit.isActive(entry, oldest, recently)).toList());
         }
     }
 

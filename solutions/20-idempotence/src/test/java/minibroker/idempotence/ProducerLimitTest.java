@@ -1,69 +1,130 @@
 package minibroker.idempotence;
 
+import static minibroker.idempotence.SeveralLogs.DAY_MS;
+import static minibroker.idempotence.SeveralLogs.ONE_SEGMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import minibroker.log.AppendDecision;
-import minibroker.log.AppendOrigin;
-import minibroker.log.StateSnapshots;
-import minibroker.record.BatchHeader;
+import java.util.stream.LongStream;
+import minibroker.log.AppendResult;
+import minibroker.log.AppendResult.Appended;
+import minibroker.log.AppendResult.Duplicate;
+import minibroker.log.AppendResult.Refused;
+import minibroker.simulator.Simulation;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The number of producers that a broker remembers")
 class ProducerLimitTest {
-    private static final long DAY_MS = 86_400_000;
+    private static final int LIMIT = 16;
 
-    private final ManualClock clock = new ManualClock();
-    private final ProducerLimit limit = new ProducerLimit(3);
-    private final ProducerState readings = new ProducerState(clock, () -> DAY_MS, limit, StateSnapshots.NONE);
-    private final ProducerState alarms = new ProducerState(clock, () -> DAY_MS, limit, StateSnapshots.NONE);
+    private final Simulation simulation = new Simulation(1);
+    private final SeveralLogs broker = new SeveralLogs(simulation, "broker", LIMIT, ONE_SEGMENT).start("readings", "alarms");
 
     @Test
     @DisplayName("stays below the limit, however many ids a client invents, and in however many logs")
     void isBounded() {
         for (int producer = 0; producer < 10_000; producer++) {
-            append(producer % 2 == 0 ? readings : alarms, producer, 0);
+            broker.send(producer % 2 == 0 ? "readings" : "alarms", producer, 0);
         }
-        assertThat(readings.size() + alarms.size()).isEqualTo(3);
-        assertThat(limit.size()).isEqualTo(3);
+        assertThat(broker.remembered("readings").size() + broker.remembered("alarms").size()).isEqualTo(LIMIT);
     }
 
     @Test
-    @DisplayName("shrinks by the one that has not written for longest, in whichever log; one that keeps writing stays")
-    void forgetsTheMostSilent() {
-        append(readings, 7, 0);
-        append(alarms, 8, 0);
-        for (int strangers = 0; strangers < 100; strangers++) {
-            append(readings, 1000 + strangers, 0);
-            append(readings, 7, strangers + 1);
-        }
-        assertThat(readings.admit(batch(7, 100), AppendOrigin.CLIENT)).isInstanceOf(AppendDecision.Duplicate.class);
-        assertThat(alarms.size()).isZero();
-        assertThat(alarms.admit(batch(8, 55), AppendOrigin.CLIENT)).as("believed, as anybody unknown")
-                .isEqualTo(AppendDecision.ACCEPT);
+    @DisplayName("does not include producers whose batches were truncated, that have expired, or whose topic was deleted")
+    void countsOnlyWhatIsRemembered() {
+        broker.send("readings", 1, 0);
+        simulation.runFor(2 * DAY_MS);
+        broker.send("readings", 2, 0);
+        broker.send("readings", 3, 0);
+        broker.removeLastBatch("readings");
+        openTransactions("alarms", LIMIT - 1);
+        broker.delete("alarms");
+
+        LongStream.range(1, LIMIT).forEach(other -> broker.send("readings", 100 + other, 0));
+
+        assertThat(broker.remembered("readings")).hasSize(LIMIT).contains(2L).doesNotContain(1L, 3L);
+        assertThat(broker.warnings).isEmpty();
     }
 
     @Test
-    @DisplayName("does not include producers whose batches were truncated, or that have expired")
-    void countsOnlyWhoIsRemembered() {
-        append(readings, 7, 0);
-        append(alarms, 8, 0);
-        readings.truncatedTo(0);
-        assertThat(limit.size()).isEqualTo(1);
+    @DisplayName("is named in a warning if a producer is forgotten before it has expired, at most once a minute")
+    void warns() {
+        LongStream.range(0, LIMIT + 100).forEach(producer -> broker.send("readings", producer, 0));
+        assertThat(broker.warnings).singleElement().asString().contains("limit of 16 producers", "readings-0 forgets producer 0");
 
-        clock.advance(2 * DAY_MS);
-        append(alarms, 9, 0);
-        assertThat(alarms.size()).isEqualTo(1);
-        assertThat(limit.size()).isEqualTo(1);
+        simulation.runFor(60_000);
+        broker.send("readings", 1_000, 0);
+
+        assertThat(broker.warnings).hasSize(2).last().asString().endsWith("since the start: 101");
     }
 
-    private long offset;
+    @Test
+    @DisplayName("causes no warning if a start forgets producers that have expired")
+    void isSilentAboutExpiredProducers() {
+        LongStream.range(0, LIMIT).forEach(producer -> broker.send("readings", producer, 0));
+        simulation.runFor(2 * DAY_MS);
+        LongStream.range(100, 110).forEach(producer -> broker.send("alarms", producer, 0));
 
-    private void append(ProducerState log, long producerId, int sequence) {
-        log.appended(BatchHeader.read(Batches.batch(producerId, offset++, 0, sequence, 1, clock.wallMs()), 0), 0, 0);
+        broker.start("alarms", "readings");
+
+        assertThat(broker.remembered("alarms")).hasSize(10);
+        assertThat(broker.warnings).isEmpty();
     }
 
-    private BatchHeader batch(long producerId, int sequence) {
-        return BatchHeader.read(Batches.batch(producerId, offset, 0, sequence, 1, clock.wallMs()), 0);
+    @Test
+    @DisplayName("makes a new producer retry while open transactions fill it")
+    void refusesNewProducers() {
+        openTransactions("alarms", LIMIT);
+
+        assertThat(errorOf(broker.send("readings", 7, 0)).exception()).isInstanceOf(RetriableException.class);
+        assertThat(errorOf(broker.sendInTransaction("readings", 8, 0)).exception()).isInstanceOf(RetriableException.class);
+        assertThat(broker.warnings).singleElement().asString().contains("limit of 16 producers", "refuses the new producer 7");
+        assertThat(broker.sendInTransaction("alarms", 1_000, 1)).as("an open transaction goes on").isInstanceOf(Appended.class);
+
+        assertThat(broker.commit("alarms", 1_000)).isInstanceOf(Appended.class);
+        assertThat(broker.send("readings", 7, 0)).isInstanceOf(Appended.class);
+        assertThat(broker.send("readings", 7, 0)).isInstanceOf(Duplicate.class);
+    }
+
+    @Test
+    @DisplayName("does not let the second batch of a producer overtake the first one, which was refused")
+    void keepsTheOrderOfRefusedBatches() {
+        openTransactions("alarms", LIMIT);
+        broker.send("readings", 7, 0);
+        broker.commit("alarms", 1_000);
+
+        assertThat(errorOf(broker.send("readings", 7, 1))).isEqualTo(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+        assertThat(broker.send("readings", 7, 0)).isInstanceOf(Appended.class);
+        assertThat(broker.send("readings", 7, 1)).isInstanceOf(Appended.class);
+    }
+
+    @Test
+    @DisplayName("is exceeded by a follower and a replay, because they must accept every open transaction of the leader")
+    void followersAcceptEverything() {
+        var leader = new SeveralLogs(simulation, "leader", 1_000, ONE_SEGMENT).start("alarms");
+        LongStream.range(0, 2 * LIMIT).forEach(producer -> leader.sendInTransaction("alarms", producer, 0));
+        leader.send("alarms", 500, 0);
+
+        broker.catchUpWith(leader, "alarms");
+        assertThat(broker.remembered("alarms")).isEqualTo(leader.remembered("alarms"));
+        assertThat(broker.start("alarms").remembered("alarms")).isEqualTo(leader.remembered("alarms"));
+    }
+
+    @Test
+    @DisplayName("cannot be filled with batches that only have the largest timestamp, like an open transaction")
+    void largestTimestamp() {
+        LongStream.range(0, 2 * LIMIT).forEach(producer -> broker.send("readings", producer, 0, Long.MAX_VALUE));
+
+        assertThat(broker.send("alarms", 100, 0)).isInstanceOf(Appended.class);
+    }
+
+    private void openTransactions(String topic, int count) {
+        LongStream.range(0, count).forEach(producer -> broker.sendInTransaction(topic, 1_000 + producer, 0));
+    }
+
+    private static Errors errorOf(AppendResult result) {
+        return result instanceof Refused refused ? refused.error() : Errors.NONE;
     }
 }

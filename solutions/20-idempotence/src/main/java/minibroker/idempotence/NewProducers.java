@@ -1,0 +1,55 @@
+package minibroker.idempotence;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import minibroker.idempotence.ProducerLimit.Log;
+import minibroker.log.AppendDecision;
+import minibroker.record.BatchHeader;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Lets a producer that a log does not know wait while open transactions fill the {@link ProducerLimit}. Only a leader does this,
+ * because a follower and a replay must accept what is in the log. Loop thread only.
+ */
+final class NewProducers {
+    private static final int MAX_WAITING = 10_000;
+
+    private record Writer(String log, long producerId, short epoch) {
+        static Writer of(Log log, BatchHeader batch) {
+            return new Writer(log.name(), batch.producerId(), batch.producerEpoch());
+        }
+    }
+
+    private final ProducerLimit limit;
+    private final LimitWarnings warnings;
+    private final Map<Writer, Integer> waiting = new LinkedHashMap<>();        // the sequence number of the first refused batch
+
+    NewProducers(ProducerLimit limit, LimitWarnings warnings) {
+        this.limit = limit;
+        this.warnings = warnings;
+    }
+
+    /**
+     * Decides about a batch whose sequence number is right. All clients send a batch again after {@code NOT_ENOUGH_REPLICAS}. An
+     * unknown producer may begin with any number, so its second batch must be kept from overtaking a first one that was refused.
+     */
+    AppendDecision admit(Log log, BatchHeader batch) {
+        if (!limit.hasRoomFor(log, batch.producerId())) {
+            waiting.merge(Writer.of(log, batch), batch.baseSequence(), Math::min);
+            if (waiting.size() > MAX_WAITING) {
+                waiting.remove(waiting.keySet().iterator().next());
+            }
+            return new AppendDecision.Refused(Errors.NOT_ENOUGH_REPLICAS, warnings.refused(log.name(), batch.producerId()));
+        }
+        var first = waiting.isEmpty() ? null : waiting.get(Writer.of(log, batch));
+        return first == null || batch.baseSequence() <= first ? AppendDecision.ACCEPT : new AppendDecision.Refused(
+                Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, "expected sequence %d, received %d".formatted(first, batch.baseSequence()));
+    }
+
+    /** Ends the wait of the batch's producer. */
+    void appended(Log log, BatchHeader batch) {
+        if (!waiting.isEmpty()) {
+            waiting.remove(Writer.of(log, batch));
+        }
+    }
+}
