@@ -36,9 +36,15 @@ public final class MomentCommand extends LearnerCommand {
     @Option(names = "--cluster", description = "Lab 26: use the cluster that kubectl points to, in a namespace of its own.")
     private boolean cluster;
 
+    @Option(names = "--finished", description = "Use the finished code of the lab, not yours. Your progress does not change.")
+    private boolean finished;
+
     @Override
     int at(LearnerContext context) throws IOException, InterruptedException {
         var lab = context.existingLab(typed);
+        if (finished) {
+            return withFinishedCode(lab, context);
+        }
         var mine = LearnerCode.ofThisEdition(context.repository(), lab);
         mine.requireAny();
         mine.inWords().forEach(line -> context.terminal().say("%s", Paragraph.indented("", line)));
@@ -46,11 +52,25 @@ public final class MomentCommand extends LearnerCommand {
         if (cluster) {
             return onCluster(lab, mine, context);
         }
-        var job = CheckJob.of(lab).withSources(mine.writeTo(lab.home().resolve(COMPLETED)))
-            .withOnly(momentClasses(lab)).withMoment(CheckJob.When.ALWAYS);
+        return tell(run(lab, mine.writeTo(lab.home().resolve(COMPLETED)), context), lab, context);
+    }
+
+    private int withFinishedCode(CourseLab lab, LearnerContext context) throws IOException {
+        if (cluster) {
+            throw new WrongUse("--cluster runs your manifests, and --finished does not: choose one of them");
+        }
+        var report = run(lab, lab.solution().resolve("src/main/java"), context);
+        if (report.problem() != null) {
+            throw new LabException(String.join(System.lineSeparator(), report.problem().lines()));
+        }
+        return report.isMomentGreen() ? 0 : 1;
+    }
+
+    private static LabReport run(CourseLab lab, Path sources, LearnerContext context) throws IOException {
+        var job = CheckJob.of(lab).withSources(sources).withOnly(momentClasses(lab)).withMoment(CheckJob.When.ALWAYS);
         context.terminal().say("%s%n", Paragraph.indented("", job.lab().moment()));
         try (var engine = CheckEngine.open(context.repository())) {
-            return tell(engine.check(job, check -> show(check, lab, context)), lab, context);
+            return engine.check(job, check -> show(check, lab, context));
         }
     }
 
