@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * A real file. It counts its size itself, so that {@link #size} needs no system call, and always reads and writes at an explicit
@@ -18,12 +19,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class ChannelFile implements StorageFile {
     private final String name;
     private final FileChannel channel;
+    private final Consumer<ChannelFile> whenClosed;
     private final AtomicInteger owners = new AtomicInteger(1);     // atomic, because the worker releases files, too
     private long size;                                             // loop thread only
 
-    ChannelFile(String name, FileChannel channel) throws IOException {
+    ChannelFile(String name, FileChannel channel, Consumer<ChannelFile> whenClosed) throws IOException {
         this.name = name;
         this.channel = channel;
+        this.whenClosed = whenClosed;
         this.size = channel.size();
     }
 
@@ -98,7 +101,9 @@ final class ChannelFile implements StorageFile {
         }
     }
 
-    private void close() {
+    /** Closes the file, also if it still has owners. */
+    void close() {
+        whenClosed.accept(this);
         try {
             channel.close();
         } catch (IOException e) {

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
@@ -22,12 +24,14 @@ import static java.nio.file.StandardOpenOption.WRITE;
  * A real data directory. Invariant: it uses only paths below {@code root}, whatever the names are. Topic names come from the
  * network, and one of them might be {@code ../../etc}.
  *
- * <p>It has no state of its own, so it can be called from any thread; see {@link Storage} for the threads that do.
+ * <p>It can be called from any thread; see {@link Storage} for the threads that do.
  */
 public final class DirectoryStorage implements Storage {
     private static final boolean WINDOWS = System.getProperty("os.name").startsWith("Windows");
 
     private final Path root;
+    private final Set<ChannelFile> openFiles = ConcurrentHashMap.newKeySet();
+    private volatile boolean abandoned;
 
     /** Uses the directory {@code root}, and creates it if it does not exist. */
     public DirectoryStorage(Path root) throws IOException {
@@ -41,7 +45,12 @@ public final class DirectoryStorage implements Storage {
 
     @Override
     public StorageFile open(String name) throws IOException {
-        return new ChannelFile(name, FileChannel.open(resolve(name), CREATE, READ, WRITE));
+        var file = new ChannelFile(name, FileChannel.open(resolveToChange(name), CREATE, READ, WRITE), openFiles::remove);
+        openFiles.add(file);
+        if (abandoned) {
+            file.close();                  // another thread has called abandon just now, and may have missed this file
+        }
+        return file;
     }
 
     @Override
@@ -58,12 +67,12 @@ public final class DirectoryStorage implements Storage {
 
     @Override
     public void createDirectory(String name) throws IOException {
-        Files.createDirectories(resolve(name));
+        Files.createDirectories(resolveToChange(name));
     }
 
     @Override
     public void delete(String name) throws IOException {
-        var doomed = resolve(name);
+        var doomed = resolveToChange(name);
         if (doomed.equals(root)) {
             throw new IllegalArgumentException("a data directory does not delete itself");
         }
@@ -76,7 +85,7 @@ public final class DirectoryStorage implements Storage {
 
     @Override
     public void rename(String from, String to) throws IOException {
-        Files.move(resolve(from), resolve(to), ATOMIC_MOVE, REPLACE_EXISTING);
+        Files.move(resolveToChange(from), resolveToChange(to), ATOMIC_MOVE, REPLACE_EXISTING);
     }
 
     @Override
@@ -91,7 +100,13 @@ public final class DirectoryStorage implements Storage {
 
     @Override
     public Closeable lock(String name) throws IOException {
-        return DirectoryLock.take(resolve(name));
+        return DirectoryLock.take(resolveToChange(name));
+    }
+
+    @Override
+    public void abandon() {
+        abandoned = true;
+        openFiles.forEach(ChannelFile::close);
     }
 
     @Override
@@ -107,6 +122,13 @@ public final class DirectoryStorage implements Storage {
     @Override
     public String location() {
         return root.toString();
+    }
+
+    private Path resolveToChange(String name) throws IOException {
+        if (abandoned) {
+            throw new IOException("the broker of " + root + " has ended, so " + name + " stays as it is");
+        }
+        return resolve(name);
     }
 
     private Path resolve(String name) {

@@ -47,6 +47,13 @@ public interface Storage {
      */
     Closeable lock(String name) throws IOException;
 
+    /**
+     * Does what the end of a process does, for a broker that ends inside a JVM that goes on: closes all files that are still
+     * open. From then on, whatever would change the directory throws, so jobs that the worker still has write nothing. A
+     * simulated disk needs none of this, because the simulation ends its node.
+     */
+    default void abandon() {}
+
     /** The size of the volume in bytes. */
     long totalBytes() throws IOException;
 

@@ -377,11 +377,12 @@ public final class LogDirectory {
     }
 
     /**
-     * Releases the directory without writing anything. For a broker that was killed inside a JVM that goes on, so that another
-     * one can use the directory.
+     * Closes all files and releases the directory, without writing anything. For a broker that was killed inside a JVM that goes
+     * on, so that the directory can be deleted, or used by another broker with a {@link Storage} of its own.
      */
     public void abandon() throws IOException {
         periodicTasks.values().forEach(EventLoop.Timer::cancel);
+        storage().abandon();                     // first, so that the worker writes nothing when the lock is gone
         lock.close();
     }
 }

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.Channels;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 @DisplayName("A real data directory")
@@ -36,5 +38,24 @@ class DirectoryStorageTest extends StorageContract {
         assertThat(file.transferTo(0, 6, out)).isEqualTo(2);
         assertThatThrownBy(() -> file.transferTo(2, 4, out)).isInstanceOf(EOFException.class).hasMessageContaining("2 bytes");
         file.release();
+    }
+
+    @Test
+    @DisplayName("once it is abandoned, its files are closed, and a late job of the worker changes nothing")
+    void abandoned() throws IOException {
+        var storage = storage();
+        var file = storage.open("log").retain();
+        file.append(bytes("abc"));
+
+        storage.abandon();
+
+        assertThatThrownBy(() -> file.append(bytes("def"))).isInstanceOf(ClosedChannelException.class);
+        assertThatIOException().isThrownBy(() -> storage.open("other"));
+        assertThatIOException().isThrownBy(() -> storage.createDirectory("other"));
+        assertThatIOException().isThrownBy(() -> storage.rename("log", "other"));
+        assertThatIOException().isThrownBy(() -> storage.delete("log"));
+        file.release();
+        assertThat(storage.list("")).containsExactly("log");
+        assertThat(directory.resolve("data/log")).hasContent("abc");
     }
 }
