@@ -59,6 +59,7 @@ final class BrokerRunner {
         } finally {
             transport.close();
             worker.close();
+            env.storage().abandon();                     // after a clean stop, segments that wait for their deletion are open
             ended.countDown();
         }
     }
