@@ -1,6 +1,7 @@
 package kubernetes;
 
 import brokerfromscratch.testkit.Clients;
+import brokerfromscratch.testkit.TemporaryFolders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -215,7 +216,7 @@ final class Pods implements AutoCloseable {
             startAll();                                           // a broker that still waits for the others cannot be stopped
         }
         brokers.values().forEach(broker -> broker.thenAccept(EmbeddedBroker::kill));
-        deleteTree(folder);
+        TemporaryFolders.delete(folder);
     }
 
     private static void deleteTree(Path root) {

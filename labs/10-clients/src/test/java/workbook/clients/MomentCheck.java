@@ -7,6 +7,7 @@ import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterTest;
 import brokerfromscratch.testkit.PublicProtocol;
+import brokerfromscratch.testkit.TemporaryFolders.IfPossible;
 import brokerfromscratch.testkit.check.Moment;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -42,7 +43,7 @@ class MomentCheck {
 
     @Test
     @DisplayName("the connection fails and the consumer crashes, and the database has each reading once")
-    void fromShipToDatabase(Clients clients, @TempDir Path folder) throws Exception {
+    void fromShipToDatabase(Clients clients, @TempDir(deletionStrategy = IfPossible.class) Path folder) throws Exception {
         var gateway = new Gateway();
         var stored = Voyage.sail(cluster, clients, Gateway.settings(), (readings, producer) -> {
             readings.forEach(gateway::add);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.testkit.Clients;
+import brokerfromscratch.testkit.TemporaryFolders.IfPossible;
 import brokerfromscratch.testkit.check.Moment;
 import brokerfromscratch.testkit.zookeeper.SteppedClient;
 import brokerfromscratch.testkit.zookeeper.TemporaryZooKeeper;
@@ -36,7 +37,7 @@ class MomentCheck {
 
     @Test
     @DisplayName("the controller is killed, the next one chooses a new leader, and stock clients continue")
-    void newController(@TempDir Path data) throws Exception {
+    void newController(@TempDir(deletionStrategy = IfPossible.class) Path data) throws Exception {
         for (int id = 1; id <= 3; id++) {
             start(id, data.resolve("broker-" + id));
         }

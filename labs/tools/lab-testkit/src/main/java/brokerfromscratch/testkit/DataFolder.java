@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 
 /** A temporary folder for one broker, with its server.properties and its data. */
 record DataFolder(Path path) {
@@ -24,12 +23,6 @@ record DataFolder(Path path) {
     }
 
     void delete() {
-        try (var paths = Files.walk(path)) {
-            for (var each : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(each);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot delete the data; a broker may still be writing there", e);
-        }
+        TemporaryFolders.delete(path);
     }
 }

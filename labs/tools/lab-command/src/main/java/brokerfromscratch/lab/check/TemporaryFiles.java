@@ -21,7 +21,7 @@ final class TemporaryFiles {
         try (var found = Files.newDirectoryStream(folder)) {
             for (var path : found) {
                 if (Files.getLastModifiedTime(path).toInstant().isBefore(Instant.now().minus(OLD))) {
-                    Folders.delete(path);
+                    Folders.deleteIfPossible(path);
                 }
             }
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package brokerfromscratch.testkit.check;
 
+import brokerfromscratch.testkit.TemporaryFolders.IfPossible;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.engine.TestExecutionResult;
@@ -71,7 +73,8 @@ public final class CheckRun {
     /**
      * Runs some checks of one class, and reports the start and the end of each. The first check is reported as started when the
      * set-up of its class begins, but not earlier, because JUnit needs most of a second before that in a new process. An error
-     * outside the checks counts for the check that is running, or else for the next one.
+     * outside the checks counts for the check that is running, or else for the next one. A {@code @TempDir} that cannot be
+     * deleted fails no check.
      *
      * @param methods all check methods of the class, in order
      * @param wanted  the methods to run
@@ -86,6 +89,7 @@ public final class CheckRun {
             .configurationParameter("junit.jupiter.testmethod.order.default", InSourceOrder.class.getName())
             .configurationParameter(InSourceOrder.PARAMETER + type.getName(), String.join(",", methods))
             .configurationParameter("junit.platform.stacktrace.pruning.enabled", "false")
+            .configurationParameter(TempDir.DEFAULT_DELETION_STRATEGY_PROPERTY_NAME, IfPossible.class.getName())
             .build();
         var order = methods.stream().filter(wanted::contains).toList();
         var listener = new Listener(order, started, ended);
