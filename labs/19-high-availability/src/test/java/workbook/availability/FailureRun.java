@@ -1,5 +1,6 @@
 package workbook.availability;
 
+import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.BrokerCleanup;
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.BrokerJar;
@@ -40,7 +41,8 @@ record FailureRun(Failure failure) {
 
     private List<Observation> play(List<Setting> values) throws Exception {
         var folder = Files.createTempDirectory(Path.of(System.getProperty("lab.folder")), "brokers-");
-        var command = BrokerJar.withOption(Pause.OPTION, BrokerJar.of(Path.of(System.getProperty("mini-broker.jar"))));
+        var plain = BrokerJar.of(Path.of(System.getProperty("mini-broker.jar")));
+        var command = failure.fault() instanceof Failure.WithPause ? Pause.allowedIn(plain) : plain;
         var cluster = BrokerCluster.ofThree(folder, 0, command, failure.settings(Setting.Where.BROKER, values.get(0)));
         BrokerCleanup.stopping(cluster.brokers());                  // after Ctrl-C
         try {
@@ -77,7 +79,7 @@ record FailureRun(Failure failure) {
             }
             return seen;
         } finally {
-            stage.endPauses();
+            cluster.brokers().forEach(Broker::resume);      // the clients would wait for a paused one when they close
         }
     }
 

@@ -5,6 +5,7 @@ import static workbook.availability.Setting.producer;
 import static workbook.availability.Setting.topic;
 
 import workbook.availability.Failure.Fault;
+import workbook.availability.Failure.WithPause;
 import java.util.List;
 
 /** The rows of the table in chapter 19, in its order. */
@@ -18,23 +19,23 @@ final class Failures {
     private static final Setting SHORT_LAG = broker("replica.lag.time.max.ms=1000");
 
     /** The leader fails while it is the only in-sync replica. The other replica comes back first. */
-    private static final Fault LAST_REPLICA_KILLED = stage -> {
+    private static final Fault LAST_REPLICA_KILLED = new WithPause(stage -> {
         stage.pause(stage.follower());
         stage.awaitAcknowledged(SOME);
         stage.kill(stage.leader());
         stage.resume(stage.follower());
         stage.without().awaitMore(1);
         stage.start(stage.leader());
-    };
+    });
 
     static final List<Failure> ALL = List.of(
         new Failure("acks", "the leader fails before the follower has copied the newest records.",
             List.of(TWO_REPLICAS, topic("min.insync.replicas=1")), producer("acks=1"), producer("acks=all"), Effect.MISSING,
-            stage -> {
+            new WithPause(stage -> {
                 stage.pauseInSync(stage.follower(), SOME);
                 stage.kill(stage.leader());
                 stage.resume(stage.follower());
-            }),
+            })),
         new Failure("min-insync", "the leader fails while it is the only in-sync replica. Its records are given up.",
             List.of(TWO_REPLICAS, topic("unclean.leader.election.enable=true"), SHORT_LAG),
             topic("min.insync.replicas=1"), topic("min.insync.replicas=2"), Effect.MISSING, LAST_REPLICA_KILLED),
@@ -53,12 +54,13 @@ final class Failures {
             List.of(), producer("delivery.timeout.ms=1500"), producer("delivery.timeout.ms=120000"), Effect.GIVEN_UP,
             stage -> stage.kill(stage.leader())),
         new Failure("idempotence", "a follower is slow, so the producer gets no response and sends its records again.",
-            List.of(), producer("enable.idempotence=false"), producer("enable.idempotence=true"), Effect.TWICE, stage -> {
+            List.of(), producer("enable.idempotence=false"), producer("enable.idempotence=true"), Effect.TWICE,
+            new WithPause(stage -> {
                 stage.pause(stage.follower());
                 stage.without().awaitRetry();
                 stage.with().awaitRetry();
                 stage.resume(stage.follower());
-            }),
+            })),
         new Failure("shutdown", "an operator stops the leader for an upgrade.",
             List.of(), broker("controlled.shutdown.enable=false"), broker("controlled.shutdown.enable=true"), Effect.STOPPED,
             stage -> stage.stop(stage.leader())),

@@ -1,5 +1,6 @@
 package workbook.availability;
 
+import brokerfromscratch.brokers.BrokerCleanup;
 import brokerfromscratch.testkit.LabCommand;
 import java.io.IOException;
 import java.util.List;
@@ -21,6 +22,7 @@ final class ItBreaks {
                 Failures.ALL.stream().map(Failure::name).collect(Collectors.joining(", ")));
             System.exit(2);
         }
+        BrokerCleanup.exitWithParent();
         try {
             System.exit(play(rows) ? 0 : 1);
         } catch (IllegalStateException | IOException e) {

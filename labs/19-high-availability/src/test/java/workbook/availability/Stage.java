@@ -1,12 +1,9 @@
 package workbook.availability;
 
 import brokerfromscratch.brokers.BrokerCluster;
-import brokerfromscratch.brokers.Pause;
 import brokerfromscratch.testkit.Clients;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,12 +12,11 @@ import java.util.concurrent.TimeUnit;
  * @param replicas the brokers: the leader of all partitions, the first follower, and a third one, which is also the controller
  * @param writers  one for each value of the setting that is tried in this cluster
  */
-record Stage(BrokerCluster cluster, Clients clients, List<Integer> replicas, List<Writer> writers, long beganNanos,
-        Map<Integer, Pause> pauses) {
+record Stage(BrokerCluster cluster, Clients clients, List<Integer> replicas, List<Writer> writers, long beganNanos) {
     private static final long SHORT_PAUSE_NANOS = 1_500_000_000;
 
     Stage(BrokerCluster cluster, Clients clients, List<Integer> replicas, List<Writer> writers) {
-        this(cluster, clients, replicas, writers, System.nanoTime(), new HashMap<>());
+        this(cluster, clients, replicas, writers, System.nanoTime());
     }
 
     int leader() {
@@ -40,7 +36,7 @@ record Stage(BrokerCluster cluster, Clients clients, List<Integer> replicas, Lis
 
     /** All threads of a broker stop, but its connections stay open. */
     void pause(int broker) throws IOException {
-        pauses.put(broker, Pause.of(cluster.broker(broker).pid()));
+        cluster.broker(broker).pause();
         tell(broker, "is paused: it does not answer");
     }
 
@@ -52,9 +48,9 @@ record Stage(BrokerCluster cluster, Clients clients, List<Integer> replicas, Lis
     void pauseInSync(int broker, int count) throws Exception {
         pause(broker);
         for (var began = System.nanoTime(); !isAcknowledged(count, began); began = System.nanoTime()) {
-            pauses.get(broker).end();
+            cluster.broker(broker).resume();
             awaitInSync(broker);
-            pauses.put(broker, Pause.of(cluster.broker(broker).pid()));
+            cluster.broker(broker).pause();
         }
         tellAcknowledged(count);
     }
@@ -73,7 +69,7 @@ record Stage(BrokerCluster cluster, Clients clients, List<Integer> replicas, Lis
     }
 
     void resume(int broker) {
-        pauses.remove(broker).end();
+        cluster.broker(broker).resume();
         tell(broker, "continues");
     }
 
@@ -159,9 +155,5 @@ record Stage(BrokerCluster cluster, Clients clients, List<Integer> replicas, Lis
     /** The writer with the value that helps. */
     Writer with() {
         return writers.get(writers.size() - 1);
-    }
-
-    void endPauses() {
-        List.copyOf(pauses.keySet()).forEach(this::resume);
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -22,7 +23,7 @@ import java.util.regex.Pattern;
  * </pre>
  *
  * <p>Output goes to files and not to pipes, so that the broker can continue after this command has ended. Only one thread at a
- * time may start and kill the broker; any thread may call {@link #stopForGood} at any time.
+ * time may start, pause and kill the broker; any thread may call {@link #stopForGood} at any time.
  */
 public final class Broker {
     private static final Pattern READY = Pattern.compile("ready: 127\\.0\\.0\\.1:(\\d+)\\R");       // the complete line
@@ -36,6 +37,7 @@ public final class Broker {
     private long beganNanos;
     private volatile Process process;
     private volatile boolean stoppedForGood;    // set before the process is stopped, read after it is started
+    private Pause pause;                        // null unless it is paused; guarded by this
 
     /** @param command returns the command line that starts the broker with a given server.properties */
     public Broker(Path folder, Function<Path, List<String>> command) {
@@ -57,6 +59,7 @@ public final class Broker {
 
     /** Starts the process only. Call {@link #awaitReady} before using it. */
     public void launch() throws IOException {
+        resume();                                // forgets the pause of a process that somebody else has killed
         beganNanos = System.nanoTime();
         Files.createDirectories(data());
         Files.deleteIfExists(output());          // it may still contain the line of an earlier start
@@ -87,7 +90,7 @@ public final class Broker {
                 process.destroyForcibly();
                 throw failed("it did not accept connections within " + START_TIMEOUT_MS / 1000 + " s");
             }
-            pause();
+            sleepBriefly();
         }
     }
 
@@ -95,9 +98,31 @@ public final class Broker {
      * Kills the process with SIGKILL, or the closest equivalent, and waits until it has ended. Has no effect if it does not run.
      */
     public void kill() throws InterruptedException {
+        endPause(Pause::kill);
         if (process != null) {
             process.destroyForcibly().waitFor();
         }
+    }
+
+    /** Stops all threads of the broker until {@link #resume}. Its command line must come from {@link Pause#allowedIn}. */
+    public synchronized void pause() throws IOException {
+        if (!Pause.isPossible()) {
+            throw new IOException("this JDK cannot pause a broker, because it has no debugger");
+        }
+        resume();
+        pause = Pause.of(process);
+    }
+
+    /** Lets the broker continue. Has no effect if it is not paused. */
+    public void resume() {
+        endPause(Pause::end);
+    }
+
+    private synchronized void endPause(Consumer<Pause> how) {
+        if (pause != null && isRunning()) {
+            how.accept(pause);
+        }
+        pause = null;
     }
 
     /** Asks the broker to stop, and waits. Returns false if it is still running after this time. */
@@ -106,9 +131,10 @@ public final class Broker {
         return process.waitFor(seconds, TimeUnit.SECONDS);
     }
 
-    /** Asks the broker to stop. It cannot be started again. */
+    /** Asks the broker to stop, or kills it if it is paused. It cannot be started again. */
     void requestStopForGood() {
         stoppedForGood = true;
+        endPause(Pause::kill);
         var running = process;
         if (running != null) {
             CleanStop.request(running);
@@ -191,7 +217,7 @@ public final class Broker {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
     }
 
-    private static void pause() {
+    private static void sleepBriefly() {
         try {
             TimeUnit.MILLISECONDS.sleep(10);
         } catch (InterruptedException e) {

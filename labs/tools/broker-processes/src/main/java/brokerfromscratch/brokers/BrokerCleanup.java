@@ -3,7 +3,8 @@ package brokerfromscratch.brokers;
 import java.util.List;
 
 /**
- * Stops the brokers when this JVM ends, also after a failure or Ctrl-C. If it is killed with SIGKILL, they continue to run.
+ * Stops the brokers when this JVM ends, also after a failure or Ctrl-C. If it is killed with SIGKILL, those that are not paused
+ * continue to run.
  */
 public final class BrokerCleanup {
     private final List<Broker> brokers;
@@ -23,6 +24,11 @@ public final class BrokerCleanup {
         var ending = new BrokerCleanup(brokers);
         Runtime.getRuntime().addShutdownHook(ending.hook);
         return ending;
+    }
+
+    /** Ends this JVM when its parent ends. If the lab command is killed, nobody else would stop the brokers. */
+    public static void exitWithParent() {
+        ProcessHandle.current().parent().ifPresent(parent -> parent.onExit().thenRun(() -> System.exit(1)));
     }
 
     /** Lets the brokers continue to run after this JVM. */

@@ -1,41 +1,41 @@
 package brokerfromscratch.brokers;
 
-import com.sun.jdi.Bootstrap;
-import com.sun.jdi.VirtualMachine;
-import com.sun.jdi.connect.IllegalConnectorArgumentsException;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
 
 /**
- * Suspends all threads of a Java process, with the interface that debuggers use. For the other brokers it is then like a machine
- * that does not answer: its connections stay open. SIGSTOP would do the same, but Windows has no signals.
+ * A process in which all threads stand still. For the other brokers, it is like a machine that does not answer: its connections
+ * stay open. {@link Broker#pause} begins a pause.
+ *
+ * <p>Windows has no signals, so there a debugger suspends the threads. Any user of the computer can run code through a debugger's
+ * port, and therefore no other system gets one.
  */
-public final class Pause {
-    /** Allows a JVM to be paused. */
-    public static final String OPTION = "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,quiet=y";
-
-    private final VirtualMachine process;
-
-    private Pause(VirtualMachine process) {
-        this.process = process;
+public sealed interface Pause permits SignalPause, DebuggerPause {
+    /** Returns false on Windows, if the JDK has no debugger. */
+    static boolean isPossible() {
+        return hasSignals() || DebuggerPause.isPossible();
     }
 
-    /** Suspends a process. It continues after {@link #end}, and when this JVM ends. */
-    public static Pause of(long pid) throws IOException {
-        var connector = Bootstrap.virtualMachineManager().attachingConnectors().stream()
-            .filter(each -> each.name().equals("com.sun.jdi.ProcessAttach")).findFirst()
-            .orElseThrow(() -> new IllegalStateException("this JDK cannot pause a process: it has no ProcessAttach connector"));
-        var arguments = connector.defaultArguments();
-        arguments.get("pid").setValue(Long.toString(pid));
-        try {
-            var process = connector.attach(arguments);
-            process.suspend();
-            return new Pause(process);
-        } catch (IllegalConnectorArgumentsException e) {
-            throw new IllegalStateException("broken invariant: a process id is the only argument needed", e);
-        }
+    /** Returns the command line of a broker that can be paused. Use it only for those, because on Windows it opens the port. */
+    static Function<Path, List<String>> allowedIn(Function<Path, List<String>> command) {
+        return hasSignals() || !isPossible() ? command : BrokerJar.withOption(DebuggerPause.OPTION, command);
     }
 
-    public void end() {
-        process.dispose();
+    /** Pauses a process that this JVM has started. */
+    static Pause of(Process process) throws IOException {
+        return hasSignals() ? SignalPause.of(process) : DebuggerPause.of(process);
     }
+
+    private static boolean hasSignals() {
+        return File.separatorChar == '/';
+    }
+
+    /** Lets the process continue. */
+    void end();
+
+    /** Kills the process, without letting it continue before. */
+    void kill();
 }

@@ -18,7 +18,6 @@ final class BrokerProcess implements AutoCloseable {
     private final Broker broker;
     private final Events events;
     private volatile String pressed = "start";
-    private Pause pause;
 
     BrokerProcess(int id, Broker broker, Events events) {
         this.id = id;
@@ -33,7 +32,7 @@ final class BrokerProcess implements AutoCloseable {
         return switch (pressed) {
             case "pause" -> new Status("paused", List.of("kill", "resume"));
             case "stop", "kill" -> new Status("stopping", List.of("kill"));
-            default -> new Status("running", List.of("kill", "pause", "stop"));
+            default -> new Status("running", Pause.isPossible() ? List.of("kill", "pause", "stop") : List.of("kill", "stop"));
         };
     }
 
@@ -45,8 +44,8 @@ final class BrokerProcess implements AutoCloseable {
         switch (button) {
             case "kill" -> broker.kill();
             case "stop" -> broker.stop(0);
-            case "pause" -> pause = Pause.of(broker.pid());
-            case "resume" -> pause.end();
+            case "pause" -> broker.pause();
+            case "resume" -> broker.resume();
             default -> launch();
         }
         pressed = button;

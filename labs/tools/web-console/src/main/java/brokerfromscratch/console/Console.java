@@ -1,7 +1,6 @@
 package brokerfromscratch.console;
 
 import brokerfromscratch.brokers.BrokerCluster;
-import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.Pause;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,7 +50,7 @@ final class Console implements AutoCloseable {
 
     /** Starts three brokers with two topics: one for a steady producer, and a quiet one for the user's lines. */
     void start(Path folder, Function<Path, List<String>> command) throws IOException, ExecutionException, InterruptedException {
-        var three = BrokerCluster.ofThree(folder, 0, BrokerJar.withOption(Pause.OPTION, command),
+        var three = BrokerCluster.ofThree(folder, 0, Pause.allowedIn(command),
             Map.of("offsets.topic.num.partitions", "3", "group.initial.rebalance.delay.ms", "0"));
         for (int id = 1; id <= BrokerCluster.THREE; id++) {
             processes.put(id, own(new BrokerProcess(id, three.broker(id), events)));

@@ -1,5 +1,6 @@
 package brokerfromscratch.console;
 
+import brokerfromscratch.brokers.BrokerCleanup;
 import brokerfromscratch.brokers.BrokerFailure;
 import brokerfromscratch.brokers.BrokerJar;
 import io.javalin.util.JavalinBindException;
@@ -23,8 +24,7 @@ public final class ConsoleMain {
     public static void main(String[] arguments) throws InterruptedException {
         var console = new Console();
         Runtime.getRuntime().addShutdownHook(new Thread(console::close, "ending"));
-        // if the lab command is killed, nobody else would end the brokers
-        ProcessHandle.current().parent().ifPresent(lab -> lab.onExit().thenRun(() -> System.exit(1)));
+        BrokerCleanup.exitWithParent();
         try {
             if (arguments[1].equals("connect")) {
                 console.connect(arguments[2]);
