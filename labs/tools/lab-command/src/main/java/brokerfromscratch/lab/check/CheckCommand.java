@@ -38,7 +38,8 @@ public final class CheckCommand implements Callable<Integer> {
         + "Kafka clients use three brokers with it, and one of them is killed.")
     private boolean mine;
 
-    @Option(names = "--debug", description = "Wait for a debugger. There are no time limits then.")
+    @Option(names = "--debug", description = "Wait for a debugger. There are no time limits then. "
+        + "Other users of this computer can reach its port, too, and run code as you.")
     private boolean debug;
 
     @Option(names = "--seed", paramLabel = "N",
