@@ -2,6 +2,7 @@
 // or open the shell with  ./lab jshell 10 --finished  and type the lines one by one.
 import org.apache.kafka.common.TopicPartition
 import org.apache.kafka.common.serialization.StringDeserializer
+import org.apache.kafka.common.serialization.StringSerializer
 
 cluster(1)
 topic("readings")
@@ -13,6 +14,21 @@ for (int i = 0; i < 3; i++) { producer.send(reading); producer.flush(); }
 for (int i = 0; i < 3; i++) { producer.send(reading); }
 producer.flush()
 segments("readings")
+
+// One reading is too large. Do the others arrive? What does the gateway know about it, and what happens after the limit is raised?
+KafkaProducer<String, Reading> ship(int maxBytes) {
+    var settings = new HashMap<>(Gateway.settings());
+    settings.putAll(Map.of("bootstrap.servers", cluster().bootstrapServers(), "max.request.size", maxBytes));
+    return new KafkaProducer<>(settings, new StringSerializer(), new ReadingSerde().serializer());
+}
+var gateway = new Gateway()
+Stream.of("a", "b".repeat(300), "c").forEach(container -> gateway.add(new Reading(container, 1, -18)))
+try (var ship = ship(500)) { gateway.upload(ship); }
+gateway.pending().size()
+gateway.permanentErrors().values()
+gateway.forgetErrors()
+try (var ship = ship(5000)) { gateway.upload(ship); }
+gateway.pending().size()
 
 // An old cooling unit sent its status an hour ago, and a new one sends now.
 var now = System.currentTimeMillis()

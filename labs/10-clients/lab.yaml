@@ -17,12 +17,14 @@ steps:
     hints:
       - level: question
         text: |
-          You have called send for six readings, and flush has returned. What tells you that the second one has failed?
+          You have called send for six readings, and flush has returned. What tells you that the second one has failed? And what
+          tells you whether it can succeed the next time?
       - level: idea
         text: |
           Keep the readings in a list. In upload, one loop sends them and collects the futures. A second loop calls get on each
-          future, and collects the readings that have failed. Only then replace your list. In the settings, one request must
-          take less time than the whole delivery.
+          future, and collects the readings that have failed. Only then replace your list. If you leave the first loop early,
+          do not do so for a reading that is too large: it fails each time, and the others would never get their turn. In the
+          settings, one request must take less time than the whole delivery.
       - level: code
         text: |
           var left = new ArrayList<Reading>();
@@ -31,6 +33,9 @@ steps:
                   futures.get(i).get();
               } catch (ExecutionException e) {
                   left.add(pending.get(i));
+                  if (!(e.getCause() instanceof RetriableException)) {
+                      System.err.println("somebody must look at this: " + e.getCause());
+                  }
               }
           }
 

@@ -1,7 +1,7 @@
 seen: "flush has thrown nothing, so all records count as stored"
 step: 1
 file: Gateway.java
-replace: "i >= results.size() || !isAcknowledged(results.get(i))"
+replace: "i >= results.size() || !isAcknowledged(pending.get(i), results.get(i))"
 with: "i >= results.size()"
 caughtBy: GatewayCheck.keepsFailed
 message: "flush() throws nothing if a record fails"

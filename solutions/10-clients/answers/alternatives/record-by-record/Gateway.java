@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.RetriableException;
 
-/** Uses callbacks, and the defaults for acks and idempotence. */
+/** Uses callbacks, and the defaults for acks and idempotence. A reading that is too large is tried in each upload. */
 public final class Gateway {
     private final List<Reading> pending = Collections.synchronizedList(new ArrayList<>());
 
@@ -29,7 +30,7 @@ public final class Gateway {
             producer.send(new ProducerRecord<>(Reading.TOPIC, reading.container(), reading), (metadata, failure) -> {
                 if (failure == null) {
                     pending.remove(reading);
-                } else {
+                } else if (failure instanceof RetriableException) {
                     failures.incrementAndGet();
                 }
             });

@@ -5,12 +5,16 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -29,6 +33,31 @@ class GatewayCheck {
     private static List<String> pendingAfterUpload(Gateway gateway, ScriptedProducer producer) throws InterruptedException {
         gateway.upload(producer);
         return SmallTopic.names(gateway.pending());
+    }
+
+    private static void uploadMayThrow(Gateway gateway, ScriptedProducer producer) throws InterruptedException {
+        try {
+            gateway.upload(producer);
+        } catch (KafkaException permitted) {
+            // the caller would report it, and continue with a new producer
+        }
+    }
+
+    private static ScriptedProducer refusingTooLarge() {
+        return new ScriptedProducer().refusing(new RecordTooLargeException("larger than max.request.size"),
+            List.of(SmallTopic.reading("a2")));
+    }
+
+    /** Returns true if {@code pending()} shows the reading, or another method that the learner has added for this. */
+    private static boolean returnsSomewhere(Gateway gateway, Reading reading) throws ReflectiveOperationException {
+        var shown = new StringBuilder(gateway.pending().toString());
+        for (var method : Gateway.class.getDeclaredMethods()) {
+            if (method.getParameterCount() == 0 && method.getReturnType() != void.class
+                    && !Modifier.isPrivate(method.getModifiers()) && !Modifier.isStatic(method.getModifiers())) {
+                shown.append(method.invoke(gateway));
+            }
+        }
+        return shown.toString().contains(reading.toString());
     }
 
     @Test
@@ -109,16 +138,36 @@ class GatewayCheck {
     void sendThrows() throws Exception {
         var gateway = gateway();
         var producer = new ScriptedProducer().throwingFor(SmallTopic.reading("b3"));
-        try {
-            gateway.upload(producer);
-        } catch (KafkaException permitted) {
-            // the caller would continue with a new producer
-        }
+        uploadMayThrow(gateway, producer);
         List<String> lost = new ArrayList<>(SIX);
         lost.removeAll(SmallTopic.names(producer.readings()));
         lost.removeAll(SmallTopic.names(gateway.pending()));
         expect("the readings that are neither acknowledged nor pending", lost).toBe(List.of(),
             "send has thrown an exception for b3. Remove a reading only after its acknowledgement, and not before you send it.");
+    }
+
+    @Test
+    @DisplayName("a reading that is too large does not vanish")
+    @Must("keep")
+    void keepsTooLarge() throws Exception {
+        var gateway = gateway();
+        uploadMayThrow(gateway, refusingTooLarge());
+        expect("whether the gateway still has a2, which is too large", returnsSomewhere(gateway, SmallTopic.reading("a2")))
+            .toBe(true, "No retry helps this reading, but if you drop it, nobody learns of the loss. Keep it pending, "
+                + "or in a second list that a method returns.");
+    }
+
+    @Test
+    @DisplayName("no reading is given up when the ship is not allowed to write")
+    @Must("keep")
+    void keepsUnauthorized() throws Exception {
+        var gateway = gateway();
+        uploadMayThrow(gateway, new ScriptedProducer().refusing(new TopicAuthorizationException(Set.of(Reading.TOPIC)),
+            SIX.stream().map(SmallTopic::reading).toList()));
+        var producer = new ScriptedProducer();
+        uploadMayThrow(gateway, producer);
+        expect("the next upload, after somebody has given the permission", SmallTopic.names(producer.readings())).toBe(SIX,
+            "A TopicAuthorizationException is not retriable, but nothing is wrong with the readings. Send them again.");
     }
 
     @Test
@@ -142,6 +191,20 @@ class GatewayCheck {
     }
 
     @Test
+    @DisplayName("a reading that can never be sent does not hold back the others")
+    @Review
+    void goesOnAfterTooLarge() throws Exception {
+        var gateway = gateway();
+        var producer = refusingTooLarge();
+        for (int upload = 1; upload <= 3; upload++) {
+            uploadMayThrow(gateway, producer);
+        }
+        expect("the readings at the broker after three uploads, if a2 is too large", SmallTopic.names(producer.readings()))
+            .toBe(List.of("c1", "b3", "a4", "c5", "b6"), "a2 fails each time, so this ship would never deliver a later reading. "
+                + "Look at getCause(): a RecordTooLargeException is permanent and concerns one reading. Go on with the next.");
+    }
+
+    @Test
     @DisplayName("an upload ends when the producer accepts no more records")
     @Review
     void stopsWhenFull() throws Exception {
@@ -149,6 +212,7 @@ class GatewayCheck {
         gateway().upload(producer);
         expect("the calls of send that have found the buffer full", producer.rejected()).toSatisfy(producer.rejected() <= 1,
             "at most 1", "Each of them waits for max.block.ms, one minute. Stop if send returns a future that has already "
-                + "failed: isDone() does not wait.");
+                + "failed (isDone() does not wait) with a RetriableException as the cause. Do not stop at every failure: "
+                + "one reading that is too large would then hold back all later ones.");
     }
 }

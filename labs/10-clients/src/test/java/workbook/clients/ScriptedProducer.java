@@ -1,7 +1,9 @@
 package workbook.clients;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -20,6 +22,7 @@ final class ScriptedProducer extends MockProducer<String, Reading> {
     private final List<Runnable> buffer = new ArrayList<>();
     private final List<ProducerRecord<String, Reading>> stored = new ArrayList<>();
     private final List<Reading> failing;
+    private final Map<Reading, RuntimeException> refused = new HashMap<>();
     private int room = Integer.MAX_VALUE;
     private Reading throwsFor;
     private int roundTrips;
@@ -36,6 +39,12 @@ final class ScriptedProducer extends MockProducer<String, Reading> {
         return this;
     }
 
+    /** For these readings, {@code send} returns a future that has failed with this error. */
+    ScriptedProducer refusing(RuntimeException error, List<Reading> readings) {
+        readings.forEach(reading -> refused.put(reading, error));
+        return this;
+    }
+
     ScriptedProducer throwingFor(Reading reading) {
         throwsFor = reading;
         return this;
@@ -47,7 +56,9 @@ final class ScriptedProducer extends MockProducer<String, Reading> {
             throw new KafkaException("the producer has failed");
         }
         var result = new Result(callback);
-        if (buffer.size() >= room) {
+        if (refused.containsKey(record.value())) {
+            result.end(refused.get(record.value()));
+        } else if (buffer.size() >= room) {
             rejected++;
             result.end(new BufferExhaustedException("no room within max.block.ms"));
         } else if (failing.contains(record.value())) {

@@ -1,13 +1,19 @@
 package workbook.clients;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.SerializationException;
 
 /**
  * Collects the readings of a ship, and sends them over a connection that often fails.
@@ -19,6 +25,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 public final class Gateway {
     // lesson-member::step1[]
     private List<Reading> pending = new ArrayList<>();
+    private final Map<Reading, Throwable> permanentErrors = new LinkedHashMap<>();       // only of readings that are pending
 
     // end::step1
     /** Returns the settings for the producer. The caller adds the address of the broker, and the serializers. */
@@ -47,16 +54,16 @@ public final class Gateway {
         // tag::upload[]
         var results = new ArrayList<Future<RecordMetadata>>();
         for (var reading : pending) {
-            var result = producer.send(new ProducerRecord<>(Reading.TOPIC, reading.container(), reading));
+            var result = send(producer, reading);
             results.add(result);
-            if (result.isDone() && !isAcknowledged(result)) {
-                break;                      // each further send could wait for max.block.ms, too
+            if (result.isDone() && concernsAllReadings(errorOf(result))) {
+                break;                      // each further send could wait for max.block.ms, and fail in the same way
             }
         }
         producer.flush();
         var left = new ArrayList<Reading>();
         for (int i = 0; i < pending.size(); i++) {
-            if (i >= results.size() || !isAcknowledged(results.get(i))) {
+            if (i >= results.size() || !isAcknowledged(pending.get(i), results.get(i))) {
                 left.add(pending.get(i));
             }
         }
@@ -66,16 +73,62 @@ public final class Gateway {
     }
 
     // lesson-member::step1[]
-    // tag::acknowledged[]
-    private static boolean isAcknowledged(Future<RecordMetadata> result) throws InterruptedException {
+    // tag::send[]
+    /** Sends a reading, unless it is known that it can never succeed. */
+    private Future<RecordMetadata> send(Producer<String, Reading> producer, Reading reading) {
+        var earlier = permanentErrors.get(reading);
+        if (isFaultOfReading(earlier)) {
+            return CompletableFuture.failedFuture(earlier);
+        }
         try {
-            result.get();
-            return true;
-        } catch (ExecutionException e) {
-            return false;
+            return producer.send(new ProducerRecord<>(Reading.TOPIC, reading.container(), reading));
+        } catch (SerializationException e) {
+            return CompletableFuture.failedFuture(e);
         }
     }
-    // end::acknowledged[]
+    // end::send[]
+
+    // tag::errors[]
+    private static boolean isFaultOfReading(Throwable error) {
+        return error instanceof RecordTooLargeException || error instanceof InvalidRecordException
+            || error instanceof SerializationException;
+    }
+
+    private static boolean concernsAllReadings(Throwable error) {
+        return error != null && !isFaultOfReading(error);
+    }
+
+    /** Waits for the result of a reading, and remembers its error if that is permanent. */
+    private boolean isAcknowledged(Reading reading, Future<RecordMetadata> result) throws InterruptedException {
+        var error = errorOf(result);
+        if (error == null || error instanceof RetriableException) {
+            permanentErrors.remove(reading);
+        } else {
+            permanentErrors.put(reading, error);
+        }
+        return error == null;
+    }
+
+    /** Waits for a result. Returns null if the record is acknowledged. */
+    private static Throwable errorOf(Future<RecordMetadata> result) throws InterruptedException {
+        try {
+            result.get();
+            return null;
+        } catch (ExecutionException e) {
+            return e.getCause();
+        }
+    }
+    // end::errors[]
+
+    /** Returns the pending readings that need a person, each with its error. Call this after each upload, and raise an alarm. */
+    public Map<Reading, Throwable> permanentErrors() {
+        return new LinkedHashMap<>(permanentErrors);
+    }
+
+    /** Lets the next upload try all pending readings again, for example after somebody has raised a limit. */
+    public void forgetErrors() {
+        permanentErrors.clear();
+    }
 
     // end::step1
     /** Returns the readings that are not acknowledged yet, the oldest one first. */

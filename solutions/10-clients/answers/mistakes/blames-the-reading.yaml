@@ -1,0 +1,8 @@
+seen: "each error that is not retriable counts as the fault of the reading"
+step: 1
+file: Gateway.java
+replace: "return error instanceof RecordTooLargeException ||"
+with: "return error != null && !(error instanceof RetriableException) ||"
+caughtBy: GatewayCheck.keepsUnauthorized
+message: "nothing is wrong with the readings"
+breaks: "Kept. The gateway has a reading until it is acknowledged, and no longer."
