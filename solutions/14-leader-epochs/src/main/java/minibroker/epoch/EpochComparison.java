@@ -72,7 +72,8 @@ public final class EpochComparison implements DerivedStateFactory, FetchAnnotato
     }
 
     private Optional<EpochEnd> compare(FetchRequestView request) {
-        var ours = of(request.partition());
+        var state = states.get(request.partition());
+        var ours = request.role() == FetchRole.FOLLOWER ? state.earliestEpochs() : state.epochs();
         var logEndOffset = partitions.find(request.partition()).orElseThrow().log().offsets().logEndOffset();
         if (request.lastFetchedEpoch() >= 0) {
             return diverging(ours, logEndOffset, request.lastFetchedEpoch(), request.fetchOffset());

@@ -76,6 +76,17 @@ class EpochComparisonTest {
     }
 
     @Test
+    @DisplayName("do not trust a follower's records in a gap of the leader before a new epoch, but trust a consumer's")
+    void gap() throws IOException {
+        log.append(BatchBuilder.startingAt(40).leaderEpoch(5).append(0, null, null).build(), AppendOrigin.REPLICATION, 5, 0);
+        assertThat(epochs.parted(follower(30, 3))).isFalse();
+        assertDiverges(follower(35, 3), 3, 30);
+        assertDiverges(follower(35, 4), 3, 30);
+        var consumer = new FetchRequestView(READINGS, FetchRole.CONSUMER_UNCOMMITTED, -1, 35, 5, 3, 41);
+        assertThat(epochs.parted(consumer)).isFalse();
+    }
+
+    @Test
     @DisplayName("begin anew if an empty log begins after the end of the leader's, which happens after an unclean election")
     void emptyLogTooFarAhead() {
         assertDiverges(follower(50, -1), -1, 0);

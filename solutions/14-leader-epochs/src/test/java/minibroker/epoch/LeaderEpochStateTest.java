@@ -3,6 +3,7 @@ package minibroker.epoch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.List;
 import minibroker.epoch.LeaderEpochs.Batch;
 import minibroker.epoch.LeaderEpochs.EpochEnd;
 import minibroker.log.StateSnapshots;
@@ -58,9 +59,33 @@ class LeaderEpochStateTest {
     }
 
     @Test
-    @DisplayName("need the header of their first batch, so compaction keeps it")
+    @DisplayName("need no batch that compaction would remove")
     void compaction() {
-        assertThat(state.neededBatches()).containsExactly(4L, 14L, 34L);
+        assertThat(state.neededBatches()).isEmpty();
+    }
+
+    @Test
+    @DisplayName("may have begun anywhere in a gap before their first batch, also after a start")
+    void gap() {
+        state.appended(batch(50, 4), 0, 0);
+        state.appended(batch(70, 6), 0, 0);
+        state.rolled(75);
+        var restarted = new LeaderEpochState(snapshots);
+        restarted.savedUpTo(75);
+        for (var each : List.of(state, restarted)) {
+            assertThat(each.epochs().firstBatches()).extracting(Batch::baseOffset).containsExactly(0L, 10L, 30L, 70L);
+            assertThat(each.earliestEpochs().firstBatches()).extracting(Batch::baseOffset).containsExactly(0L, 10L, 30L, 55L);
+        }
+    }
+
+    @Test
+    @DisplayName("forget a gap that was truncated")
+    void truncatedGap() {
+        state.appended(batch(45, 6), 0, 0);
+        state.truncatedTo(40);
+        state.appended(batch(40, 4), 0, 0);
+        state.appended(batch(45, 7), 0, 0);
+        assertThat(state.earliestEpochs().endOf(4, 50)).isEqualTo(new EpochEnd(4, 45));
     }
 
     @Test
