@@ -3,6 +3,7 @@ package minibroker.compaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.OptionalLong;
 import minibroker.log.PartitionLog;
 import minibroker.record.BatchHeader;
@@ -16,6 +17,10 @@ import minibroker.segment.Segment;
  * and the time when a tombstone expires.
  *
  * <p>That time is the {@link DeleteHorizon} of the tombstone's batch.
+ *
+ * <p>A batch whose records are all removed goes, too, because some clients cannot read past empty batches. The exception is the
+ * last batch of a producer that the log still remembers: its header stays, as in Kafka. If that batch is a marker, Kafka empties
+ * it as well, but here it keeps its record.
  *
  * <p>Created on the loop's thread, then used by the worker only.
  */
@@ -33,6 +38,7 @@ final class BatchCleaner {
     private final TransactionFilter secondPass;
     private Cleaner cleaner;
     private boolean mapIsFull;
+    private Optional<ByteBuffer> removedLastBatch = Optional.empty();
 
     /**
      * Copies what the worker must know of the log.
@@ -87,18 +93,14 @@ final class BatchCleaner {
         return mapIsFull ? cleaner.endOffset() : endOffset;
     }
 
-    /**
-     * Second pass, over the whole log: returns what is left of these batches.
-     *
-     * @param segmentEndOffset the batch that ends here is kept, without records if need be: the new segment must end
-     *     where the old one does
-     */
-    ByteBuffer clean(ByteBuffer batches, long segmentEndOffset) {
+    /** Second pass, over the whole log: returns what is left of these batches. */
+    ByteBuffer clean(ByteBuffer batches) {
         var cleaned = new ArrayList<ByteBuffer>();
         for (int position = 0; position < batches.limit(); ) {
             var batch = BatchHeader.read(batches, position);
-            var isNeeded = batch.nextOffset() == segmentEndOffset || Arrays.binarySearch(neededBatches, batch.lastOffset()) >= 0;
-            cleaned.add(clean(batches, position, batch, isNeeded));
+            var left = clean(batches, position, batch);
+            cleaned.add(left);
+            removedLastBatch = left.hasRemaining() ? Optional.empty() : Optional.of(batches.slice(position, batch.sizeInBytes()));
             position += batch.sizeInBytes();
         }
         var together = ByteBuffer.allocate(cleaned.stream().mapToInt(ByteBuffer::remaining).sum());
@@ -106,7 +108,12 @@ final class BatchCleaner {
         return together.flip();
     }
 
-    private ByteBuffer clean(ByteBuffer batches, int position, BatchHeader batch, boolean isNeeded) {
+    /** Returns the last batch that the second pass has read, as it was before, if nothing is left of it. */
+    Optional<ByteBuffer> removedLastBatch() {
+        return removedLastBatch;
+    }
+
+    private ByteBuffer clean(ByteBuffer batches, int position, BatchHeader batch) {
         var isObsolete = secondPass.isObsolete(batch);
         var storedHorizon = batch.hasDeleteHorizon() ? OptionalLong.of(batch.baseTimestamp()) : OptionalLong.empty();
         var isExpired = DeleteHorizon.isExpired(storedHorizon, nowMs);
@@ -119,7 +126,7 @@ final class BatchCleaner {
             }
         }
         if (kept.isEmpty()) {
-            return isNeeded ? CompactedBatch.empty(batches, position) : NOTHING;
+            return isNeeded(batch) && !batch.isControl() ? CompactedBatch.empty(batches, position) : NOTHING;
         }
         var isCompacted = batch.lastOffset() < compactedEndOffset();
         var horizon = willExpire ? DeleteHorizon.next(storedHorizon, isCompacted, nowMs, deleteRetentionMs) : storedHorizon;
@@ -131,9 +138,13 @@ final class BatchCleaner {
 
     private boolean keeps(BatchHeader batch, Record record, boolean isObsolete, boolean isExpired) {
         if (batch.isControl()) {
-            return !isObsolete || !isExpired;                // the marker of a transaction goes as a tombstone does
+            return !isObsolete || !isExpired || isNeeded(batch);         // the marker of a transaction goes as a tombstone does
         }
         return !isObsolete && cleaner.keeps(record, isExpired);
+    }
+
+    private boolean isNeeded(BatchHeader batch) {
+        return Arrays.binarySearch(neededBatches, batch.lastOffset()) >= 0;
     }
 
     private Iterable<Record> recordsOf(ByteBuffer batches, int position) {

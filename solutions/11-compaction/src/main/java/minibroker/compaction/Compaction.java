@@ -1,15 +1,12 @@
 package minibroker.compaction;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import minibroker.log.LogDirectory;
 import minibroker.log.PartitionLog;
-import minibroker.record.BatchHeader;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.StorageFile;
@@ -52,12 +49,13 @@ final class Compaction {
     private final Runnable whenDone;
     private final int cuts;
     private final int maxBatchBytes;
-    private final ArrayDeque<Segment> segments;              // not replaced yet
+    private final List<Segment> segments;                    // the cleanable part, as it was at the beginning
     private final BatchCleaner cleaner;
     private final List<StorageFile> files = new ArrayList<>();           // in use by the worker
     private SegmentBatches source;
     private long notReplacedFrom;
-    private Segment fresh;                                   // takes the place of the current group
+    private SegmentGroups groups;                            // not replaced yet
+    private CleanedSegments fresh;                           // take the place of the current group
     private long bytesBefore;
     private long bytesAfter;
 
@@ -78,15 +76,16 @@ final class Compaction {
         this.cuts = cleanable.cuts();
         this.maxBatchBytes = (int) Math.min(Integer.MAX_VALUE, heapBytes / 16);
         var nowMs = env.clock().wallMs();
-        this.segments = new ArrayDeque<>(cleanable.cleanableSegments(nowMs));
-        this.notReplacedFrom = segments.getFirst().baseOffset();
-        this.cleaner = new BatchCleaner(log, cleanable.firstDirtyOffset(), segments.getLast().nextOffset(), nowMs,
+        this.segments = cleanable.cleanableSegments(nowMs);
+        this.notReplacedFrom = segments.get(0).baseOffset();
+        var endOffset = segments.get(segments.size() - 1).nextOffset();
+        this.cleaner = new BatchCleaner(log, cleanable.firstDirtyOffset(), endOffset, nowMs,
                 Math.min(settings.dedupeBufferBytes(), heapBytes / 8), maxBatchBytes);
     }
 
     void start() {
         read(segments.stream().filter(segment -> segment.nextOffset() > cleanable.firstDirtyOffset()).toList());
-        repeat(this::remember, this::cleanNextGroup);
+        repeat(this::remember, this::cleanAll);
     }
 
     private boolean remember() throws IOException {
@@ -94,68 +93,64 @@ final class Compaction {
         return batches.hasRemaining() && cleaner.remember(batches);
     }
 
+    private void cleanAll() throws IOException {
+        groups = new SegmentGroups(segments.stream().filter(segment -> segment.baseOffset() < cleaner.compactedEndOffset())
+                .toList(), log.settings().segmentBytes());
+        cleanNextGroup();
+    }
+
     private void cleanNextGroup() throws IOException {
-        var group = nextGroup();
-        if (group.isEmpty()) {
+        if (!groups.hasNext()) {
             LOG.info("Compacted {} up to offset {}: {} bytes became {}",
                     log.partition().topicPartition(), cleaner.compactedEndOffset(), bytesBefore, bytesAfter);
             cleanable.compactedUpTo(cleaner.compactedEndOffset());
             end();
             return;
         }
-        var endOffset = group.get(group.size() - 1).nextOffset();
+        var group = groups.next();
         notReplacedFrom = group.get(0).baseOffset();
         read(group);
-        fresh = log.newCleanedSegment(notReplacedFrom);
-        repeat(() -> clean(endOffset), () -> replace(group));
+        fresh = new CleanedSegments(log, notReplacedFrom);
+        repeat(this::clean, () -> complete(group));
     }
 
-    /** As many segments as fit into one. Otherwise a log that is compacted again and again would end as many tiny files. */
-    private List<Segment> nextGroup() {
-        var group = new ArrayList<Segment>();
-        var bytes = 0L;
-        while (!segments.isEmpty() && segments.peek().baseOffset() < cleaner.compactedEndOffset()) {
-            var next = segments.peek();
-            bytes += next.sizeBytes();
-            if (!group.isEmpty() && (bytes > log.settings().segmentBytes()
-                    || next.nextOffset() - group.get(0).baseOffset() > Integer.MAX_VALUE)) {
-                break;
-            }
-            group.add(segments.remove());
-        }
-        return group;
-    }
-
-    private boolean clean(long groupEndOffset) throws IOException {
+    private boolean clean() throws IOException {
         var batches = source.next();
-        if (!batches.hasRemaining()) {
+        fresh.append(cleaner.clean(batches));
+        return batches.hasRemaining();
+    }
+
+    private void complete(List<Segment> group) throws IOException {
+        var removedLastBatch = cleaner.removedLastBatch();
+        if (removedLastBatch.isPresent()) {
+            fresh.endWith(removedLastBatch.get(), groups);
+        }
+        repeat(() -> {
             fresh.seal();
             return false;
-        }
-        var cleaned = cleaner.clean(batches, groupEndOffset);
-        if (cleaned.hasRemaining()) {
-            fresh.append(cleaned, headersOf(cleaned));
-        }
-        return true;
-    }
-
-    private static List<BatchHeader> headersOf(ByteBuffer batches) {
-        var headers = new ArrayList<BatchHeader>();
-        for (int position = 0; position < batches.limit(); position += headers.get(headers.size() - 1).sizeInBytes()) {
-            headers.add(BatchHeader.read(batches, position));
-        }
-        return headers;
+        }, () -> replace(group));
     }
 
     private void replace(List<Segment> group) {
-        bytesBefore += group.stream().mapToLong(Segment::sizeBytes).sum();
-        bytesAfter += fresh.sizeBytes();
-        logs.replaceSegments(log, group, List.of(fresh), (replaced, failure) -> {
+        bytesBefore += bytesOf(group);
+        bytesAfter += bytesOf(fresh.all());
+        logs.replaceSegments(log, group, fresh.all(), (replaced, failure) -> {
             if (replaced) {
+                fresh.tailInLog().ifPresent(this::handOver);
                 fresh = null;
             }
             proceed(failure, replaced ? this::cleanNextGroup : this::end);
         });
+    }
+
+    private void handOver(Segment tail) {
+        groups.beginWith(tail);
+        bytesBefore -= tail.sizeBytes();                     // it is counted with the next group
+        bytesAfter -= tail.sizeBytes();
+    }
+
+    private static long bytesOf(List<Segment> some) {
+        return some.stream().mapToLong(Segment::sizeBytes).sum();
     }
 
     // ---- steps ----

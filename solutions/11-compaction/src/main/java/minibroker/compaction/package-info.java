@@ -5,6 +5,7 @@
  *   LogCleaner      which log next?          CleanableLog: how far is it compacted       CleanablePart: what may be compacted now
  *      │
  *   Compaction      its segments, in steps on the worker; then old segments are replaced by new ones
+ *      │            SegmentGroups: which old ones together   CleanedSegments: where the new ones end
  *      │
  *   BatchCleaner    batches                  TransactionFilter: which records were aborted
  *      │                                     DeleteHorizon: how long tombstones stay

@@ -87,7 +87,7 @@ class CompactionTest {
         world.start();
         for (int round = 0; round < 3; round++) {
             update(30);
-            var slice = world.call(() -> world.log.read(0, 1_000, true, 30)).orElseThrow();
+            var slice = world.call(() -> world.log.read(0, 1_000, true, Long.MAX_VALUE)).orElseThrow();
             world.pass(1_000);
             assertThat(values()).hasSizeLessThan(15).endsWith("28", "29");
             slice.file().release();
@@ -120,6 +120,7 @@ class CompactionTest {
         roll();
         assertThat(offsetsBelow(9)).as("an aborted record does not displace others").containsExactly(2L, 4L, 6L, 7L, 8L);
 
+        world.producers.expire(1);
         roll();                                                  // finds no records before these markers, so their time begins
         world.pass(600);
         roll();

@@ -130,6 +130,15 @@ final class CompactionWorld {
         });
     }
 
+    /** The headers of all batches, also of those without records. */
+    List<BatchHeader> batches() {
+        return call(() -> {
+            var batches = new ArrayList<BatchHeader>();
+            log.forEachHeader(0, (header, position) -> batches.add(header));
+            return batches;
+        });
+    }
+
     /** Remembers the last sequence number of each producer, and finds it again in the log after a start. */
     static final class Producers implements DerivedState {
         private final Map<Long, BatchHeader> lastBatches = new LinkedHashMap<>();
@@ -155,6 +164,10 @@ final class CompactionWorld {
         @Override
         public List<AbortedTransaction> abortedBetween(long from, long to) {
             return aborted;
+        }
+
+        void expire(long producerId) {
+            lastBatches.remove(producerId);
         }
 
         Map<Long, Integer> lastSequences() {
