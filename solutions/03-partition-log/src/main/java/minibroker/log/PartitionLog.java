@@ -312,9 +312,8 @@ public final class PartitionLog {
      * Replaces the segments {@code old} with {@code fresh} atomically, even if the broker crashes.
      *
      * @param old   consecutive closed segments of this log
-     * @param fresh sealed segments from {@link #newCleanedSegment} that cover the same offsets without gaps. Compaction must keep
-     *     the last batch of a segment even if it has no records left, so that recovery can distinguish a cleaned log from one
-     *     with a gap
+     * @param fresh sealed segments from {@link #newCleanedSegment} that cover the same offsets without gaps. Each must end with a
+     *     batch, so that recovery can distinguish a cleaned log from one with a gap
      */
     public void replaceSegments(List<Segment> old, List<Segment> fresh) throws IOException {
         requireOpen();
