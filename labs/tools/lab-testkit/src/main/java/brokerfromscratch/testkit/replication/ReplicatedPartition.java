@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import minibroker.compaction.CleanerSettings;
+import minibroker.compaction.LogCleaner;
 import minibroker.epoch.EpochComparison;
 import minibroker.epoch.EpochTruncation;
 import minibroker.fetch.FetchHandler;
@@ -53,6 +55,7 @@ public final class ReplicatedPartition {
     private static final int PORT = 9092;
     private static final short ACKS_ALL = -1;
     private static final int TIMEOUT_MS = 30_000;                      // of a producer that waits for its acknowledgement
+    private static final CleanerSettings CLEANER = new CleanerSettings(true, 1 << 20, 4096, Double.MAX_VALUE, 100);
     private static final Uuid ID = new Uuid(13, 14);
     private static final TopicIdPartition PARTITION = new TopicIdPartition(ID, 0, "readings");
 
@@ -61,6 +64,7 @@ public final class ReplicatedPartition {
 
     private final Simulation simulation;
     private final boolean byEpochs;
+    private final LogSettings settings;
     private final SharedJournal journal;
     private final Map<Integer, SimNode> nodes = new TreeMap<>();
     private final Map<Integer, Replica> running = new TreeMap<>();
@@ -68,17 +72,24 @@ public final class ReplicatedPartition {
 
     /** Followers remove what differs from the leader's log, as Kafka does, and the complete broker. */
     public static ReplicatedPartition comparingEpochs(Simulation simulation) {
-        return new ReplicatedPartition(simulation, true);
+        return new ReplicatedPartition(simulation, true, LogSettings.DEFAULT);
+    }
+
+    /** Followers compare epochs, and each broker compacts its log soon after a segment of this size is full. */
+    public static ReplicatedPartition compacted(Simulation simulation, int segmentBytes) {
+        return new ReplicatedPartition(simulation, true, LogSettings.from(Settings.of(LogSettings.ALL, Map.of(
+                "cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0.01", "internal.segment.bytes", "" + segmentBytes))));
     }
 
     /** Followers remove everything after their high watermark when they get another leader. That is the rule of layer 13. */
     public static ReplicatedPartition truncatingToHighWatermark(Simulation simulation) {
-        return new ReplicatedPartition(simulation, false);
+        return new ReplicatedPartition(simulation, false, LogSettings.DEFAULT);
     }
 
-    private ReplicatedPartition(Simulation simulation, boolean byEpochs) {
+    private ReplicatedPartition(Simulation simulation, boolean byEpochs, LogSettings settings) {
         this.simulation = simulation;
         this.byEpochs = byEpochs;
+        this.settings = settings;
         this.journal = new SharedJournal(simulation);
         for (int id = 1; id <= 3; id++) {
             nodes.put(id, simulation.addNode("broker" + id));
@@ -109,9 +120,12 @@ public final class ReplicatedPartition {
         var epochs = new EpochComparison();
         var logs = LogDirectory.open(node.env(), node.loop(), LogDirectorySettings.defaults(id),
                 byEpochs ? epochs : DerivedStateFactory.NONE);
+        if (settings.compacted()) {
+            new LogCleaner(node.env(), node.loop(), logs, CLEANER, 1 << 20).start();
+        }
         var metadata = new ClusterMetadata(id, journal.forProcessOf(node));
         var leader = new ReplicationLeader(node.loop(), node.env().clock(), 5_000);
-        var partitions = new Partitions(logs, topic -> LogSettings.DEFAULT, leader);
+        var partitions = new Partitions(logs, topic -> settings, leader);
         leader.begin(metadata, partitions);
         var notes = new DecisionNotes(simulation.trace(), node.name(), partitions);      // before the producers are answered
         epochs.begin(partitions);
@@ -134,6 +148,10 @@ public final class ReplicatedPartition {
         return journal.image().partition(PARTITION).orElseThrow();
     }
 
+    public SimNode machine(int id) {
+        return nodes.get(id);
+    }
+
     public boolean isRunning(int id) {
         return nodes.get(id).isUp();
     }
@@ -146,9 +164,15 @@ public final class ReplicatedPartition {
 
     /** Sends a record to the leader with acks=all. */
     public void send(String value) {
+        send(null, value);
+    }
+
+    /** Sends a record with a key, which may be null. */
+    public void send(String key, String value) {
+        var keyBytes = key == null ? null : key.getBytes(StandardCharsets.UTF_8);
         var leader = state().leader();
         nodes.get(leader).loop().submit(() -> {
-            var batch = BatchBuilder.startingAt(0).append(0, null, value.getBytes(StandardCharsets.UTF_8)).build();
+            var batch = BatchBuilder.startingAt(0).append(0, keyBytes, value.getBytes(StandardCharsets.UTF_8)).build();
             running.get(leader).append().append(PARTITION, batch, AppendOrigin.COORDINATOR, ACKS_ALL, TIMEOUT_MS, outcome -> {
                 if (outcome.error() == Errors.NONE) {
                     acknowledged.put(value, outcome.baseOffset());
@@ -214,6 +238,11 @@ public final class ReplicatedPartition {
 
     private static PartitionLog log(Replica replica) {
         return replica.partitions().find(PARTITION).orElseThrow().log();
+    }
+
+    /** Returns the log of a broker that is running. */
+    public PartitionLog log(int id) {
+        return log(running.get(id));
     }
 
     /** Returns the offset that the producer was told for each record. */
