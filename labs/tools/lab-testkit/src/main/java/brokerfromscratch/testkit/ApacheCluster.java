@@ -59,7 +59,7 @@ public final class ApacheCluster extends OneProcessCluster {
     }
 
     /** Returns the command line of the broker. Kafka needs a data folder that was formatted with the same settings. */
-    private static List<String> command(DataFolder folder, int port, Path properties) {
+    static List<String> command(DataFolder folder, int port, Path properties) {
         try {
             if (!Files.exists(folder.data().resolve("meta.properties"))) {
                 Files.write(folder.path().resolve("log4j2.properties"), logging(port));

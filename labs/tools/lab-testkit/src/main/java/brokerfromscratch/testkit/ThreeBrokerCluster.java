@@ -39,7 +39,7 @@ public final class ThreeBrokerCluster implements Cluster {
     private final List<Integer> ports;                                     // for clients and for the quorum, broker by broker
     private final Map<Integer, RunningBroker> brokers = new TreeMap<>();
 
-    private ThreeBrokerCluster(Map<String, String> settings, List<Integer> here) {
+    private ThreeBrokerCluster(Map<String, String> settings, List<Integer> here, boolean isApache) {
         try {
             ports = BrokerCluster.freePorts(2 * IDS.size());
         } catch (IOException e) {
@@ -47,14 +47,21 @@ public final class ThreeBrokerCluster implements Cluster {
         }
         for (var id : IDS) {
             var own = BrokerCluster.settings(id, ports, settings);
-            brokers.put(id, here.contains(id) ? new InThisJvm(own, dataOf(id)) : new BrokerProcess(
-                    new Broker(folders.get(id - 1).path(), ProcessCluster.command(!here.isEmpty()), own)));
+            var folder = folders.get(id - 1);
+            brokers.put(id, here.contains(id) ? new InThisJvm(own, dataOf(id)) : new BrokerProcess(isApache
+                    ? new Broker(folder.path(), properties -> ApacheCluster.command(folder, port(id), properties), own)
+                    : new Broker(folder.path(), ProcessCluster.command(!here.isEmpty()), own)));
         }
     }
 
     /** Starts three brokers in this JVM with these settings of server.properties. */
     public static ThreeBrokerCluster startHere(Map<String, String> settings) {
         return start(settings, IDS);
+    }
+
+    /** Starts three processes of Apache Kafka instead, with the jars that {@link ApacheCluster} uses. */
+    public static ThreeBrokerCluster startApache(Map<String, String> settings) {
+        return begin(new ThreeBrokerCluster(settings, List.of(), true), List.of());
     }
 
     /**
@@ -64,7 +71,10 @@ public final class ThreeBrokerCluster implements Cluster {
      *     controller. If you kill that one, the next controller needs the vote of broker 1
      */
     static ThreeBrokerCluster start(Map<String, String> settings, List<Integer> here) {
-        var cluster = new ThreeBrokerCluster(settings, here);
+        return begin(new ThreeBrokerCluster(settings, here, false), here);
+    }
+
+    private static ThreeBrokerCluster begin(ThreeBrokerCluster cluster, List<Integer> here) {
         try {
             cluster.start(IDS.stream().filter(id -> !here.contains(id)).toList());
             cluster.start(here);
