@@ -63,7 +63,8 @@ async def main():
 async def member(group, topic, count):
     """Joins the group and prints partition and offset of each record. After count records, commits the last one and leaves."""
     consumer = AIOKafkaConsumer(topic, bootstrap_servers=BOOTSTRAP, group_id=group, auto_offset_reset="earliest",
-                                enable_auto_commit=False, session_timeout_ms=3000, heartbeat_interval_ms=300)
+                                enable_auto_commit=False, session_timeout_ms=3000, heartbeat_interval_ms=300,
+                                isolation_level="read_committed")
     async with consumer:
         for _ in range(count):
             record = await consumer.getone()

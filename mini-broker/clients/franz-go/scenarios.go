@@ -85,7 +85,8 @@ func main() {
 func member(group, topic string, count int) error {
 	ctx := context.Background()
 	consumer := client(kgo.ConsumerGroup(group), kgo.ConsumeTopics(topic), kgo.DisableAutoCommit(),
-		kgo.SessionTimeout(3*time.Second), kgo.HeartbeatInterval(300*time.Millisecond))
+		kgo.SessionTimeout(3*time.Second), kgo.HeartbeatInterval(300*time.Millisecond),
+		kgo.FetchIsolationLevel(kgo.ReadCommitted()))
 	defer consumer.Close()
 	var last *kgo.Record
 	for count > 0 {

@@ -87,7 +87,7 @@ func main() {
 func member(group, topic string, count int) error {
 	reader := kafka.NewReader(kafka.ReaderConfig{Brokers: []string{bootstrap}, GroupID: group, Topic: topic,
 		MaxWait: 300 * time.Millisecond, SessionTimeout: 3 * time.Second, HeartbeatInterval: 300 * time.Millisecond,
-		JoinGroupBackoff: 300 * time.Millisecond})
+		JoinGroupBackoff: 300 * time.Millisecond, IsolationLevel: kafka.ReadCommitted})
 	defer reader.Close()
 	var last kafka.Message
 	for count > 0 {
@@ -95,6 +95,9 @@ func member(group, topic string, count int) error {
 		if err != nil {
 			fmt.Fprintln(os.Stderr, err) // the reader tries again, for example if the group has no coordinator yet
 			continue
+		}
+		if string(message.Key) == "\x00\x00\x00\x01" {
+			continue // the commit marker of a transaction, which this library returns like a record
 		}
 		fmt.Println(message.Partition, message.Offset)
 		last = message

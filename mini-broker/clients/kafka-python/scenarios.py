@@ -61,7 +61,8 @@ def main():
 def member(group, topic, count):
     """Joins the group and prints partition and offset of each record. After count records, commits the last one and leaves."""
     consumer = KafkaConsumer(topic, bootstrap_servers=BOOTSTRAP, group_id=group, auto_offset_reset="earliest",
-                             enable_auto_commit=False, session_timeout_ms=3000, heartbeat_interval_ms=300, max_poll_records=1)
+                             enable_auto_commit=False, session_timeout_ms=3000, heartbeat_interval_ms=300, max_poll_records=1,
+                             isolation_level="read_committed")
     for _ in range(count):
         record = next(consumer)
         print(record.partition, record.offset, flush=True)

@@ -82,6 +82,7 @@ func member(group, topic string, count int) error {
 	consumer, err := sarama.NewConsumerGroup([]string{bootstrap}, group, settings(func(settings *sarama.Config) {
 		settings.Consumer.Offsets.Initial = sarama.OffsetOldest
 		settings.Consumer.Offsets.AutoCommit.Enable = false
+		settings.Consumer.IsolationLevel = sarama.ReadCommitted
 		settings.Consumer.Group.Session.Timeout = 3 * time.Second
 		settings.Consumer.Group.Heartbeat.Interval = 300 * time.Millisecond
 	}))

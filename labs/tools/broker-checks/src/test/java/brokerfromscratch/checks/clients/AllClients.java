@@ -52,16 +52,18 @@ final class AllClients {
         Files.createDirectories(workshop.folder());
         var partitions = writePartitions(workshop.folder().resolve("partitions.txt"));
         var reports = new ArrayList<ClientReport>();
-        for (var client : clients) {
-            var report = play(client, workshop, partitions);
-            System.out.printf("  %-16s %s%n", client.name(), result(report));
-            reports.add(report);
+        try (var compacted = new CompactedTopic()) {
+            for (var client : clients) {
+                var report = play(client, workshop, partitions, compacted);
+                System.out.printf("  %-16s %s%n", client.name(), result(report));
+                reports.add(report);
+            }
         }
         return reports;
     }
 
     /** Each client gets a new broker, because a restart takes longer the more partitions there are. */
-    private static ClientReport play(ClientProgram client, ClientWorkspace workshop, Path partitions)
+    private static ClientReport play(ClientProgram client, ClientWorkspace workshop, Path partitions, CompactedTopic compacted)
             throws IOException, InterruptedException {
         try {
             workshop.prepare(client);
@@ -75,7 +77,7 @@ final class AllClients {
                     System.out.printf("  %-16s %s FAILED: %s%n", client.name(), scenario.title(), outcome.remark());
                 }
             });
-            return run.play(partitions);
+            return run.play(partitions, compacted);
         }
     }
 

@@ -41,11 +41,12 @@ final class ClientRun {
      * Plays all scenarios. One that the program does not mention has failed.
      *
      * @param partitions the file of keys and partitions
+     * @param compacted  is the same for all clients
      */
-    ClientReport play(Path partitions) throws IOException, InterruptedException {
+    ClientReport play(Path partitions, CompactedTopic compacted) throws IOException, InterruptedException {
         playProgram(program(List.of(broker.bootstrapServers(), prefix, partitions.toString()))
             .redirectError(folder.resolve("errors.log").toFile()).start());
-        playGroups();
+        playGroups(compacted);
         for (var scenario : Scenario.values()) {
             if (!outcomes.containsKey(scenario)) {
                 put(scenario, Outcome.failed("the program reported no result; see " + folder.resolve("errors.log")));
@@ -77,12 +78,15 @@ final class ClientRun {
         }
     }
 
-    private void playGroups() throws InterruptedException {
+    private void playGroups(CompactedTopic compacted) throws InterruptedException {
         try (var groups = new GroupScenarios(this::program, folder, broker.bootstrapServers())) {
             var hook = new Thread(groups::close, "kill the members of groups");
             Runtime.getRuntime().addShutdownHook(hook);
             try {
                 groups.play(prefix, this::put);
+                put(Scenario.COMPACTED, broker.cluster() == null
+                    ? new Outcome(Outcome.Kind.SKIPPED, "the broker is not ours to stop")
+                    : groups.readCompacted(prefix, compacted));
             } finally {
                 Runtime.getRuntime().removeShutdownHook(hook);
             }

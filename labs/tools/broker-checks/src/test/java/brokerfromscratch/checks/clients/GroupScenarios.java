@@ -84,6 +84,16 @@ final class GroupScenarios implements AutoCloseable {
         results.accept(Scenario.GROUP_RESUME, outcome(() -> resume(prefix + "-group-resume")));
     }
 
+    /** One member, in a group of its own, must read exactly the records that compaction has left. */
+    Outcome readCompacted(String prefix, CompactedTopic topic) throws InterruptedException {
+        return outcome(() -> {
+            var servers = topic.bootstrapServers();
+            var expected = topic.offsets().stream().map(offset -> "0 " + offset).toList();
+            var first = servers.substring(0, servers.indexOf(','));              // the programs take one address
+            expect(expected, readToTheEnd(start(first, prefix, CompactedTopic.NAME, expected.size())));
+        });
+    }
+
     private static Outcome outcome(Steps steps) throws InterruptedException {
         try {
             steps.run();
@@ -173,8 +183,12 @@ final class GroupScenarios implements AutoCloseable {
 
     /** Starts a member of the group that is named like its topic. It commits and leaves after {@code count} records. */
     private Member start(String topic, int count) throws IOException {
+        return start(bootstrapServers, topic, topic, count);
+    }
+
+    private Member start(String broker, String group, String topic, int count) throws IOException {
         var output = folder.resolve("member-" + ++started + ".out");
-        var process = program.apply(List.of("member", bootstrapServers, topic, topic, String.valueOf(count)))
+        var process = program.apply(List.of("member", broker, group, topic, String.valueOf(count)))
             .redirectOutput(output.toFile()).start();
         var member = new Member(process, output);
         members.add(member);

@@ -36,7 +36,8 @@ enum Scenario {
     COMMIT("a transaction writes to two topics; a `read_committed` consumer reads both"),
     ABORT("a producer aborts one transaction and commits the next; only the second one is read"),
     FENCING("a second producer starts with the same transactional id; the first cannot commit, and its records are skipped"),
-    READ_PROCESS_WRITE("three runs write results and offsets in a transaction, and the second aborts: each result is read once");
+    READ_PROCESS_WRITE("three runs write results and offsets in a transaction, and the second aborts: each result is read once"),
+    COMPACTED("a `read_committed` member reads a compacted topic after transactions and two changes of its leader");
 
     /** For a person: a sentence in Markdown. */
     final String about;

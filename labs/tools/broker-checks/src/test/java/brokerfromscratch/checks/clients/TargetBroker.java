@@ -2,8 +2,11 @@ package brokerfromscratch.checks.clients;
 
 import brokerfromscratch.testkit.ApacheCluster;
 import brokerfromscratch.testkit.Cluster;
+import brokerfromscratch.testkit.ClusterKind;
 import brokerfromscratch.testkit.ProcessCluster;
+import brokerfromscratch.testkit.ThreeBrokerCluster;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -26,6 +29,15 @@ record TargetBroker(String bootstrapServers, Cluster cluster) implements AutoClo
         Cluster cluster = System.getProperty("apache.kafka.libs") == null ? ProcessCluster.start(SETTINGS)
             : ApacheCluster.start(SETTINGS);
         return new TargetBroker(cluster.bootstrapServers(), cluster);
+    }
+
+    /** Starts three brokers of the same kind, which compact often. Not for a broker that somebody else has started. */
+    static Cluster startThree() {
+        var settings = new HashMap<>(SETTINGS);
+        settings.putAll(Map.of("log.cleaner.backoff.ms", "200", "offsets.topic.num.partitions", "1",
+            "transaction.state.log.num.partitions", "1"));
+        return System.getProperty("apache.kafka.libs") == null ? ClusterKind.THREE_PROCESSES.start(settings)
+            : ThreeBrokerCluster.startApache(settings);
     }
 
     /** The folder of its partitions, if we know it. */

@@ -3,7 +3,7 @@
  * Each library has a small program in {@code mini-broker/clients}, which is called in two ways:
  *
  * <pre>
- *   program BOOTSTRAP PREFIX PARTITIONS              plays all scenarios except those about groups
+ *   program BOOTSTRAP PREFIX PARTITIONS              plays all scenarios except those that need members
  *   program member BOOTSTRAP GROUP TOPIC COUNT       is a member of a group, and leaves it after COUNT records
  * </pre>
  *
@@ -20,7 +20,7 @@
  *                                              our answer is one line: "back", or why not
  * </pre>
  *
- * <p>A member prints "PARTITION OFFSET" for each record that it reads. It commits only the last one, before it leaves. 
- * {@link brokerfromscratch.checks.clients.GroupScenarios} starts the members.
+ * <p>A member reads with {@code read_committed}, and prints "PARTITION OFFSET" for each record. It commits only the last one,
+ * before it leaves. {@link brokerfromscratch.checks.clients.GroupScenarios} starts the members.
  */
 package brokerfromscratch.checks.clients;
