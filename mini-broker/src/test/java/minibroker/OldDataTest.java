@@ -59,7 +59,7 @@ class OldDataTest {
         var node = nodeWith(version, "", simulation);
         assertThat(start(node, 1, ALONE, simulation)).isTrue();
         assertComplete(ready.get());
-        assertThat(text(node, "meta.properties")).startsWith("version=2\n");
+        assertThat(text(node, "meta.properties")).startsWith("version=3\n");
     }
 
     @Test

@@ -189,6 +189,7 @@ public final class LogDirectory {
      * deleted and created again, that directory is renamed first.
      */
     public PartitionLog create(TopicIdPartition partition, LogSettings logSettings) throws IOException {
+        identity = identity.upgraded(storage());     // before this log gets files or gaps that an older release would misread
         return create(partition, logSettings, false);
     }
 

@@ -13,7 +13,7 @@ import org.apache.kafka.common.Uuid;
  * compares it with the configuration, so a directory that was mounted at the wrong broker is noticed before it is changed.
  *
  * <pre>
- *   version=2
+ *   version=3
  *   cluster.id=mBVp4ZrqSSCHpQ0W7J0kQA
  *   node.id=1
  *   directory.id=0K7hBkpDRd2dxHqWQzqUfA
@@ -21,12 +21,12 @@ import org.apache.kafka.common.Uuid;
  *
  * Kafka: {@code org.apache.kafka.metadata.properties.MetaProperties}. There, the file is written by {@code kafka-storage format}.
  */
-record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
+record MetaProperties(int version, String clusterId, int nodeId, Uuid directoryId) {
     static final String FILE = "meta.properties";
     static final String UNKNOWN = "";
 
     private static final String VERSION = "version";
-    private static final int CURRENT_VERSION = 2;
+    private static final int CURRENT_VERSION = 3;
     private static final String CLUSTER_ID = "cluster.id";
     private static final String NODE_ID = "node.id";
     private static final String DIRECTORY_ID = "directory.id";
@@ -46,24 +46,29 @@ record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
             return parse(storage, text.get()).checked(storage, nodeId, wantedClusterId);
         }
         var clusterId = wantedClusterId != null ? wantedClusterId : newUuid(random).toString();
-        var identity = new MetaProperties(clusterId, nodeId, newUuid(random));
+        var identity = new MetaProperties(CURRENT_VERSION, clusterId, nodeId, newUuid(random));
         file.replace(identity.text());
         return identity;
     }
 
     /**
-     * Writes the id of the cluster that this directory has joined, if there was none. Also replaces a file of an older version:
-     * from then on, older releases refuse the directory.
+     * Writes the id of the cluster that this directory has joined, if there was none, and the current version.
      *
      * @throws IOException if the directory belongs to another cluster
      */
     MetaProperties joined(Storage storage, String joinedClusterId) throws IOException {
-        var identity = clusterId.equals(UNKNOWN)
-                ? new MetaProperties(joinedClusterId, nodeId, directoryId) : checked(storage, nodeId, joinedClusterId);
-        var file = new AtomicFile(storage, FILE);
-        if (!file.read().equals(Optional.of(identity.text()))) {
-            file.replace(identity.text());
-        }
+        return clusterId.equals(UNKNOWN)
+                ? rewritten(storage, joinedClusterId) : checked(storage, nodeId, joinedClusterId).upgraded(storage);
+    }
+
+    /** Replaces a file of an older version. From then on, older releases refuse the directory. */
+    MetaProperties upgraded(Storage storage) throws IOException {
+        return version == CURRENT_VERSION ? this : rewritten(storage, clusterId);
+    }
+
+    private MetaProperties rewritten(Storage storage, String newClusterId) throws IOException {
+        var identity = new MetaProperties(CURRENT_VERSION, newClusterId, nodeId, directoryId);
+        new AtomicFile(storage, FILE).replace(identity.text());
         return identity;
     }
 
@@ -78,7 +83,8 @@ record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
                 throw new IOException(("%s has version %d, but this release supports only versions up to %d: "
                         + "the directory belongs to a newer release").formatted(place(storage), version, CURRENT_VERSION));
             }
-            return new MetaProperties(required(storage, values, CLUSTER_ID), Integer.parseInt(required(storage, values, NODE_ID)),
+            return new MetaProperties(version, required(storage, values, CLUSTER_ID),
+                    Integer.parseInt(required(storage, values, NODE_ID)),
                     Uuid.fromString(required(storage, values, DIRECTORY_ID)));
         } catch (IllegalArgumentException e) {
             throw new IOException(place(storage) + " is damaged: " + e.getMessage(), e);
@@ -108,7 +114,7 @@ record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
 
     private String text() {
         return "%s=%d\n%s=%s\n%s=%d\n%s=%s\n"
-                .formatted(VERSION, CURRENT_VERSION, CLUSTER_ID, clusterId, NODE_ID, nodeId, DIRECTORY_ID, directoryId);
+                .formatted(VERSION, version, CLUSTER_ID, clusterId, NODE_ID, nodeId, DIRECTORY_ID, directoryId);
     }
 
     private static String place(Storage storage) {

@@ -30,7 +30,7 @@ class LogDirectoryTest {
         assertThat(world.directory().clusterId()).isEqualTo(clusterId).hasSize(22);
         assertThat(world.directory().directoryId()).isEqualTo(directoryId);
         assertThat(text("meta.properties"))
-                .isEqualTo("version=2\ncluster.id=" + clusterId + "\nnode.id=1\ndirectory.id=" + directoryId + "\n");
+                .isEqualTo("version=3\ncluster.id=" + clusterId + "\nnode.id=1\ndirectory.id=" + directoryId + "\n");
     }
 
     @Test
@@ -49,18 +49,27 @@ class LogDirectoryTest {
     @DisplayName("keeps its version until the metadata was read, and is rejected if a newer release has written it")
     void versions() {
         var text = text("meta.properties");
-        replace("meta.properties", text.replace("version=2", "version=1"));
-        assertThat(world.restart().directory().clusterId()).isNotEmpty();
+        replace("meta.properties", text.replace("version=3", "version=1"));
+        world.stop();
+        assertThat(world.boot().directory().clusterId()).isNotEmpty();
         assertThat(text("meta.properties")).startsWith("version=1\n");
         world.call(() -> {
             world.directory().joinCluster(world.directory().clusterId());
             return null;
         });
         assertThat(text("meta.properties")).isEqualTo(text);
-        replace("meta.properties", text.replace("version=2", "version=3"));
+        replace("meta.properties", text.replace("version=3", "version=4"));
         world.stop();
         assertThatThrownBy(world::boot)
-                .hasMessageContaining("meta.properties has version 3, but this release supports only versions up to 2");
+                .hasMessageContaining("meta.properties has version 4, but this release supports only versions up to 3");
+    }
+
+    @Test
+    @DisplayName("gets the current version before the log of a topic is opened")
+    void versionBeforeLogs() {
+        replace("meta.properties", text("meta.properties").replace("version=3", "version=2"));
+        world.restart();
+        assertThat(text("meta.properties")).startsWith("version=3\n");
     }
 
     @Test
