@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import minibroker.record.BatchHeader;
 import minibroker.record.TransactionMarker;
+import minibroker.segment.Segment;
 
 /**
  * State that is computed from the batch headers of one log, for example what is known about its producers, leader epochs and
@@ -17,6 +18,9 @@ import minibroker.record.TransactionMarker;
  * only the next replay takes longer.
  */
 public interface DerivedState {
+    /** Receives a live view of the log's segments, oldest first. Called once, before the first {@link #savedUpTo}. */
+    default void opened(List<Segment> segments) {}
+
     /**
      * Decides whether the leader may append this batch. It is called for every origin except REPLICATION, and must not change
      * the state. The header has the offsets that the batch would get. If an append has several batches, this method is called
@@ -45,7 +49,7 @@ public interface DerivedState {
      * Removes what is known about offsets from {@code endOffset} on, because they were removed from the log. Most states
      * cannot undo single batches, so the log then calls {@link #savedUpTo} and replays the batches from there to its end.
      *
-     * <p>Also called when the log is opened, before any other method. If the log is emptied, this method is called with 0, and
+     * <p>Also called when the log is opened, before any batch. If the log is emptied, this method is called with 0, and
      * {@code savedUpTo} is not called.
      */
     default void truncatedTo(long endOffset) {}
@@ -62,12 +66,25 @@ public interface DerivedState {
         return 0;
     }
 
+    /** Called at the end of each replay, also of one without batches. */
+    default void caughtUp() {}
+
+    /**
+     * Called when compaction has put a new segment in the place of old ones. A transaction whose abort marker was in this
+     * segment, or before it, has no records any more. After a crash, the call may be missing.
+     */
+    default void compacted(long segmentBaseOffset) {}
+
     /** Returns the first offset that read-committed consumers must not read yet, if it is before {@code highWatermark}. */
     default OptionalLong firstUnstableOffset(long highWatermark) {
         return OptionalLong.empty();
     }
 
-    /** Returns the aborted transactions that have records in {@code [from, to)}. */
+    /**
+     * Returns the aborted transactions that have records in {@code [from, to)}.
+     *
+     * @throws java.io.UncheckedIOException if they cannot be read. No other method may throw it
+     */
     default List<AbortedTransaction> abortedBetween(long from, long to) {
         return List.of();
     }

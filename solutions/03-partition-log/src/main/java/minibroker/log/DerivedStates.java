@@ -12,6 +12,7 @@ import minibroker.record.BatchHeader;
 import minibroker.record.BatchRecords;
 import minibroker.record.BatchValidator;
 import minibroker.record.TransactionMarker;
+import minibroker.segment.Segment;
 
 /** All derived states of one log. If their answers differ, the most restrictive one applies. */
 final class DerivedStates {
@@ -34,7 +35,7 @@ final class DerivedStates {
     }
 
     void appended(BatchHeader batch, long segmentBaseOffset, int position) {
-        var marker = markerOf(batch, position);
+        var marker = markerOf(batch, segments.active(), position);
         for (var state : states) {
             state.appended(batch, segmentBaseOffset, position);
             if (marker != null) {
@@ -44,12 +45,12 @@ final class DerivedStates {
     }
 
     /** Returns the marker in a batch of the log; null for other batches, and if compaction has left only the header. */
-    private TransactionMarker markerOf(BatchHeader batch, int position) {
+    private TransactionMarker markerOf(BatchHeader batch, Segment segment, int position) {
         if (!batch.isControl() || !batch.isTransactional() || batch.recordCount() == 0) {
             return null;
         }
         try {
-            var file = segments.get(segments.indexOf(batch.baseOffset())).file();
+            var file = segment.file();
             var bytes = ByteBuffer.allocate(batch.sizeInBytes());
             file.read(bytes, position);
             if (!BatchValidator.inspect(bytes.flip(), 0, bytes.limit()).isWhole()) {
@@ -63,6 +64,10 @@ final class DerivedStates {
 
     void rolled(long newBaseOffset) {
         states.forEach(state -> state.rolled(newBaseOffset));
+    }
+
+    void compacted(long segmentBaseOffset) {
+        states.forEach(state -> state.compacted(segmentBaseOffset));
     }
 
     void logStartRaised(long logStartOffset) {
@@ -79,7 +84,10 @@ final class DerivedStates {
      * receives only the batches after that, so a state with snapshots needs only a short replay.
      */
     void catchUp(SegmentList segments, LogOffsets offsets) throws IOException {
-        this.segments = segments;
+        if (this.segments == null) {
+            this.segments = segments;
+            states.forEach(state -> state.opened(segments.all()));
+        }
         var replayFrom = new long[states.size()];
         var first = offsets.logEndOffset();
         for (int i = 0; i < replayFrom.length; i++) {
@@ -92,6 +100,7 @@ final class DerivedStates {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+        states.forEach(DerivedState::caughtUp);
         logStartRaised(offsets.logStartOffset());
     }
 
@@ -102,7 +111,7 @@ final class DerivedStates {
         for (int index = segments.indexOf(first); index < segments.size(); index++) {
             var segment = segments.get(index);
             segment.forEachHeader(first, (header, position) -> {
-                var marker = markerOf(header, position);
+                var marker = markerOf(header, segment, position);
                 for (int i = 0; i < replayFrom.length; i++) {
                     if (header.lastOffset() >= replayFrom[i]) {
                         states.get(i).appended(header, segment.baseOffset(), position);

@@ -319,6 +319,7 @@ public final class PartitionLog {
     public void replaceSegments(List<Segment> old, List<Segment> fresh) throws IOException {
         requireOpen();
         local.replaceSegments(List.copyOf(old), List.copyOf(fresh));
+        fresh.forEach(segment -> derivedStates.compacted(segment.baseOffset()));
     }
 
     // --- closing
