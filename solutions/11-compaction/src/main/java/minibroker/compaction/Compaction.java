@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Compaction {
     private static final Logger LOG = LoggerFactory.getLogger(Compaction.class);
-    private static final long RETRY_MS = 600_000;
+    static final long RETRY_MS = 600_000;
 
     /** Runs on the loop. */
     @FunctionalInterface

@@ -1,6 +1,7 @@
 package minibroker.compaction;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,6 +13,8 @@ import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Compacts the logs of a broker, one after the other: always the one with the largest share of dirty bytes.
@@ -23,6 +26,7 @@ import org.apache.kafka.common.TopicPartition;
  * <p>Loop thread only. Kafka: {@code LogCleaner} and {@code LogCleanerManager}.
  */
 public final class LogCleaner {
+    private static final Logger LOG = LoggerFactory.getLogger(LogCleaner.class);
     private static final String CHECKPOINT = "cleaner-offset-checkpoint";
 
     private final Environment env;
@@ -78,10 +82,17 @@ public final class LogCleaner {
         }
         cleanable.values().removeIf(known -> !isOpen(known.log()));
         logs.logs().forEach(log -> add(log, 0));
-        mostUrgent().ifPresentOrElse(
-                next -> new Compaction(env, loop, logs, settings, heapBytes, next, () -> isOpen(next.log()), this::compactNext)
-                        .start(),
-                this::lookAgain);
+        mostUrgent().ifPresentOrElse(this::compact, this::lookAgain);
+    }
+
+    private void compact(CleanableLog next) {
+        try {
+            new Compaction(env, loop, logs, settings, heapBytes, next, () -> isOpen(next.log()), this::compactNext).start();
+        } catch (UncheckedIOException e) {
+            LOG.error("{} is not compacted, because its aborted transactions cannot be read", next.log().partition(), e);
+            next.notBefore(env.clock().wallMs() + Compaction.RETRY_MS);
+            lookAgain();
+        }
     }
 
     private void lookAgain() {
