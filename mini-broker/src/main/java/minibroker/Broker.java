@@ -211,7 +211,7 @@ public final class Broker {
                 config.settings().get(ReplicationSettings.REPLICA_LAG_TIME_MAX_MS));
         this.partitions = new Partitions(logs, this::logSettings, replication);
         replication.begin(metadata, partitions);
-        states.begin(logs, partitions);
+        states.begin(partitions);
         metadata.addPartitionListener(partitions);
         metadata.addPartitionListener(replication);
         states.listeners().forEach(metadata::addPartitionListener);

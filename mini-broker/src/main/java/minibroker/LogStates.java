@@ -7,7 +7,6 @@ import minibroker.idempotence.IdempotenceSettings;
 import minibroker.idempotence.KnownProducers;
 import minibroker.isolation.ReadCommitted;
 import minibroker.log.DerivedStateFactory;
-import minibroker.log.LogDirectory;
 import minibroker.metadata.PartitionListener;
 import minibroker.produce.Partitions;
 import minibroker.runtime.Clock;
@@ -28,10 +27,9 @@ record LogStates(KnownProducers producers, EpochComparison epochs, Transactional
     }
 
     /** Sets what could not be created before the states. */
-    void begin(LogDirectory logs, Partitions partitions) {
+    void begin(Partitions partitions) {
         epochs.begin(partitions);
         transactions.begin(partitions);
-        isolation.begin(logs);
     }
 
     List<PartitionListener> listeners() {

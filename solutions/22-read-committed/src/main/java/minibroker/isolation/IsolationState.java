@@ -1,151 +1,184 @@
 package minibroker.isolation;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.NavigableMap;
 import java.util.OptionalLong;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.TreeMap;
 import minibroker.log.AbortedTransaction;
-import minibroker.log.PartitionLog;
-import minibroker.record.BatchFormat;
+import minibroker.log.DerivedState;
 import minibroker.record.BatchHeader;
 import minibroker.record.TransactionMarker;
 import minibroker.runtime.Storage;
 import minibroker.segment.Segment;
-import minibroker.transaction.TransactionalLogState;
 
 /**
- * Keeps the {@link TransactionIndex} of one log up to date. A snapshot lists the aborted and the open transactions:
+ * Keeps the {@link TransactionIndex} of one log up to date, and small. After a few hundred aborts, and at the end of a segment,
+ * it saves the aborted transactions in {@link AbortFiles}, and continues with a new index that has only the open ones.
  *
  * <pre>
- *   int64 producerId │ int64 firstOffset │ int64 markerOffset, or -1 if it is open
+ *   the log   │ ··· 256 aborts ··· │ ··· 256 aborts ··· │ ··· 17 aborts
+ *                  a snapshot           a snapshot          the index
  * </pre>
  *
  * <p><b>Invariant:</b> an aborted transaction is reported only while the log has its marker. A consumer skips the records of the
- * producer until it reads that marker, so without it, it would skip committed ones, too. Compaction removes markers, and an old
- * snapshot does not show that; therefore the log itself is checked. Loop thread only.
+ * producer until it reads that marker, so without it, it would skip committed ones, too. Compaction removes markers, and after a
+ * crash a file may not show that; therefore the log itself is checked. Loop thread only.
  */
-final class IsolationState extends TransactionalLogState {
-    private static final int BYTES_PER_TRANSACTION = 3 * Long.BYTES;
+final class IsolationState implements DerivedState {
+    static final int ABORTS_PER_SNAPSHOT = 256;
+
     private static final int RECENT_OFFSETS = 10_000;
 
-    private final Supplier<Optional<PartitionLog>> log;
+    private final Storage storage;
+    private final String directory;
+    /** Earlier indexes, by the offset at which each one ends. They know the last stable offset until that one is replicated. */
+    private final NavigableMap<Long, TransactionIndex> replaced = new TreeMap<>();
     private TransactionIndex index = new TransactionIndex();
-    private long replicatedBelow;            // assumed during a replay, so that the index need not hold all that it reads
+    private int abortMarkers;                // that the index has received
+    private long replicatedBelow;            // assumed during a replay, so that the indexes need not hold all that it reads
+    private SegmentLookup segments;          // this and the files are null until the log is open
+    private AbortFiles files;
 
-    /** @param log is empty while the log is being opened */
-    IsolationState(Storage storage, String directory, Supplier<Optional<PartitionLog>> log) {
-        super(storage, directory, ".aborted");
-        this.log = log;
+    IsolationState(Storage storage, String directory) {
+        this.storage = storage;
+        this.directory = directory;
     }
 
     @Override
-    protected void written(BatchHeader batch) {
-        index.appended(batch.producerId(), batch.baseOffset());
+    public Set<String> fileSuffixes() {
+        return Set.of(AbortFile.SUFFIX);
+    }
+
+    // --- starts and truncations
+
+    @Override
+    public void opened(List<Segment> all) {
+        segments = new SegmentLookup(all);
+        files = new AbortFiles(storage, directory, segments);
+        files.deleteOldVersion();
     }
 
     @Override
-    public void transactionEnded(BatchHeader batch, TransactionMarker marker) {
-        index.ended(batch.producerId(), batch.baseOffset(), marker.isCommit());
-        if (batch.baseOffset() < replicatedBelow) {
-            index.lastStableOffset(batch.nextOffset());        // harmless if wrong: a lost marker is written again
+    public void truncatedTo(long endOffset) {
+        replaced.clear();
+        index = new TransactionIndex();
+        abortMarkers = 0;
+        if (files != null) {
+            files.truncatedTo(endOffset);
         }
     }
 
     @Override
     public long savedUpTo(long logEndOffset) {
         replicatedBelow = logEndOffset - RECENT_OFFSETS;
-        return super.savedUpTo(logEndOffset);
+        var start = files.rewind();
+        index = start.open().restore();
+        return start.offset();
     }
 
     @Override
+    public void caughtUp() {
+        replicatedBelow = 0;
+        rolled(segments.baseOffset(segments.count() - 1));     // the replay does not show segments without batches
+    }
+
+    // --- following the log
+
+    @Override
+    public void appended(BatchHeader batch, long segmentBaseOffset, int position) {
+        if (position == 0) {
+            rolled(segmentBaseOffset);                         // a replay does not call it
+        }
+        if (batch.isTransactional() && !batch.isControl()) {
+            index.appended(batch.producerId(), batch.baseOffset());
+        }
+    }
+
+    @Override
+    public void transactionEnded(BatchHeader batch, TransactionMarker marker) {
+        index.ended(batch.producerId(), batch.baseOffset(), marker.isCommit());
+        if (!marker.isCommit() && ++abortMarkers == ABORTS_PER_SNAPSHOT) {
+            saveAborted(batch.nextOffset());
+        }
+        if (batch.baseOffset() < replicatedBelow) {
+            firstUnstableOffset(batch.nextOffset());           // harmless if wrong: a lost marker is written again
+        }
+    }
+
+    @Override
+    public void rolled(long newBaseOffset) {
+        if (newBaseOffset > files.currentBaseOffset()) {
+            saveAborted(newBaseOffset);
+            files.rollTo(newBaseOffset, open());
+        }
+    }
+
+    @Override
+    public void compacted(long segmentBaseOffset) {
+        files.compacted(segmentBaseOffset);
+    }
+
+    private void saveAborted(long endOffset) {
+        var aborted = index.aborted(0, Long.MAX_VALUE).stream()
+                .sorted(Comparator.comparingLong(TransactionRange::markerOffset)).toList();
+        if (!aborted.isEmpty()) {
+            files.add(new IndexSnapshot(aborted));
+            replaced.put(endOffset, index);
+            index = open().restore();
+        }
+        abortMarkers = 0;
+    }
+
+    private IndexSnapshot open() {
+        return new IndexSnapshot(index.open().entrySet().stream().sorted(Map.Entry.comparingByValue())
+                .map(each -> new TransactionRange(each.getKey(), each.getValue(), IndexSnapshot.OPEN)).toList());
+    }
+
+    // --- what consumers may read
+
+    @Override
     public OptionalLong firstUnstableOffset(long highWatermark) {
-        return OptionalLong.of(index.lastStableOffset(highWatermark));
+        while (!replaced.isEmpty() && replaced.firstKey() <= highWatermark) {
+            replaced.pollFirstEntry();
+        }
+        var responsible = replaced.isEmpty() ? index : replaced.firstEntry().getValue();
+        return OptionalLong.of(responsible.lastStableOffset(highWatermark));
     }
 
     @Override
     public List<AbortedTransaction> abortedBetween(long from, long to) {
-        return aborted(from, to).filter(this::hasMarker)
-                .map(range -> new AbortedTransaction(range.producerId(), range.firstOffset())).toList();
+        try {
+            return aborted(from, to);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns the aborted transactions in a response that has {@code bytes} of the log between these offsets. */
-    Stream<TransactionRange> abortedIn(long from, long to, int bytes) {
-        return aborted(from, to).takeWhile(range -> isWithin(from, bytes, range.firstOffset())).filter(this::hasMarker);
+    List<AbortedTransaction> abortedIn(long from, long to, int bytes) throws IOException {
+        var mayHaveAny = abortMarkers > 0 || files.mayOverlap(from, to);
+        return mayHaveAny ? aborted(from, segments.endOfResponse(from, to, bytes)) : List.of();
     }
 
-    private Stream<TransactionRange> aborted(long from, long to) {
-        return index.aborted(from, to).stream().sorted(Comparator.comparingLong(TransactionRange::firstOffset));
+    private List<AbortedTransaction> aborted(long from, long to) throws IOException {
+        var found = new ArrayList<AbortedTransaction>();
+        files.forEachSnapshot(from, to, snapshot -> addTo(found, snapshot.restore().aborted(from, to)));
+        addTo(found, index.aborted(from, to));
+        found.sort(Comparator.comparingLong(AbortedTransaction::firstOffset));
+        return found;
     }
 
-    /** A response ends with its segment at the latest. */
-    private boolean isWithin(long from, int bytes, long offset) {
-        var segment = segmentOf(from);
-        try {
-            return offset <= from
-                    || offset < segment.nextOffset() && segment.positionOf(offset) - segment.positionOf(from) < bytes;
-        } catch (IOException e) {
-            return true;                                       // one transaction too many does no harm
-        }
-    }
-
-    private boolean hasMarker(TransactionRange range) {
-        var segment = segmentOf(range.markerOffset());
-        var bytes = ByteBuffer.allocate(BatchFormat.HEADER_BYTES);
-        try {
-            var position = segment.positionOf(range.markerOffset());
-            if (position != Segment.NONE) {
-                segment.file().read(bytes, position);
+    private void addTo(List<AbortedTransaction> found, List<TransactionRange> ranges) throws IOException {
+        for (var range : ranges) {
+            if (segments.hasBatchAt(range.markerOffset())) {
+                found.add(new AbortedTransaction(range.producerId(), range.firstOffset()));
             }
-        } catch (IOException e) {
-            return true;                                       // nobody can read past this place either
         }
-        var found = BatchHeader.read(bytes, 0);
-        return found.baseOffset() == range.markerOffset() && found.recordCount() > 0;
-    }
-
-    private Segment segmentOf(long offset) {
-        var segments = log.get().orElseThrow().segments();
-        var at = segments.size() - 1;
-        while (at > 0 && segments.get(at - 1).nextOffset() > offset) {
-            at--;
-        }
-        return segments.get(at);
-    }
-
-    /** Also forgets the transactions that retention and compaction have removed. */
-    @Override
-    protected ByteBuffer snapshot() {
-        var all = aborted(0, Long.MAX_VALUE).toList();
-        var kept = all.stream().filter(this::isInLog).toList();
-        var open = index.open().entrySet().stream().sorted(Map.Entry.comparingByValue())
-                .map(each -> new TransactionRange(each.getKey(), each.getValue(), IndexSnapshot.OPEN)).toList();
-        var out = ByteBuffer.allocate((kept.size() + open.size()) * BYTES_PER_TRANSACTION);
-        Stream.concat(kept.stream(), open.stream())
-                .forEach(range -> out.putLong(range.producerId()).putLong(range.firstOffset()).putLong(range.markerOffset()));
-        out.flip();
-        if (kept.size() < all.size()) {
-            restore(out.duplicate());
-        }
-        return out;
-    }
-
-    private boolean isInLog(TransactionRange range) {
-        return log.get().map(known -> known.settings().compacted() ? hasMarker(range)
-                : range.markerOffset() >= known.segments().get(0).baseOffset()).orElse(true);
-    }
-
-    @Override
-    protected void restore(ByteBuffer in) {
-        var ranges = new ArrayList<TransactionRange>();
-        while (in.hasRemaining()) {
-            ranges.add(new TransactionRange(in.getLong(), in.getLong(), in.getLong()));
-        }
-        index = new IndexSnapshot(ranges).restore();
     }
 }

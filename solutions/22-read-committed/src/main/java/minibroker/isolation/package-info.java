@@ -3,7 +3,8 @@
  *
  * <pre>
  *   batches and markers ──▶ IsolationState ──▶ TransactionIndex ──▶ last stable offset ──▶ Fetch, ListOffsets, compaction
- *                           snapshots                  └──▶ aborted transactions ──▶ ReadCommitted ──▶ Fetch response
+ *                                 │                    └──▶ the latest aborted transactions ──┐
+ *                                 └──▶ AbortFiles ────────▶ all earlier ones ─────────────────┴─▶ ReadCommitted ──▶ Fetch
  * </pre>
  *
  * <p>The broker does not remove aborted records from a response, because the kernel copies them from the file to the socket. It

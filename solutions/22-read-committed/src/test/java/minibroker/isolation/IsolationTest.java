@@ -2,15 +2,11 @@ package minibroker.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import minibroker.log.AbortedTransaction;
 import minibroker.simulator.SeededRuns;
 import minibroker.simulator.Simulation;
@@ -25,7 +21,7 @@ class IsolationTest {
     @DisplayName("shows exactly what is committed, through kills, truncations and compactions")
     void showsWhatIsCommitted() {
         SeededRuns.of("solutions/22-read-committed", IsolationTest.class).check(10, run -> {
-            var log = new TransactionalLog(run.simulation());
+            var log = TransactionalLog.compacted(run.simulation());
             var open = new ArrayList<Written>();
             var committed = new ArrayList<Written>();
             for (int step = 0; step < 200; step++) {
@@ -68,7 +64,7 @@ class IsolationTest {
     @Test
     @DisplayName("holds back a transaction until its marker is replicated")
     void waitsForTheMarker() {
-        var log = new TransactionalLog(new Simulation(1));
+        var log = TransactionalLog.compacted(new Simulation(1));
         log.write(1, 0);
         log.replicate();
         log.end(1, true);
@@ -81,7 +77,7 @@ class IsolationTest {
     @DisplayName("forgets an aborted transaction when compaction has removed its records, and later its marker")
     void forgets() {
         var simulation = new Simulation(1);
-        var log = new TransactionalLog(simulation);
+        var log = TransactionalLog.compacted(simulation);
         log.write(1, 0);
         log.end(1, false);
         assertThat(log.aborted()).containsExactly(new AbortedTransaction(1, 0));
@@ -96,28 +92,17 @@ class IsolationTest {
     }
 
     @Test
-    @DisplayName("is read from its start if it has no snapshots, and has them afterwards")
-    void withoutSnapshots() {
-        var log = new TransactionalLog(new Simulation(1));
-        IntStream.range(0, 30).forEach(key -> log.write(key % 2, key));
-        log.end(1, false);
-        var before = log.snapshots();
-        log.deleteSnapshots();
-        log.killAndStart();
-
-        assertThat(log.aborted()).containsExactly(new AbortedTransaction(1, 1));
-        assertThat(log.snapshots()).isNotEmpty().isEqualTo(before);
-    }
-
-    @Test
-    @DisplayName("keeps the format of its snapshots")
-    void format() {
-        var sample = ByteBuffer.wrap(HexFormat.of().parseHex("0000000000000007" + "0000000000000002" + "0000000000000005"
-                + "0000000000000008" + "0000000000000004" + "ffffffffffffffff"));
-        var state = new IsolationState(null, "readings-0", Optional::empty);
-        state.restore(sample.duplicate());
-        assertThat(state.firstUnstableOffset(5)).hasValue(2);
-        assertThat(state.firstUnstableOffset(6)).hasValue(4);
-        assertThat(state.snapshot()).isEqualTo(sample);
+    @DisplayName("holds back a committed transaction also if many aborts follow its marker before that is replicated")
+    void waitsAcrossSnapshots() {
+        var log = TransactionalLog.withSegmentsOf(1 << 20, new Simulation(1));
+        log.write(1, 0);
+        log.replicate();
+        log.end(1, true);
+        log.abortMany(2, 3 * IsolationState.ABORTS_PER_SNAPSHOT);
+        assertThat(log.offsets().lastStableOffset()).isZero();
+        log.replicateUpTo(1_001);
+        assertThat(log.offsets().lastStableOffset()).isEqualTo(1_000);
+        log.replicate();
+        assertThat(log.offsets().lastStableOffset()).isEqualTo(log.offsets().logEndOffset());
     }
 }
