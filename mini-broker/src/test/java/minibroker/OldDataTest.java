@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +44,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The archives in {@code old-data} are data directories that brokers of the commits 4ae6f3a and 87c3dfb have written for Kafka's
  * clients: topics of which one was deleted, changed settings, idempotent producers, all codecs, and the offsets of a group (only
  * 87c3dfb). The first broker was stopped, started and killed, the second one was stopped, and the cluster was killed.
+ *
+ * <p>The archives {@code a9ecf20b} (version 2) and {@code version-3} have the same transactions in "alarms" and in the compacted
+ * "states": 20 short ones, of which every second was aborted, an aborted one over several segments, and an open one of "west".
  */
 @DisplayName("A data directory of an older version")
 class OldDataTest {
@@ -116,6 +120,51 @@ class OldDataTest {
                 assertThat(consumer.endOffsets(List.of(partition))).containsEntry(partition, 22L);
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a9ecf20b", "version-3"})
+    @DisplayName("keeps its open transaction, and has each aborted one in one file")
+    void keepsTransactions(String archive) throws IOException {
+        var simulation = new Simulation(1);
+        var node = nodeWith(archive, "", simulation);
+        assertThat(start(node, 1, ALONE, simulation)).isTrue();
+        var broker = ready.get();
+        var log = broker.partitions().find(broker.image().partition("alarms", 0).orElseThrow()).orElseThrow().log();
+        assertThat(log.offsets().lastStableOffset()).isEqualTo(36);
+        assertThat(log.abortedBetween(0, Long.MAX_VALUE)).hasSize(11).doesNotHaveDuplicates();
+        assertThat(node.disk().list("alarms-0")).noneMatch(name -> name.endsWith(".aborted"));
+        assertThat(text(node, "meta.properties")).startsWith("version=3\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a9ecf20b", "version-3"})
+    @DisplayName("still hides its aborted records from a consumer")
+    void hidesAborted(String archive, @TempDir Path folder) throws Exception {
+        unpack(archive, "", new DirectoryStorage(folder));
+        var config = BrokerConfig.of(Map.of("node.id", "1", "listeners", "PLAINTEXT://127.0.0.1:0",
+                "log.dirs", folder.toString(), "transaction.state.log.num.partitions", "1"));
+        try (var broker = EmbeddedBroker.start(config)) {
+            var settings = Map.<String, Object>of("bootstrap.servers", "127.0.0.1:" + broker.port(), "transactional.id", "west",
+                    "isolation.level", "read_committed", "auto.offset.reset", "earliest", "fetch.max.wait.ms", 10);
+            try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+                    var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+                producer.initTransactions();                   // aborts the open transaction
+                var committed = IntStream.range(0, 10).mapToObj(i -> "committed " + 2 * i).toList();
+                assertThat(readUpTo(46, new TopicPartition("alarms", 0), consumer)).isEqualTo(committed);
+                assertThat(readUpTo(46, new TopicPartition("states", 0), consumer)).isEqualTo(committed);
+            }
+        }
+    }
+
+    private static List<String> readUpTo(long endOffset, TopicPartition partition, KafkaConsumer<String, String> consumer) {
+        consumer.assign(List.of(partition));
+        var values = new ArrayList<String>();
+        for (int polls = 0; polls < PATIENCE_MS / 50 && consumer.position(partition) < endOffset; polls++) {
+            consumer.poll(Duration.ofMillis(50)).forEach(record -> values.add(record.value()));
+        }
+        assertThat(consumer.position(partition)).isEqualTo(endOffset);
+        return values;
     }
 
     @ParameterizedTest
