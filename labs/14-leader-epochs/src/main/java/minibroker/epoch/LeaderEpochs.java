@@ -23,7 +23,7 @@ public final class LeaderEpochs {
     /**
      * A batch in the log. The leader of one epoch has written all of its records.
      *
-     * @param lastOffset inclusive. The comparison of two logs does not need it
+     * @param lastOffset inclusive. Nobody but the compaction of the log needs it
      */
     public record Batch(int epoch, long baseOffset, long lastOffset) {}
 

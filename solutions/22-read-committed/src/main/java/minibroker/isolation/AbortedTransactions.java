@@ -5,9 +5,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The aborted transactions in a part of one log. A consumer gets those that overlap its response, and skips their records.
+ * The aborted transactions of one log. A consumer gets those that overlap its response, and skips their records.
  *
- * <p>The broker has the latest ones in memory, and restores older ones from a file when a consumer needs them.
+ * <p>They are all in memory. Kafka's {@code TransactionIndex} has them in a file for each segment.
  */
 final class AbortedTransactions {
     private final NavigableMap<Long, TransactionRange> byOffset = new TreeMap<>();

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * What a broker saves of a {@link TransactionIndex}, so that it need not keep all of it in memory, or read old segments.
+ * What a broker saves of a {@link TransactionIndex}, so that it need not read the older segments when it starts.
  *
  * @param transactions the aborted and the open ones, in any order; the list may be immutable
  */
