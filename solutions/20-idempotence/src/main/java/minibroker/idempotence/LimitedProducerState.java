@@ -122,9 +122,12 @@ final class LimitedProducerState implements DerivedState {
         }
     }
 
+    /** Leaves out expired producers. The state forgets them only at its next idempotent batch, which may never come. */
     @Override
     public LongStream neededBatches() {
-        return state.neededBatches();
+        var oldest = shared.clock().wallMs() - shared.expirationMs().getAsLong();
+        return producers().filter(entry -> entry.lastTimestampMs() > oldest || shared.limit().isActive(entry, oldest, oldest))
+                .mapToLong(ProducerEntry::neededBatch);
     }
 
     // ---- snapshots ----

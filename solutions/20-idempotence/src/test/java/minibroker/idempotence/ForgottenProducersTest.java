@@ -119,6 +119,18 @@ class ForgottenProducersTest {
     }
 
     @Test
+    @DisplayName("compaction need not keep the last batch of an expired producer, also if no other producer has written since")
+    void expiredForCompaction() {
+        broker.send("orders", LIVE, 0);
+        broker.sendInTransaction("orders", 8, 0);
+        assertThat(broker.neededBatches("orders")).containsExactlyInAnyOrder(0L, 1L);
+
+        simulation.runFor(DAY_MS);
+
+        assertThat(broker.neededBatches("orders")).containsExactly(1L);
+    }
+
+    @Test
     @DisplayName("only the last three snapshots are kept, and a truncation before them still finds the producers")
     void snapshots() {
         broker = broker("other", SMALL_SEGMENTS);

@@ -125,6 +125,10 @@ final class SeveralLogs {
         return producers.of(partition(topic)).stream().map(KnownProducers.Producer::id).sorted().toList();
     }
 
+    List<Long> neededBatches(String topic) {
+        return logs.get(topic).neededBatches().boxed().toList();
+    }
+
     List<String> files(String topic, String suffix) {
         return onDisk(() -> node.env().storage().list(topic + "-0")).stream().filter(name -> name.endsWith(suffix)).toList();
     }
