@@ -192,7 +192,7 @@ class GatewayCheck {
 
     @Test
     @DisplayName("a reading that can never be sent does not hold back the others")
-    @Review
+    @Must("keep")
     void goesOnAfterTooLarge() throws Exception {
         var gateway = gateway();
         var producer = refusingTooLarge();
