@@ -3,6 +3,8 @@ package minibroker.epoch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.List;
 import minibroker.epoch.LeaderEpochs.Batch;
 import minibroker.epoch.LeaderEpochs.EpochEnd;
@@ -76,6 +78,17 @@ class LeaderEpochStateTest {
             assertThat(each.epochs().firstBatches()).extracting(Batch::baseOffset).containsExactly(0L, 10L, 30L, 70L);
             assertThat(each.earliestEpochs().firstBatches()).extracting(Batch::baseOffset).containsExactly(0L, 10L, 30L, 55L);
         }
+    }
+
+    @Test
+    @DisplayName("are read from a snapshot with a gap, as a data directory of version 3 has it")
+    void storedGap() {
+        snapshots.save(75, ByteBuffer.wrap(HexFormat.of().parseHex("00000001" + "0000000000000000" + "0000000000000004"
+                + "00000006" + "0000000000000046" + "000000000000004a" + "80000000" + "0000000000000046" + "0000000000000037")));
+        var restarted = new LeaderEpochState(snapshots);
+        restarted.savedUpTo(75);
+        assertThat(restarted.epochs().firstBatches()).containsExactly(new Batch(1, 0, 4), new Batch(6, 70, 74));
+        assertThat(restarted.earliestEpochs().firstBatches()).extracting(Batch::baseOffset).containsExactly(0L, 55L);
     }
 
     @Test

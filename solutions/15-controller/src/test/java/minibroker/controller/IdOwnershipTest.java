@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 import minibroker.metadata.Endpoint;
 import minibroker.metadata.MetadataImage;
+import minibroker.metadata.MetadataRecord.ConfigRecord;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.metadata.MetadataRecord.RegisterBrokerRecord;
+import minibroker.metadata.MetadataRecord.ResourceKind;
 import minibroker.metadata.MetadataRecord.TopicRecord;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.DisplayName;
@@ -33,6 +35,15 @@ class IdOwnershipTest {
         assertThat(partition().isr()).containsExactly(1, 2);
         assertThat(original(THERE).refusal(image)).isEmpty();
         assertThat(emptyDisk(THERE, false).claim(image)).isEmpty();
+    }
+
+    @Test
+    @DisplayName("belongs to the directory that the metadata of version 3 names")
+    void storedOwner() {
+        image = image.with(new ConfigRecord(ResourceKind.BROKER, "directories", "1", "new"));
+
+        assertThat(emptyDisk(THERE, false).refusal(image)).isEmpty();
+        assertThat(original(THERE).refusal(image)).isPresent();
     }
 
     @Test
