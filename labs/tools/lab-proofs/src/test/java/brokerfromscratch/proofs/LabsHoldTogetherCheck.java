@@ -23,7 +23,8 @@ class LabsHoldTogetherCheck {
         if (Boolean.getBoolean("long")) {                          // mvn verify -Plong
             lab("author", "verify");
         } else {
-            lab("author", "verify", "--build");
+            lab("author", "verify", "--texts");
+            lab("author", "verify", "--build", "00", "02", "07");  // a lab with two editions, and the two examples
         }
     }
 
