@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no signals, so a debugger pauses a broker there")
 @DisplayName("A pause on a system with signals")
 class PauseCheck {
     private static final List<String> WAITS = List.of("sleep", "600");
