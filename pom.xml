@@ -41,6 +41,7 @@
     <module>solutions/24-stream-engine</module>
     <module>solutions/25-exactly-once</module>
     <module>solutions/26-kubernetes</module>
+    <module>solutions/28-operations</module>
     <module>mini-broker</module>
     <module>labs/tools/broker-processes</module>
     <module>labs/tools/zookeeper-server</module>
@@ -218,6 +219,11 @@
       <dependency>
         <groupId>brokerfromscratch</groupId>
         <artifactId>solution-26-kubernetes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>solution-28-operations</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -41,6 +41,10 @@
       <artifactId>solution-22-read-committed</artifactId>
     </dependency>
     <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-28-operations</artifactId>
+    </dependency>
+    <dependency>
       <!-- for `java -jar`; a project that embeds the broker has a logger of its own -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
