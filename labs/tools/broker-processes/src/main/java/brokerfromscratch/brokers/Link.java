@@ -1,0 +1,204 @@
+package brokerfromscratch.brokers;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * A piece of network between clients and one broker, which can be watched, delayed and cut. Both ends are on loopback.
+ *
+ * <pre>
+ *   client ──▶ port() ══ delay ══▶ the broker's port
+ * </pre>
+ *
+ * A client stays on the link only if the broker advertises {@link #port()} in place of its own.
+ */
+public final class Link implements AutoCloseable {
+    private static final int CHUNK_BYTES = 64 * 1024;
+    private static final int MAX_CHUNKS_IN_FLIGHT = 256;
+
+    /** Sees the bytes of one connection before they are passed on. Each direction has a thread of its own. */
+    public interface Tap {
+        Tap NONE = new Tap() { };
+
+        default void fromClient(byte[] bytes) {
+        }
+
+        default void fromBroker(byte[] bytes) {
+        }
+
+        /** Notes that the broker has closed the connection before the client did. */
+        default void closedByBroker() {
+        }
+    }
+
+    /** Bytes on their way. An empty chunk is the end of the stream. */
+    private record Chunk(long dueNanos, byte[] bytes) {
+    }
+
+    private interface Work {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private final ServerSocket entrance;
+    private final int brokerPort;
+    private final Supplier<Tap> taps;
+    private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+    private volatile long delayNanos;
+    private boolean cut;
+
+    /** Opens a link from {@code port}, or from a free port if that is 0. {@code taps} is asked once for each connection. */
+    public Link(int port, int brokerPort, Supplier<Tap> taps) {
+        this.brokerPort = brokerPort;
+        this.taps = taps;
+        try {
+            entrance = new ServerSocket(port, 128, InetAddress.getByName("127.0.0.1"));
+        } catch (IOException e) {
+            throw new UncheckedIOException("The link cannot listen on port " + port, e);
+        }
+        inBackground(() -> {
+            while (!entrance.isClosed()) {
+                var client = entrance.accept();
+                inBackground(() -> connect(client));
+            }
+        });
+    }
+
+    public int port() {
+        return entrance.getLocalPort();
+    }
+
+    /** Delays all bytes by this time in each direction, so a round trip takes twice as long. */
+    public void delay(Duration oneWay) {
+        delayNanos = oneWay.toNanos();
+    }
+
+    /** Lets nothing pass until {@link #heal()}. As with a broken cable, no connection is closed, and both sides just wait. */
+    public synchronized void cut() {
+        cut = true;
+    }
+
+    public synchronized void heal() {
+        cut = false;
+        notifyAll();
+    }
+
+    @Override
+    public void close() {
+        closeQuietly(entrance);
+        sockets.forEach(this::drop);
+        heal();
+    }
+
+    private void connect(Socket client) throws IOException {
+        sockets.add(client);
+        Socket broker;
+        try {
+            broker = new Socket(entrance.getInetAddress(), brokerPort);
+        } catch (IOException brokerIsDown) {
+            drop(client);
+            return;
+        }
+        sockets.add(broker);
+        if (entrance.isClosed()) {
+            close();
+        }
+        var tap = taps.get();
+        carry(client, broker, tap, true);
+        carry(broker, client, tap, false);
+    }
+
+    private void carry(Socket from, Socket to, Tap tap, boolean fromClient) {
+        var inFlight = new LinkedBlockingQueue<Chunk>(MAX_CHUNKS_IN_FLIGHT);
+        inBackground(() -> deliver(inFlight, from, to));
+        inBackground(() -> {
+            var buffer = new byte[CHUNK_BYTES];
+            for (int count = read(from, buffer); count > 0; count = read(from, buffer)) {
+                var bytes = Arrays.copyOf(buffer, count);
+                if (fromClient) {
+                    tap.fromClient(bytes);
+                } else {
+                    tap.fromBroker(bytes);
+                }
+                inFlight.put(new Chunk(System.nanoTime() + delayNanos, bytes));
+            }
+            if (!fromClient && !from.isClosed()) {
+                tap.closedByBroker();
+            }
+            inFlight.put(new Chunk(System.nanoTime() + delayNanos, new byte[0]));
+        });
+    }
+
+    /** Takes all chunks up to the end of the stream, also after a failure, so that the reader never waits for room for ever. */
+    private void deliver(BlockingQueue<Chunk> inFlight, Socket from, Socket to) throws InterruptedException {
+        Chunk chunk;
+        do {
+            chunk = inFlight.take();
+            TimeUnit.NANOSECONDS.sleep(chunk.dueNanos() - System.nanoTime());
+            waitWhileCut();
+            if (chunk.bytes().length == 0 || !write(to, chunk.bytes())) {
+                drop(from);
+                drop(to);
+            }
+        } while (chunk.bytes().length > 0);
+    }
+
+    private synchronized void waitWhileCut() throws InterruptedException {
+        while (cut) {
+            wait();
+        }
+    }
+
+    private static int read(Socket socket, byte[] buffer) {
+        try {
+            return socket.getInputStream().read(buffer);
+        } catch (IOException closed) {
+            return -1;
+        }
+    }
+
+    private static boolean write(Socket socket, byte[] bytes) {
+        try {
+            socket.setTcpNoDelay(true);
+            socket.getOutputStream().write(bytes);
+            return true;
+        } catch (IOException closed) {
+            return false;
+        }
+    }
+
+    private void drop(Socket socket) {
+        sockets.remove(socket);
+        closeQuietly(socket);
+    }
+
+    private static void closeQuietly(AutoCloseable socket) {
+        try {
+            socket.close();
+        } catch (Exception alreadyClosed) {
+            // nothing is left to release
+        }
+    }
+
+    private static void inBackground(Work work) {
+        var thread = new Thread(() -> {
+            try {
+                work.run();
+            } catch (IOException | InterruptedException linkIsClosed) {
+                // the thread ends with its link
+            }
+        }, "link");
+        thread.setDaemon(true);
+        thread.start();
+    }
+}
