@@ -35,12 +35,35 @@ public final class DirectoryStorage implements Storage {
 
     /** Uses the directory {@code root}, and creates it if it does not exist. */
     public DirectoryStorage(Path root) throws IOException {
+        this(root, true);
+    }
+
+    private DirectoryStorage(Path root, boolean create) throws IOException {
+        if (create) {
+            createRoot(root);
+        }
+        this.root = withoutLinks(root.toAbsolutePath());
+    }
+
+    /** Uses the directory {@code root}, but does not create it, because it may be missing only until its disk is mounted. */
+    public static DirectoryStorage at(Path root) throws IOException {
+        return new DirectoryStorage(root, false);
+    }
+
+    private static void createRoot(Path root) throws IOException {
         try {
             Files.createDirectories(root);
         } catch (FileSystemException e) {
             throw new IOException(root + " is no directory, and none can be made there: " + e, e);
         }
-        this.root = root.toRealPath();
+    }
+
+    /** Returns the real path, or the one that the directory will have when it exists. */
+    private static Path withoutLinks(Path path) throws IOException {
+        if (Files.exists(path)) {
+            return path.toRealPath();
+        }
+        return path.getParent() == null ? path : withoutLinks(path.getParent()).resolve(path.getFileName()).normalize();
     }
 
     @Override
@@ -67,7 +90,13 @@ public final class DirectoryStorage implements Storage {
 
     @Override
     public void createDirectory(String name) throws IOException {
-        Files.createDirectories(resolveToChange(name));
+        if (name.isEmpty()) {
+            createRoot(resolveToChange(name));
+        } else if (Files.isDirectory(root)) {
+            Files.createDirectories(resolveToChange(name));
+        } else {
+            throw new NoSuchFileException(root.toString());      // a new one would be in the way when the old one is put back
+        }
     }
 
     @Override

@@ -7,7 +7,12 @@ import java.util.random.RandomGenerator;
  * ones, a seed decides every message, crash and torn write.
  *
  * @param random    random numbers, also for ids; seeded in a simulation
- * @param storage   one data directory
+ * @param storage   one data directory; of several, the one with the metadata
  * @param worker    for slow disk work
  */
-public record Environment(Clock clock, RandomGenerator random, Storage storage, Transport transport, Worker worker) {}
+public record Environment(Clock clock, RandomGenerator random, Storage storage, Transport transport, Worker worker) {
+    /** Returns the same environment with another data directory. */
+    public Environment with(Storage other) {
+        return new Environment(clock, random, other, transport, worker);
+    }
+}

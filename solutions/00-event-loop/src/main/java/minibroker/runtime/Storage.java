@@ -22,7 +22,7 @@ public interface Storage {
     /** Returns the names (not paths) of files and directories directly in {@code directory}, sorted. {@code ""} is the root. */
     List<String> list(String directory) throws IOException;
 
-    /** Creates a directory and its parents; does nothing if it exists. */
+    /** Creates a directory and its parents; does nothing if it exists. {@code ""} is the root. */
     void createDirectory(String name) throws IOException;
 
     /** Deletes a file, or a directory with its contents; does nothing if there is none. Open files stay readable. */

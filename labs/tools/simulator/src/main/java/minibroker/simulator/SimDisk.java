@@ -36,6 +36,7 @@ public final class SimDisk implements Storage {
     private long capacityBytes = 1L << 40;
     private long usedBytes;
     private boolean failNextForce;
+    private boolean broken;
     private int mostOpenFiles = Integer.MAX_VALUE;
     private int openFiles;
     private boolean renamesOpenFiles;
@@ -108,6 +109,11 @@ public final class SimDisk implements Storage {
         failNextForce = true;
     }
 
+    /** Makes every change fail with "Input/output error", or work again. What is on the disk stays, and can be read. */
+    public void broken(boolean isBroken) {
+        broken = isBroken;
+    }
+
     /** Limits the number of open files. Opening another one fails with "Too many open files". */
     public void mostOpenFiles(int most) {
         mostOpenFiles = most;
@@ -172,6 +178,9 @@ public final class SimDisk implements Storage {
     @Override
     public void createDirectory(String name) throws IOException {
         checkPower();
+        if (name.isEmpty()) {
+            return;
+        }
         var slash = name.lastIndexOf('/');
         if (slash > 0) {
             createDirectory(name.substring(0, slash));
@@ -279,7 +288,7 @@ public final class SimDisk implements Storage {
         usedBytes += count;
     }
 
-    void truncate(String file, FileContent content, int newSize) {
+    void truncate(String file, FileContent content, int newSize) throws IOException {
         beforeChange("truncate", file, newSize);
         usedBytes -= content.size() - newSize;
         content.truncate(newSize);
@@ -401,11 +410,14 @@ public final class SimDisk implements Storage {
         return bytes;
     }
 
-    private void beforeChange(String kind, String what, long amount) {
+    private void beforeChange(String kind, String what, long amount) throws IOException {
         beforeChange(kind, what, amount, 0);
     }
 
-    private void beforeChange(String kind, String what, long amount, long crc) {
+    private void beforeChange(String kind, String what, long amount, long crc) throws IOException {
+        if (broken) {
+            throw new IOException("Input/output error: " + what + " on the " + location());
+        }
         if (operationsToCrash > 0 && --operationsToCrash == 0) {
             trace.add(name, "crash", kind + " " + what, amount, crc);
             crash.run();

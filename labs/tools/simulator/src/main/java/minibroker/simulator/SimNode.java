@@ -4,6 +4,8 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import minibroker.runtime.Environment;
@@ -20,6 +22,7 @@ public final class SimNode {
     private final SplittableRandom random;
     private final SimClock clock;
     private final SimDisk disk;
+    private final List<SimDisk> disks = new ArrayList<>();          // the first one, too
     private SimProcess process;          // null if the node is switched off
 
     SimNode(Simulation simulation, String name, int number, SplittableRandom random) {
@@ -29,6 +32,7 @@ public final class SimNode {
         this.random = random;
         this.clock = new SimClock(simulation);
         this.disk = new SimDisk(name, random.split(), simulation.trace());
+        this.disks.add(disk);
     }
 
     private static InetAddress addressOf(String name, int number) {
@@ -45,6 +49,17 @@ public final class SimNode {
 
     public SimDisk disk() {
         return disk;
+    }
+
+    /** Gives this machine a further disk, which is killed and loses its power together with the others. */
+    public SimDisk addDisk() {
+        disks.add(new SimDisk(name + ", number " + (disks.size() + 1), random.split(), simulation.trace()));
+        return disks.get(disks.size() - 1);
+    }
+
+    /** Returns all disks, beginning with {@link #disk}. */
+    public List<SimDisk> disks() {
+        return List.copyOf(disks);
     }
 
     /** Returns the address under which other nodes reach {@code port} of this one. */
@@ -77,7 +92,7 @@ public final class SimNode {
             throw new IllegalStateException(name + " is already running");
         }
         simulation.trace().add(name, "boot", "", 0, 0);
-        disk.plugIn();
+        disks.forEach(SimDisk::plugIn);
         process = new SimProcess(simulation, this, clock, random.split());
         simulation.runOrFail(() -> running().perform(() -> starter.accept(this)));
     }
@@ -86,7 +101,7 @@ public final class SimNode {
     public void kill() {
         if (isUp()) {
             simulation.trace().add(name, "kill", "", 0, 0);
-            disk.kill();
+            disks.forEach(SimDisk::kill);
             simulation.network().processDied(end());
         }
     }
@@ -95,7 +110,7 @@ public final class SimNode {
     public void losePower() {
         if (isUp()) {
             simulation.trace().add(name, "power", "lost", 0, 0);
-            disk.losePower();
+            disks.forEach(SimDisk::losePower);
             simulation.network().powerFailed(end());
         }
     }
