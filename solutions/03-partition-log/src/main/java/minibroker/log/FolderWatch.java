@@ -30,7 +30,7 @@ final class FolderWatch {
     /**
      * Checks the next logs, and returns the milliseconds until the next call.
      *
-     * @throws UncheckedIOException nothing catches it, so it ends the event loop and with it the broker
+     * @throws UncheckedIOException it ends the event loop and with it the broker, unless the broker has other directories
      */
     long checkSome() {
         if (unchecked.isEmpty()) {

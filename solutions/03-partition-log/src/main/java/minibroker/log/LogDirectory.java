@@ -2,6 +2,7 @@ package minibroker.log;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,9 +40,9 @@ import org.slf4j.LoggerFactory;
  * <p>A start knows the topics only after it has read the metadata log, which is in the same directory. Therefore, the caller
  * opens one log after the other with {@link #create}, and then calls {@link #moveStraysAside} for all other directories.
  *
- * <p>The event-loop thread owns it. Kafka: {@code LogManager}, which can have several directories.
+ * <p>The event-loop thread owns it. Kafka: {@code LogManager}.
  */
-public final class LogDirectory {
+public final class LogDirectory implements Logs {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectory.class);
     private static final String LOCK = ".lock";
     private static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
@@ -152,6 +153,7 @@ public final class LogDirectory {
      *
      * @throws IOException if there is no room, or if the log accepts no appends because a force has failed
      */
+    @Override
     public void requireRoomFor(PartitionLog log, int bytes) throws IOException {
         log.truncateTo(log.offsets().logEndOffset());            // removes nothing, but throws if the log cannot be changed
         var probe = PartitionDirectory.of(storage(), log.partition().topicPartition()).name() + "/probe" + AtomicFile.TEMPORARY;
@@ -167,12 +169,22 @@ public final class LogDirectory {
         }
     }
 
-    /** Runs {@code event} on the event loop after {@code delayMs}, for example to try again after a disk error. */
+    @Override
+    public String locationOf(TopicIdPartition partition) {
+        return storage().location();
+    }
+
+    @Override
+    public List<LogDirectory> directories() {
+        return List.of(this);
+    }
+
+    @Override
     public void later(long delayMs, Runnable event) {
         background.in(delayMs, event);
     }
 
-    /** Returns the time of a clock that never jumps, in nanoseconds, to measure how long something takes. */
+    @Override
     public long nanos() {
         return env.clock().nanos();
     }
@@ -188,6 +200,7 @@ public final class LogDirectory {
      * Opens the log of a partition, and creates it if it does not exist. If its directory has the id of another topic, which was
      * deleted and created again, that directory is renamed first.
      */
+    @Override
     public PartitionLog create(TopicIdPartition partition, LogSettings logSettings) throws IOException {
         identity = identity.upgraded(storage());     // before this log gets files or gaps that an older release would misread
         return create(partition, logSettings, false);
@@ -252,6 +265,7 @@ public final class LogDirectory {
     }
 
     /** Returns the open log of this partition, but not the log of another topic with the same name. */
+    @Override
     public Optional<PartitionLog> log(TopicIdPartition partition) {
         return log(partition.topicPartition()).filter(log -> log.partition().equals(partition));
     }
@@ -275,6 +289,7 @@ public final class LogDirectory {
     }
 
     /** Deletes a log if it is open. Its name can be used again immediately, and its files are deleted later. */
+    @Override
     public void delete(TopicIdPartition partition) throws IOException {
         var log = log(partition);
         if (log.isPresent()) {
@@ -327,7 +342,14 @@ public final class LogDirectory {
 
     /** Starts the periodic tasks: retention, checkpoints and the {@link FolderWatch}. */
     public void startPeriodicTasks() {
-        watchFolders(new FolderWatch(storage(), logs.keySet()), FolderWatch.INTERVAL_MS);
+        startPeriodicTasks(deleted -> {
+            throw deleted;
+        });
+    }
+
+    /** Does the same, but calls {@code whenDeleted} in place of stopping the broker. */
+    public void startPeriodicTasks(Consumer<UncheckedIOException> whenDeleted) {
+        watchFolders(new FolderWatch(storage(), logs.keySet()), FolderWatch.INTERVAL_MS, whenDeleted);
         every("retention", Math.min(FIRST_RETENTION_CHECK_MS, settings.retentionCheckIntervalMs()),
                 settings.retentionCheckIntervalMs(), this::applyRetention);
         every("recovery points", settings.checkpointIntervalMs(), settings.checkpointIntervalMs(),
@@ -343,8 +365,14 @@ public final class LogDirectory {
         }));
     }
 
-    private void watchFolders(FolderWatch watch, long delayMs) {
-        periodicTasks.put("folders", background.in(delayMs, () -> watchFolders(watch, watch.checkSome())));
+    private void watchFolders(FolderWatch watch, long delayMs, Consumer<UncheckedIOException> whenDeleted) {
+        periodicTasks.put("folders", background.in(delayMs, () -> {
+            try {
+                watchFolders(watch, watch.checkSome(), whenDeleted);
+            } catch (UncheckedIOException e) {
+                whenDeleted.accept(e);
+            }
+        }));
     }
 
     private void applyRetention() {
@@ -379,10 +407,13 @@ public final class LogDirectory {
 
     /**
      * Closes all files and releases the directory, without writing anything. For a broker that was killed inside a JVM that goes
-     * on, so that the directory can be deleted, or used by another broker with a {@link Storage} of its own.
+     * on, so that the directory can be deleted, or used by another broker with a {@link Storage} of its own. Also for a
+     * directory that has failed.
      */
     public void abandon() throws IOException {
         periodicTasks.values().forEach(EventLoop.Timer::cancel);
+        logs.clear();                            // tells a compaction to end
+        filesOfLogs.clear();
         storage().abandon();                     // first, so that the worker writes nothing when the lock is gone
         lock.close();
     }

@@ -3,7 +3,6 @@ package minibroker.log;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
 import minibroker.runtime.Storage;
 import org.apache.kafka.common.Uuid;
@@ -72,7 +71,7 @@ record MetaProperties(int version, String clusterId, int nodeId, Uuid directoryI
         return identity;
     }
 
-    private static MetaProperties parse(Storage storage, String text) throws IOException {
+    static MetaProperties parse(Storage storage, String text) throws IOException {
         var values = new LinkedHashMap<String, String>();
         text.lines().filter(line -> line.contains("=") && !line.startsWith("#"))
                 .map(line -> line.split("=", 2))

@@ -4,18 +4,22 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import minibroker.log.LogDirectory;
+import minibroker.log.Logs;
 import minibroker.log.PartitionLog;
 import minibroker.metadata.LocalJournal;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.Responder;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsPartition;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsResult;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsTopic;
-import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.DescribeLogDirsRequest;
@@ -23,15 +27,16 @@ import org.apache.kafka.common.requests.DescribeLogDirsResponse;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * Handles DescribeLogDirs, which returns the size of each partition on this broker's disk and the free space. The offset lag is
- * always 0, because there is only one directory and so no partition is being moved to another one.
+ * Handles DescribeLogDirs, which returns the size of each partition in each data directory, and the free space. The offset lag is
+ * always 0, because no partition is ever being moved from one directory to another.
  *
  * <p>While a partition is offline because of a disk error, the directory has the error KAFKA_STORAGE_ERROR. Kafka does not list
- * its partitions then. We do, because they can still be read, and because the sizes help to find the cause.
+ * its partitions then. We do, because they can still be read, and because the sizes help to find the cause. A directory
+ * that has failed as a whole has only the error.
  */
 public final class DescribeLogDirsHandler implements ApiHandler {
-    private final LogDirectory directory;
-    private final BooleanSupplier someOffline;
+    private final Logs logs;
+    private final Predicate<String> hasOffline;                 // by the path of a directory
 
     public DescribeLogDirsHandler(LogDirectory directory) {
         this(directory, () -> false);
@@ -39,27 +44,35 @@ public final class DescribeLogDirsHandler implements ApiHandler {
 
     /** @param someOffline returns true while any partition is offline because of a disk error */
     public DescribeLogDirsHandler(LogDirectory directory, BooleanSupplier someOffline) {
-        this.directory = directory;
-        this.someOffline = someOffline;
+        this.logs = directory;
+        this.hasOffline = location -> someOffline.getAsBoolean();
+    }
+
+    /** @param offline partitions that are offline because of a disk error; the set may change later */
+    public DescribeLogDirsHandler(Logs logs, Set<TopicIdPartition> offline) {
+        this.logs = logs;
+        this.hasOffline = location -> offline.stream().map(logs::locationOf).anyMatch(location::equals);
     }
 
     @Override
     public void handle(ApiContext context, AbstractRequest body, Responder reply) {
         var data = new DescribeLogDirsResponseData();
         if (context.allows(AclOperation.DESCRIBE, ResourceType.CLUSTER, AuthorizedOperations.CLUSTER_NAME)) {
-            data.setResults(List.of(describe((DescribeLogDirsRequest) body)));
+            logs.directories().forEach(directory -> data.results().add(describe(directory, (DescribeLogDirsRequest) body)));
+            logs.offlineDirectories().forEach(location -> data.results().add(
+                    new DescribeLogDirsResult().setLogDir(location).setErrorCode(Errors.KAFKA_STORAGE_ERROR.code())));
         } else {
             data.setErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED.code());
         }
         reply.reply(new DescribeLogDirsResponse(data));
     }
 
-    private DescribeLogDirsResult describe(DescribeLogDirsRequest request) {
-        var error = someOffline.getAsBoolean() ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE;
+    private DescribeLogDirsResult describe(LogDirectory directory, DescribeLogDirsRequest request) {
+        var error = hasOffline.test(directory.storage().location()) ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE;
         var result = new DescribeLogDirsResult().setLogDir(directory.storage().location()).setErrorCode(error.code());
         try {
             return result
-                    .setTopics(topics(request))
+                    .setTopics(topics(directory, request))
                     .setTotalBytes(directory.storage().totalBytes())
                     .setUsableBytes(directory.storage().usableBytes());
         } catch (IOException e) {
@@ -67,7 +80,7 @@ public final class DescribeLogDirsHandler implements ApiHandler {
         }
     }
 
-    private List<DescribeLogDirsTopic> topics(DescribeLogDirsRequest request) {
+    private List<DescribeLogDirsTopic> topics(LogDirectory directory, DescribeLogDirsRequest request) {
         Map<String, DescribeLogDirsTopic> topics = new LinkedHashMap<>();
         for (var log : directory.logs()) {
             if (!log.partition().equals(LocalJournal.PARTITION) && isRequested(request, log)) {

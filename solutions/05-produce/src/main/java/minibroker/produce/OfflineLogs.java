@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import minibroker.log.LogDirectory;
+import minibroker.log.Logs;
 import org.apache.kafka.common.TopicIdPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,13 +37,13 @@ final class OfflineLogs {
         void run(TopicIdPartition partition, int bytes) throws IOException;
     }
 
-    private final LogDirectory logs;
+    private final Logs logs;
     private final Attempt attempt;
     private final Map<TopicIdPartition, Integer> refusedBytes = new LinkedHashMap<>();
     private boolean retrying;                  // a retry is scheduled
     private long retryMs = FIRST_RETRY_MS;
 
-    OfflineLogs(LogDirectory logs, Attempt attempt) {
+    OfflineLogs(Logs logs, Attempt attempt) {
         this.logs = logs;
         this.attempt = attempt;
     }
@@ -61,7 +61,7 @@ final class OfflineLogs {
     void refused(TopicIdPartition partition, int bytes, IOException why) {
         if (refusedBytes.put(partition, bytes) == null) {
             LOG.error("{} is offline because of a disk error in {}: {}. Its records can still be read. Retrying automatically",
-                    partition.topicPartition(), logs.storage().location(), why.toString(), why);
+                    partition.topicPartition(), logs.locationOf(partition), why.toString(), why);
         }
         if (!retrying) {
             retrying = true;

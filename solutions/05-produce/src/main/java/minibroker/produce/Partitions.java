@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import minibroker.log.LogDirectory;
 import minibroker.log.LogSettings;
+import minibroker.log.Logs;
 import minibroker.log.PartitionLog;
 import minibroker.metadata.PartitionListener;
 import org.apache.kafka.common.TopicIdPartition;
@@ -59,7 +60,7 @@ public final class Partitions implements PartitionListener {
         // end::leader-error[]
     }
 
-    private final LogDirectory logs;
+    private final Logs logs;
     private final Function<String, LogSettings> settingsOf;
     private final HighWatermarkRule commitRule;
     private final Map<TopicIdPartition, Hosted> hosted = new LinkedHashMap<>();
@@ -71,12 +72,17 @@ public final class Partitions implements PartitionListener {
      * @param settingsOf returns the effective settings of a topic by its name
      * @param commitRule is called when this broker becomes the leader of a partition, and after each append
      */
-    public Partitions(LogDirectory logs, Function<String, LogSettings> settingsOf, HighWatermarkRule commitRule) {
+    public Partitions(Logs logs, Function<String, LogSettings> settingsOf, HighWatermarkRule commitRule) {
         this.logs = logs;
         this.settingsOf = settingsOf;
         this.commitRule = commitRule;
         this.offline = new OfflineLogs(logs, this::tryAgain);
         this.unopened = new UnopenedLogs(logs, this::openNow);
+    }
+
+    /** Does the same for a broker with one data directory. */
+    public Partitions(LogDirectory logs, Function<String, LogSettings> settingsOf, HighWatermarkRule commitRule) {
+        this((Logs) logs, settingsOf, commitRule);
     }
 
     public Optional<Hosted> find(TopicIdPartition partition) {
@@ -149,9 +155,17 @@ public final class Partitions implements PartitionListener {
             try {
                 logs.delete(partition);
             } catch (IOException e) {
-                LOG.warn("cannot delete the log of {} in {}: {}", partition, logs.storage().location(), e.getMessage());
+                LOG.warn("cannot delete the log of {} in {}: {}", partition, logs.locationOf(partition), e.getMessage());
             }
         }
+    }
+
+    /** Stops using the log of a partition, because its directory has failed. Nothing is deleted. */
+    public void directoryFailed(TopicIdPartition partition) {
+        offline.forget(partition);
+        unopened.forget(partition);
+        hosted.computeIfPresent(partition, (same, was) -> new Hosted(partition, null, was.leaderEpoch(), was.leading()));
+        watchers.forEach(watcher -> watcher.accept(partition));              // waiting requests get their errors
     }
 
     /** Applies the new settings of a topic to its logs. */
@@ -169,7 +183,7 @@ public final class Partitions implements PartitionListener {
         if (here != null && here.log() != null) {
             return here.log();
         }
-        if (!unopened.mayOpenNow(partition)) {
+        if (logs.isOffline(partition) || !unopened.mayOpenNow(partition)) {
             return null;
         }
         try {

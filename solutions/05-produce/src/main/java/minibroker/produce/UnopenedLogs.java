@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import minibroker.log.LogDirectory;
+import minibroker.log.Logs;
 import org.apache.kafka.common.TopicIdPartition;
 
 /**
@@ -23,7 +23,7 @@ final class UnopenedLogs {
     private static final long MAX_NANOS_PER_TURN = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int MAX_NEEDED_PER_TURN = 16;
 
-    private final LogDirectory logs;
+    private final Logs logs;
     private final Consumer<TopicIdPartition> open;
     private final Set<TopicIdPartition> waiting = new LinkedHashSet<>();
     private final List<Runnable> whenOpen = new ArrayList<>();
@@ -32,7 +32,7 @@ final class UnopenedLogs {
     private boolean inTurn;
 
     /** @param open opens the log of a partition that had to wait */
-    UnopenedLogs(LogDirectory logs, Consumer<TopicIdPartition> open) {
+    UnopenedLogs(Logs logs, Consumer<TopicIdPartition> open) {
         this.logs = logs;
         this.open = open;
     }

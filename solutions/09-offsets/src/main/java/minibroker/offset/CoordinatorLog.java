@@ -249,9 +249,9 @@ public final class CoordinatorLog implements PartitionListener {
 
     /** Returns false if nothing is left to read. */
     private boolean readSome(Led here) throws IOException {
+        var log = partitions.find(here.partition).map(Partitions.Hosted::log)
+                .orElseThrow(() -> new IOException("its log is offline"));
         if (here.reader == null) {
-            var log = partitions.find(here.partition).map(Partitions.Hosted::log)
-                    .orElseThrow(() -> new IOException("its log is offline"));
             here.reader = new LogReader(log, log.offsets().logStartOffset(), log.offsets().logEndOffset());
         }
         return here.reader.read(BYTES_PER_TURN, (header, records) -> records.forEach(record -> replay(here, header, record)));
