@@ -95,6 +95,11 @@ public record MetadataImage(
         return broker != null && !broker.fenced();
     }
 
+    /** Returns true if the broker is available, and its replica of this partition is not among the {@link OfflineReplicas}. */
+    public boolean isOnline(PartitionRecord partition, int brokerId) {
+        return isAvailable(brokerId) && !OfflineReplicas.in(this).contains(partition, brokerId);
+    }
+
     public Optional<Topic> topic(String name) {
         return Optional.ofNullable(topics.get(name));
     }

@@ -40,6 +40,7 @@ public final class MetadataRecordCodec {
         with(4, ConfigRecord.class);
         with(9, RemoveTopicRecord.class);
         with(17, BrokerRegistrationChangeRecord.class);
+        with(35, OfflineReplicas.OfflineReplicasRecord.class);
         with(100, ClusterIdRecord.class);
     }
 

@@ -74,7 +74,8 @@ final class ClusterView {
                 .setReplicaNodes(shown(partition.replicas()))
                 .setIsrNodes(shown(partition.isr()))
                 .setOfflineReplicas(partition.replicas().stream()
-                        .filter(replica -> !isReachable(replica) || replica == nodeId && offlineHere.contains(name))
+                        .filter(replica -> !isReachable(replica) || !image.isOnline(partition, replica)
+                                || replica == nodeId && offlineHere.contains(name))
                         .toList());
     }
 

@@ -15,7 +15,6 @@ import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataChange;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
-import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.metadata.PartitionListener;
 import minibroker.produce.AppendGate;
 import minibroker.produce.HighWatermarkRule;
@@ -162,9 +161,11 @@ public final class ReplicationLeader implements PartitionListener, HighWatermark
         return led.containsKey(partition);
     }
 
-    /** Returns true if all replicas on available brokers have deleted the records before {@code offset}. */
+    /** Returns true if all replicas that are online have deleted the records before {@code offset}. */
     boolean haveDeletedBefore(TopicIdPartition partition, long offset) {
-        return led.get(partition).haveDeletedBefore(offset, metadata.image()::isAvailable);
+        var image = metadata.image();
+        return led.get(partition).haveDeletedBefore(offset,
+                replica -> image.partition(partition).filter(now -> image.isOnline(now, replica)).isPresent());
     }
 
     // ---- in-sync replicas ----
@@ -207,7 +208,7 @@ public final class ReplicationLeader implements PartitionListener, HighWatermark
             if (isr != null && log != null) {
                 var now = image.partition(partition).orElseThrow();
                 var proposed = isr.propose(log.offsets().highWatermark(), replica -> isLagging(isr, replica, log),
-                        replica -> isAvailable(image, isr, replica));
+                        replica -> image.isOnline(now, replica) && isAvailable(image, isr, replica));
                 if (!proposed.equals(now.isr())) {
                     records.add(now.withIsr(proposed));
                 }

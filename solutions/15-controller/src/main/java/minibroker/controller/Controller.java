@@ -111,7 +111,7 @@ public final class Controller {
     private static List<MetadataRecord> preferredLeaders(MetadataImage image) {
         var records = new ArrayList<MetadataRecord>();
         image.topics().values().forEach(topic -> topic.partitions().values().forEach(now -> {
-            var next = new PartitionElection(image::isAvailable).preferred(now);
+            var next = LeaderElection.of(image, now).preferred(now);
             if (!next.equals(now)) {
                 records.add(next);
             }

@@ -31,7 +31,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param directoryId   the {@code directory.id} in this broker's {@code meta.properties}
  * @param endpoints     the addresses that this broker will register
  * @param isReplacement whether an administrator has said that this directory replaces the earlier one
- * @param hasLog        whether this directory has the log of a partition
+ * @param hasLog        whether this directory, or another one of this broker, has the log of a partition
  */
 public record IdOwnership(int brokerId, String directoryId, Map<String, Endpoint> endpoints, boolean isReplacement,
         Predicate<TopicPartition> hasLog) {
@@ -71,16 +71,22 @@ public record IdOwnership(int brokerId, String directoryId, Map<String, Endpoint
         var records = new ArrayList<MetadataRecord>();
         records.add(new ConfigRecord(ResourceKind.BROKER, RESOURCE, Integer.toString(brokerId), directoryId));
         if (isOfAnotherDirectory(image)) {
-            replicas(image).filter(now -> now.isr().contains(brokerId) && now.replicas().size() > 1)
-                    .forEach(now -> records.add(outOfSync(now)));
+            replicas(image).filter(now -> now.isr().size() > 1 || !hasLog.test(nameOf(image, now)))
+                    .forEach(now -> outOfSync(now, brokerId).ifPresent(records::add));
         }
         return records;
     }
 
-    /** If no other replica is in sync, any of them still has more records than a new disk, so they take its place. */
-    private PartitionRecord outOfSync(PartitionRecord now) {
+    /**
+     * Returns the state of a partition after a broker has lost its log; empty if nothing changes. If no other replica is in sync,
+     * any of them still has more records than a new disk, so they take its place.
+     */
+    public static Optional<PartitionRecord> outOfSync(PartitionRecord now, int brokerId) {
+        if (!now.isr().contains(brokerId) || now.replicas().size() == 1) {
+            return Optional.empty();
+        }
         var isr = (now.isr().size() > 1 ? now.isr() : now.replicas()).stream().filter(id -> id != brokerId).toList();
-        return now.leader() == brokerId ? now.withLeader(LeaderElection.NOBODY, isr) : now.withIsr(isr);
+        return Optional.of(now.leader() == brokerId ? now.withLeader(LeaderElection.NOBODY, isr) : now.withIsr(isr));
     }
 
     private boolean isOfAnotherDirectory(MetadataImage image) {
@@ -92,9 +98,11 @@ public record IdOwnership(int brokerId, String directoryId, Map<String, Endpoint
 
     /** Metadata of an older release has no owners. Then a directory is recognised by its logs. */
     private boolean lacksAllLogs(MetadataImage image) {
-        return replicas(image).findAny().isPresent() && replicas(image)
-                .map(now -> new TopicPartition(image.topic(now.topicId()).orElseThrow().name(), now.partition()))
-                .noneMatch(hasLog);
+        return replicas(image).findAny().isPresent() && replicas(image).map(now -> nameOf(image, now)).noneMatch(hasLog);
+    }
+
+    private static TopicPartition nameOf(MetadataImage image, PartitionRecord partition) {
+        return new TopicPartition(image.topic(partition.topicId()).orElseThrow().name(), partition.partition());
     }
 
     private String owner(MetadataImage image) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
+import minibroker.metadata.MetadataRecord.PartitionRecord;
 
 /**
  * Runs a {@link PartitionElection} for every partition of the cluster.
@@ -18,6 +19,11 @@ public final class LeaderElection {
 
     private LeaderElection() {}
 
+    /** Returns the election for one partition. A replica whose directory has failed counts like one whose broker is fenced. */
+    public static PartitionElection of(MetadataImage image, PartitionRecord partition) {
+        return new PartitionElection(replica -> image.isOnline(partition, replica));
+    }
+
     /**
      * Returns {@code first}, and then the changes of partitions that follow from it, because it makes brokers available or not.
      *
@@ -30,9 +36,9 @@ public final class LeaderElection {
         for (var record : first) {
             next = next.with(record);
         }
-        var election = new PartitionElection(next::isAvailable);
         for (var topic : next.topics().values()) {
             for (var now : topic.partitions().values()) {
+                var election = of(next, now);
                 var changed = election.clean(now);
                 if (changed.leader() == NOBODY && uncleanAllowed.test(topic.name())) {
                     changed = election.unclean(now);

@@ -67,6 +67,16 @@ class IdOwnershipTest {
         assertThat(new PartitionElection(image::isAvailable).clean(partition()).leader()).isEqualTo(2);
     }
 
+    @Test
+    @DisplayName("of the last in-sync replica goes to a new disk without an election, if another disk still has the log")
+    void logOnAnotherDisk() {
+        claim(original(HERE));
+        image = image.with(partition().withIsr(List.of(1)));
+        claim(new IdOwnership(1, "new", HERE, true, partition -> true));
+
+        assertThat(partition().isr()).containsExactly(1);
+    }
+
     private static IdOwnership original(Map<String, Endpoint> endpoints) {
         return new IdOwnership(1, "old", endpoints, false, partition -> true);
     }

@@ -11,6 +11,8 @@ import minibroker.metadata.MetadataRecord.BrokerRegistrationChangeRecord;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.metadata.MetadataRecord.RegisterBrokerRecord;
 import minibroker.metadata.MetadataRecord.TopicRecord;
+import minibroker.metadata.OfflineReplicas.OfflineReplicasRecord;
+import minibroker.metadata.OfflineReplicas.Replica;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,20 @@ class LeaderElectionTest {
         assertThat(now.leader()).isEqualTo(2);
         assertThat(now.leaderEpoch()).isEqualTo(1);
         assertThat(now.isr()).containsExactly(2, 3);
+    }
+
+    @Test
+    @DisplayName("is never a replica whose directory has failed, although its broker runs")
+    void offlineReplica() {
+        uncleanAllowed = true;
+        var now = after(new OfflineReplicasRecord(1, List.of(new Replica(ID, 0))));
+        assertThat(now.leader()).isEqualTo(2);
+        assertThat(now.isr()).containsExactly(2, 3);
+        assertThat(MetadataImage.of(image.toRecords())).isEqualTo(image);
+
+        fence(2);
+        assertThat(fence(3).leader()).isEqualTo(LeaderElection.NOBODY);
+        assertThat(after(new OfflineReplicasRecord(1, List.of())).leader()).isEqualTo(1);
     }
 
     @Test
