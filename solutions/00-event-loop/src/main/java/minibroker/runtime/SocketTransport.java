@@ -65,6 +65,7 @@ public final class SocketTransport implements Transport {
     private long connectionsOpened;    // makes ids unique
     private long nowNanos;             // read once in each poll, which is precise enough here
     private long nextChoresNanos;
+    private long waitedNanos;
 
     // A wake-up costs a system call. It is made only when the loop is waiting, or about to.
     private final AtomicBoolean wakeupPending = new AtomicBoolean();
@@ -167,6 +168,7 @@ public final class SocketTransport implements Transport {
         var nothingPaused = paused.isEmpty() && closed.isEmpty();
         var waited = select(nothingPaused ? Math.min(timeoutNanos, nextChoresNanos - clock.nanos()) : 0);
         nowNanos = clock.nanos();
+        waitedNanos += waited;
         for (var next = resolved.poll(); next != null; next = resolved.poll()) {
             next.run();
         }
@@ -182,6 +184,16 @@ public final class SocketTransport implements Transport {
         }
         tellClosed();
         return waited;
+    }
+
+    @Override
+    public long waitedNanos() {
+        return waitedNanos;
+    }
+
+    @Override
+    public long nanosSinceWaiting(long laterNanos) {
+        return laterNanos - nowNanos;
     }
 
     /** The time since the last select is one turn of the event loop. No request was noticed in that time. */

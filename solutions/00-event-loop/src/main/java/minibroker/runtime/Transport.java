@@ -45,6 +45,16 @@ public interface Transport extends Closeable {
      */
     long poll(long timeoutNanos) throws IOException;
 
+    /** Returns the sum of what {@link #poll} has returned so far, for metrics; 0 if this transport does not keep it. */
+    default long waitedNanos() {
+        return 0;
+    }
+
+    /** Returns how long ago the last {@link #poll} has stopped waiting, for metrics; 0 if this transport does not keep that. */
+    default long nanosSinceWaiting(long nowNanos) {
+        return 0;
+    }
+
     /** Ends a {@link #poll} that waits; if none does, the next one will not wait. Any thread. */
     void wakeup();
 

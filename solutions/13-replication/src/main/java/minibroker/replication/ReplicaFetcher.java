@@ -45,6 +45,7 @@ final class ReplicaFetcher {
         final int leaderEpoch;
         boolean isTruncated;
         boolean isPaused;
+        long lag;                                              // committed records that the log lacked after the last answer
         boolean isFailing;                                     // a disk error was logged, and no append has succeeded since
 
         Followed(TopicIdPartition partition, int leaderEpoch) {
@@ -70,6 +71,10 @@ final class ReplicaFetcher {
 
     void stopFollowing(TopicIdPartition partition) {
         followed.remove(partition);
+    }
+
+    long maxLag() {
+        return followed.values().stream().mapToLong(each -> each.lag).max().orElse(0);
     }
 
     // ---- request ----
@@ -193,6 +198,7 @@ final class ReplicaFetcher {
         var endBefore = log.offsets().logEndOffset();
         var batches = answer.records() instanceof MemoryRecords records ? records.buffer() : ByteBuffer.allocate(0);
         copyOf(log, each).answered(batches, answer.highWatermark());
+        each.lag = Math.max(0, answer.highWatermark() - log.offsets().logEndOffset());
         if (log.offsets().logEndOffset() > endBefore) {
             appended(each);
         }

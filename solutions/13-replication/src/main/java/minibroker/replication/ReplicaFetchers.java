@@ -76,6 +76,11 @@ public final class ReplicaFetchers implements PartitionListener {
         }
     }
 
+    /** Returns the most committed records that any follower on this broker lacks, as far as the leaders have told it. */
+    public long maxLag() {
+        return fetchers.values().stream().mapToLong(ReplicaFetcher::maxLag).max().orElse(0);
+    }
+
     // ---- what all fetchers share ----
 
     EventLoop loop() {

@@ -34,6 +34,12 @@ public final class TransactionalPartitions implements DerivedStateFactory, Parti
         states.remove(partition);
     }
 
+    /** Returns true if a transaction is open in this partition, and its last batch has a timestamp before {@code wallMs}. */
+    public boolean hasTransactionIdleSince(TopicIdPartition partition, long wallMs) {
+        return hosted(partition).stream().flatMap(state -> state.withOpenTransaction().stream())
+                .anyMatch(producer -> producer.lastTimestampMs() < wallMs);
+    }
+
     /** Returns the state of a partition if this broker has a replica of it. */
     Optional<PartitionTransactions> hosted(TopicIdPartition partition) {
         return partitions.find(partition).filter(here -> here.log() != null).map(here -> states.get(partition));
