@@ -11,6 +11,11 @@
   <name>mini-broker</name>
   <description>Composes the layers: configuration, request table, main</description>
 
+  <properties>
+    <jmx.exporter.version>1.0.1</jmx.exporter.version>
+    <jmx.exporter.folder>${settings.localRepository}/io/prometheus/jmx/jmx_prometheus_javaagent</jmx.exporter.folder>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>brokerfromscratch</groupId>
@@ -51,6 +56,19 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <!-- no class of ours uses it: the build puts it next to the broker's jar, for java -javaagent -->
+      <groupId>io.prometheus.jmx</groupId>
+      <artifactId>jmx_prometheus_javaagent</artifactId>
+      <version>${jmx.exporter.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>simulator</artifactId>
       <scope>test</scope>
@@ -59,6 +77,29 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>jmx-exporter</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${jmx.exporter.folder}/${jmx.exporter.version}</directory>
+                  <includes>
+                    <include>jmx_prometheus_javaagent-${jmx.exporter.version}.jar</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- one jar that runs: java -jar mini-broker.jar server.properties -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>

@@ -3,6 +3,7 @@ package minibroker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.function.Consumer;
 import minibroker.compaction.CleanerSettings;
 import minibroker.compaction.LogCleaner;
@@ -17,6 +18,8 @@ import minibroker.metadata.ConfigListener;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord.ClusterIdRecord;
 import minibroker.metadata.MetadataRecordCodec;
+import minibroker.metrics.MeasuredHandler;
+import minibroker.metrics.Metrics;
 import minibroker.produce.Partitions;
 import minibroker.replication.ReplicaFetchers;
 import minibroker.replication.ReplicationLeader;
@@ -65,7 +68,7 @@ public final class Broker {
         var states = LogStates.of(env.clock(), config.settings());
         var logs = lockDataDirectory(env, loop, config, states);
         try {
-            var broker = new Broker(new BrokerContext(env, loop, config, logs), states);
+            var broker = new Broker(new BrokerContext(env, loop, config, logs, new Metrics(env.clock())), states);
             var coordination = broker.coordination;             // alone, by Raft or by ZooKeeper
             new Steps(loop)
                     .run(broker.cleaner::start)                 // it compacts each log once that is open
@@ -127,11 +130,13 @@ public final class Broker {
         metadata.addPartitionListener(partitions);
         metadata.addPartitionListener(replication);
         states.listeners().forEach(metadata::addPartitionListener);
-        metadata.addPartitionListener(new ReplicaFetchers(env, loop, metadata, partitions, new EpochTruncation(states.epochs()),
-                settings, context.config().interBrokerListener()));
+        var fetchers = new ReplicaFetchers(env, loop, metadata, partitions, new EpochTruncation(states.epochs()), settings,
+                context.config().interBrokerListener());
+        metadata.addPartitionListener(fetchers);
         metadata.addConfigListener(new LogsFollowConfig());
 
         this.cleaner = new LogCleaner(env, loop, logs, CleanerSettings.from(settings), Runtime.getRuntime().maxMemory());
+        BrokerMetrics.connect(context, coordination, partitions, fetchers, states);
     }
 
     /** Stores the cluster's id, and starts retention. The metadata is complete, so every log that it does not know is a stray. */
@@ -145,6 +150,7 @@ public final class Broker {
     private void listenForClients() throws IOException {
         var requests = new ClientRequests(context, metadata, partitions, replication, states).table();
         coordination.addRequests(requests);
+        MeasuredHandler.wrapAll(requests, context.metrics(), context.env(), metadata::image, states.traffic());
         listeners.openForClients(requests);
     }
 
@@ -168,6 +174,11 @@ public final class Broker {
     /** Returns what this broker knows about the cluster. */
     public MetadataImage image() {
         return metadata.image();
+    }
+
+    /** Returns the attributes of each metric, by its name in JMX. */
+    public Map<String, Map<String, Number>> metrics() {
+        return context.metrics().copy();
     }
 
     /** Returns the duration of the longest turn of the event loop so far, in nanoseconds. */

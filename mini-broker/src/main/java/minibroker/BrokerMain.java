@@ -55,7 +55,7 @@ public final class BrokerMain {
     }
 
     private static void serve(BrokerConfig config) throws IOException {
-        var node = new BrokerRunner(config);
+        var node = new BrokerRunner(config, false);
         Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "minibroker-stop"));
         if (Boolean.getBoolean("minibroker.stop.on.input")) {
             stopOnInput();

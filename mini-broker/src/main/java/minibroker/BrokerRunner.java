@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -21,6 +22,7 @@ import minibroker.runtime.SystemClock;
  */
 final class BrokerRunner {
     private final BrokerConfig config;
+    private final boolean sharesJvm;
     private final SocketTransport transport;
     private final EventLoop loop;
     private final BackgroundWorker worker;
@@ -28,9 +30,12 @@ final class BrokerRunner {
     private final CompletableFuture<Broker> ready = new CompletableFuture<>();
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean killed;
+    private JmxPublisher jmx;                            // null until the broker is ready; loop thread only
 
-    BrokerRunner(BrokerConfig config) throws IOException {
+    /** @param sharesJvm true if other brokers may run in this JVM; then each name in JMX ends with this one's address */
+    BrokerRunner(BrokerConfig config, boolean sharesJvm) throws IOException {
         this.config = config;
+        this.sharesJvm = sharesJvm;
         var clock = new SystemClock();
         var directBytes = Runtime.getRuntime().maxMemory();        // Java allows as much direct memory as heap memory
         this.transport = new SocketTransport(clock, Math.min(config.maxBufferedBytes(), directBytes / 2),
@@ -52,16 +57,31 @@ final class BrokerRunner {
      */
     void run() throws IOException {
         try {
-            serve(Broker.start(env, loop, config, ready::complete));
+            serve(Broker.start(env, loop, config, this::started));
         } catch (IOException | RuntimeException | Error e) {
             ready.completeExceptionally(e);
             throw e;
         } finally {
+            if (jmx != null) {
+                jmx.close();
+            }
             transport.close();
             worker.close();
             env.storage().abandon();                     // after a clean stop, segments that wait for their deletion are open
             ended.countDown();
         }
+    }
+
+    private void started(Broker broker) {
+        var address = broker.address().getHostString() + ":" + broker.address().getPort();
+        jmx = new JmxPublisher(this::metrics, sharesJvm ? ",broker=\"" + address + "\"" : "");
+        ready.complete(broker);
+        jmx.start();
+    }
+
+    /** Asks the event loop of a broker that is ready for a copy of its metrics. */
+    CompletableFuture<Map<String, Map<String, Number>>> metrics() {
+        return CompletableFuture.supplyAsync(() -> ready.join().metrics(), loop::submit);
     }
 
     private void serve(Broker broker) throws IOException {

@@ -52,6 +52,9 @@ sealed interface Coordination permits CoordinationAlone, CoordinationByRaft, Coo
     /** Takes part in deciding who leads: as one of several brokers, and as the controller if it is elected. */
     void watchCluster(Partitions partitions);
 
+    /** Returns true if this broker is the controller at the moment. A single broker always is. */
+    boolean isController();
+
     /** Lets other brokers lead the partitions of this one before it stops, so that their clients can continue immediately. */
     void leave(Runnable then);
 }

@@ -50,6 +50,11 @@ final class CoordinationAlone implements Coordination {
     public void watchCluster(Partitions partitions) {}
 
     @Override
+    public boolean isController() {
+        return true;
+    }
+
+    @Override
     public void leave(Runnable then) {
         then.run();
     }

@@ -95,6 +95,11 @@ final class CoordinationByRaft implements Coordination {
     }
 
     @Override
+    public boolean isController() {
+        return journal.isLeader();
+    }
+
+    @Override
     public void leave(Runnable then) {
         membership.leave(then);
     }

@@ -52,6 +52,11 @@ final class CoordinationByZooKeeper implements Coordination {
     }
 
     @Override
+    public boolean isController() {
+        return zooKeeper.isController();
+    }
+
+    @Override
     public void leave(Runnable then) {
         membership.leave(() -> zooKeeper.stop(then));
     }

@@ -1,6 +1,7 @@
 package minibroker;
 
 import java.io.IOException;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -23,7 +24,7 @@ public final class EmbeddedBroker implements AutoCloseable {
      * @throws IOException if it cannot start, for example because the port is in use or another broker uses the directory
      */
     public static EmbeddedBroker start(BrokerConfig config) throws IOException {
-        var node = new BrokerRunner(config);
+        var node = new BrokerRunner(config, true);
         var thread = new Thread(() -> {
             try {
                 node.run();
@@ -48,6 +49,11 @@ public final class EmbeddedBroker implements AutoCloseable {
     /** Returns the port of the first listener. */
     public int port() {
         return broker.address().getPort();
+    }
+
+    /** Returns the attributes of each metric of a running broker, by its name in JMX; see OPERATIONS.md. */
+    public Map<String, Map<String, Number>> metrics() {
+        return node.metrics().orTimeout(START_TIMEOUT_S, TimeUnit.SECONDS).join();
     }
 
     /** Returns the duration of the longest turn of the event loop so far, in nanoseconds. */

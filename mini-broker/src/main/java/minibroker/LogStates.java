@@ -8,6 +8,7 @@ import minibroker.idempotence.KnownProducers;
 import minibroker.isolation.ReadCommitted;
 import minibroker.log.DerivedStateFactory;
 import minibroker.metadata.PartitionListener;
+import minibroker.metrics.TopicMetrics;
 import minibroker.produce.Partitions;
 import minibroker.runtime.Clock;
 import minibroker.runtime.Settings;
@@ -15,15 +16,15 @@ import minibroker.transaction.TransactionalPartitions;
 
 /** What the layers derive from the batches of each log. */
 record LogStates(KnownProducers producers, EpochComparison epochs, TransactionalPartitions transactions,
-        ReadCommitted isolation) {
+        ReadCommitted isolation, TopicMetrics traffic) {
     static LogStates of(Clock clock, Settings settings) {
         var expirationMs = settings.get(IdempotenceSettings.PRODUCER_ID_EXPIRATION_MS);
         return new LogStates(new KnownProducers(clock, expirationMs, Broker.heapShareBytes()), new EpochComparison(),
-                new TransactionalPartitions(), new ReadCommitted());
+                new TransactionalPartitions(), new ReadCommitted(), new TopicMetrics(clock));
     }
 
     DerivedStateFactory forEachLog() {
-        return producers.and(epochs).and(transactions).and(isolation);
+        return producers.and(epochs).and(transactions).and(isolation).and(traffic);
     }
 
     /** Sets what could not be created before the states. */
@@ -33,7 +34,7 @@ record LogStates(KnownProducers producers, EpochComparison epochs, Transactional
     }
 
     List<PartitionListener> listeners() {
-        return List.of(producers, epochs, transactions, isolation);
+        return List.of(producers, epochs, transactions, isolation, traffic);
     }
 
     FetchAnnotator fetchAnnotator() {

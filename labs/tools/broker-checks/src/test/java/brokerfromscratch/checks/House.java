@@ -22,7 +22,7 @@ final class House {
             "minibroker.metadata", "minibroker.topics", "minibroker.produce", "minibroker.fetch", "minibroker.group",
             "minibroker.assignment", "minibroker.offset", "minibroker.compaction", "minibroker.replication", "minibroker.epoch",
             "minibroker.controller", "minibroker.zookeeper", "minibroker.election", "minibroker.quorum", "minibroker.idempotence",
-            "minibroker.transaction", "minibroker.isolation");
+            "minibroker.transaction", "minibroker.isolation", "minibroker.metrics");
 
     /** What the doors lead to: the only classes that touch the world. */
     private static final Set<String> DOORS = Set.of(
@@ -31,7 +31,7 @@ final class House {
 
     /** What opens the doors: the process around a broker. */
     private static final Set<String> PROCESS = Set.of("BrokerConfig", "BrokerMain", "BrokerRunner", "ContainerConfig",
-            "EmbeddedBroker", "HealthProbe", "TrainingRun");
+            "EmbeddedBroker", "HealthProbe", "JmxPublisher", "TrainingRun");
 
     private House() {}
 

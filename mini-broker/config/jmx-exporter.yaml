@@ -1,0 +1,37 @@
+# Tells Prometheus' JMX exporter how to name Kafka's metrics. The names are those that Strimzi's dashboards and alerts expect:
+#
+#   kafka.server:type=BrokerTopicMetrics,name=BytesInPerSec,topic=readings   Count
+#   kafka_server_brokertopicmetrics_bytesin_total{topic="readings"}
+#
+# The first rule that matches is used. A name has up to two keys after `type` and `name`; they become labels.
+lowercaseOutputName: true
+includeObjectNames: ["kafka.*:*"]
+rules:
+  # meters: Prometheus computes rates itself, so it needs only the count
+  - pattern: 'kafka\.([\w.]+)<type=([\w-]+), name=(\w+)PerSec(?:, (\w+)=([^,>]+))?(?:, (\w+)=([^,>]+))?><>Count'
+    name: kafka_$1_$2_$3_total
+    labels: {$4: $5, $6: $7}
+    type: COUNTER
+    cache: true
+  # the idle time of the threads, from 0 to 1
+  - pattern: 'kafka\.([\w.]+)<type=([\w-]+), name=(\w+)Percent><>(?:Value|OneMinuteRate)'
+    name: kafka_$1_$2_$3_percent
+    type: GAUGE
+    cache: true
+  # gauges
+  - pattern: 'kafka\.([\w.]+)<type=([\w-]+), name=([\w-]+)(?:, (\w+)=([^,>]+))?(?:, (\w+)=([^,>]+))?><>Value'
+    name: kafka_$1_$2_$3
+    labels: {$4: $5, $6: $7}
+    type: GAUGE
+    cache: true
+  # histograms
+  - pattern: 'kafka\.([\w.]+)<type=([\w-]+), name=(\w+Ms)(?:, (\w+)=([^,>]+))?><>(\d+)thPercentile'
+    name: kafka_$1_$2_$3
+    labels: {$4: $5, quantile: '0.$6'}
+    type: GAUGE
+    cache: true
+  - pattern: 'kafka\.([\w.]+)<type=([\w-]+), name=(\w+Ms)(?:, (\w+)=([^,>]+))?><>(Count|Mean)'
+    name: kafka_$1_$2_$3_$6
+    labels: {$4: $5}
+    type: GAUGE
+    cache: true
