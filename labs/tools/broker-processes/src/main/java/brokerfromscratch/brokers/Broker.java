@@ -36,6 +36,7 @@ public final class Broker {
     private int port;                           // 0 until the first start
     private long beganNanos;
     private volatile Process process;
+    private volatile List<String> agents = List.of();
     private volatile boolean stoppedForGood;    // set before the process is stopped, read after it is started
     private Pause pause;                        // null unless it is paused; guarded by this
 
@@ -64,7 +65,9 @@ public final class Broker {
         Files.createDirectories(data());
         Files.deleteIfExists(output());          // it may still contain the line of an earlier start
         var properties = BrokerJar.writeProperties(properties(), port, data(), settings);
-        process = new ProcessBuilder(command.apply(properties))
+        var words = command.apply(properties);
+        agents = words.stream().filter(word -> word.startsWith("-javaagent:")).toList();
+        process = new ProcessBuilder(words)
             .redirectInput(CleanStop.input())
             .redirectOutput(output().toFile())
             .redirectError(ProcessBuilder.Redirect.appendTo(log().toFile()))
@@ -203,6 +206,11 @@ public final class Broker {
     /** Returns true after {@link #stopForGood}, also while the broker is stopping. */
     public boolean isStoppedForGood() {
         return stoppedForGood;
+    }
+
+    /** Returns the options {@code -javaagent} of the last start, which somebody who starts the broker by hand needs, too. */
+    public List<String> agents() {
+        return agents;
     }
 
     public Path properties() {

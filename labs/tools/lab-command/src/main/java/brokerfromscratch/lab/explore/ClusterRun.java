@@ -8,6 +8,7 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /** Runs three brokers until they are stopped. The reader may kill one of them to see that the others continue. */
 record ClusterRun(Repository repository, BrokerCluster cluster, Terminal terminal) {
@@ -32,7 +33,8 @@ record ClusterRun(Repository repository, BrokerCluster cluster, Terminal termina
                 return;
             }
             terminal.tell("ended", "process %d, exit code %d. Start it again in another terminal with", broker.pid(), exitCode);
-            terminal.tell("", "java -jar %s %s", OperatingSystem.typed(repository.show(repository.brokerJar())),
+            var agents = broker.agents().stream().map(agent -> OperatingSystem.typed(agent) + " ").collect(Collectors.joining());
+            terminal.tell("", "java %s-jar %s %s", agents, OperatingSystem.typed(repository.show(repository.brokerJar())),
                 OperatingSystem.typed(repository.show(broker.properties())));
         });
     }

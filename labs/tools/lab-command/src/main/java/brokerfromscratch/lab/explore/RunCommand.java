@@ -60,6 +60,9 @@ public final class RunCommand implements Callable<Integer> {
     @Mixin
     private Coordination coordination = new Coordination();
 
+    @Mixin
+    private MetricsOption metrics = new MetricsOption();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (port < 0 || port > 65_535) {
@@ -76,6 +79,7 @@ public final class RunCommand implements Callable<Integer> {
         }
         var command = mine ? BrokerJar.of(LearnerCode.classPath(repository, System.err::println))
             : BrokerJar.of(repository.brokerJar());
+        command = metrics.addedTo(command, repository, brokers);
         if (coordination.isZooKeeper()) {
             return coordination.run(repository, directory(data != null ? data : repository.zooKeeperData()), port, command);
         }

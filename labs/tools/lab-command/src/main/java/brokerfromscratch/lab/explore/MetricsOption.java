@@ -1,0 +1,54 @@
+package brokerfromscratch.lab.explore;
+
+import brokerfromscratch.brokers.Exporter;
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.WrongUse;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import picocli.CommandLine.Option;
+
+/** The options of {@code lab run} that start Prometheus' JMX exporter in each broker. */
+final class MetricsOption {
+    private static final int LAST_PORT = 65_535;
+
+    @Option(names = "--metrics",
+        description = "Show Kafka's metrics for Prometheus, at http://127.0.0.1:9404/metrics. Other brokers use the next ports.")
+    private boolean isOn;
+
+    @Option(names = "--metrics-port", paramLabel = "P",
+        description = "The same at another port than 9404; 0 lets the system choose.")
+    private Integer port;
+
+    /** Returns the command line of the brokers, with the exporter if it was asked for. Each address is printed at the start. */
+    Function<Path, List<String>> addedTo(Function<Path, List<String>> command, Repository repository, int brokers) {
+        if (!isOn && port == null) {
+            return command;
+        }
+        var first = port == null ? Exporter.USUAL_PORT : port;
+        if (first < 0 || first > LAST_PORT + 1 - brokers) {
+            throw new WrongUse("--metrics-port must be between 0 and " + (LAST_PORT + 1 - brokers) + ", but was " + first);
+        }
+        for (int i = 0; first != 0 && i < brokers; i++) {
+            requireFree(first + i);
+        }
+        var exporter = new Exporter(repository.brokerJar(), first);
+        return properties -> {
+            System.err.println("metrics: " + exporter.address(properties));
+            return exporter.addedTo(command).apply(properties);
+        };
+    }
+
+    private static void requireFree(int port) {
+        try (var probe = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
+            assert probe.isBound();
+        } catch (IOException e) {
+            throw new LabException("port " + port + " cannot be used for metrics (" + e.getMessage() + "). Choose another one "
+                + "with --metrics-port P, or let the system choose with --metrics-port 0");
+        }
+    }
+}
