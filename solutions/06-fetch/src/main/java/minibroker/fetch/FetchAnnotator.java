@@ -19,6 +19,14 @@ public interface FetchAnnotator {
         return false;
     }
 
+    /**
+     * Returns how many bytes of the partition the client may get now, in addition to the limits of its request. With 0 it gets no
+     * records, not even the first batch. Called before the log is read.
+     */
+    default int maxBytes(FetchRequestView request) {
+        return Integer.MAX_VALUE;
+    }
+
     /** Adds fields to a response without an error. Called after its records were selected. */
     void annotate(FetchRequestView request, PartitionData answer);
 
@@ -29,6 +37,11 @@ public interface FetchAnnotator {
             @Override
             public boolean parted(FetchRequestView request) {
                 return first.parted(request) || other.parted(request);
+            }
+
+            @Override
+            public int maxBytes(FetchRequestView request) {
+                return Math.min(first.maxBytes(request), other.maxBytes(request));
             }
 
             @Override

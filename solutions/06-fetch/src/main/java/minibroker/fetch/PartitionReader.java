@@ -99,7 +99,10 @@ final class PartitionReader {
      *                    past it (KIP-74)
      */
     Reading read(FetchRequestView asked, int maxBytes, boolean minOneBatch) {
-        return refusal(asked).orElseGet(() -> read(logOf(asked), asked, maxBytes, minOneBatch));
+        return refusal(asked).orElseGet(() -> {
+            var allowed = annotator.maxBytes(asked);
+            return read(logOf(asked), asked, Math.min(maxBytes, allowed), minOneBatch && allowed > 0);
+        });
     }
 
     /**

@@ -99,6 +99,10 @@ final class ReplicaFetcher {
         if (each.isPaused) {
             return false;
         }
+        if (shared.throttle().maxBytes(each.partition) == 0) {
+            pause(each, PAUSE_MS);
+            return false;
+        }
         var log = shared.logOf(each.partition);
         if (log.isEmpty()) {                                   // it will be opened soon, or when the disk works again
             pause(each, PAUSE_MS);
@@ -150,7 +154,7 @@ final class ReplicaFetcher {
                 .setFetchOffset(copyOf(log, each).fetchOffset())
                 .setLastFetchedEpoch(shared.truncation().lastEpoch(log))
                 .setLogStartOffset(log.offsets().logStartOffset())
-                .setPartitionMaxBytes(shared.partitionMaxBytes());
+                .setPartitionMaxBytes(shared.partitionMaxBytes(each.partition));
     }
 
     // ---- response ----
@@ -197,6 +201,7 @@ final class ReplicaFetcher {
         }
         var endBefore = log.offsets().logEndOffset();
         var batches = answer.records() instanceof MemoryRecords records ? records.buffer() : ByteBuffer.allocate(0);
+        shared.throttle().copied(each.partition, batches.remaining());
         copyOf(log, each).answered(batches, answer.highWatermark());
         each.lag = Math.max(0, answer.highWatermark() - log.offsets().logEndOffset());
         if (log.offsets().logEndOffset() > endBefore) {

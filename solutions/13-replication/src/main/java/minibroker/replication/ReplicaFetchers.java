@@ -35,6 +35,7 @@ public final class ReplicaFetchers implements PartitionListener {
     private final PeerClient peers;
     private final Map<Integer, ReplicaFetcher> fetchers = new TreeMap<>();
     private final Map<TopicIdPartition, ReplicaFetcher> fetcherOf = new LinkedHashMap<>();
+    private FetchThrottle throttle = FetchThrottle.NONE;
 
     /**
      * Add this object as a listener after {@code partitions}.
@@ -51,6 +52,11 @@ public final class ReplicaFetchers implements PartitionListener {
         this.settings = settings;
         this.listenerName = listenerName;
         this.peers = new PeerClient(loop, env.transport(), "replica-" + metadata.nodeId(), MAX_RESPONSE_BYTES);
+    }
+
+    /** Lets {@code limit} decide how fast partitions are copied from now on. */
+    public void throttleWith(FetchThrottle limit) {
+        throttle = limit;
     }
 
     @Override
@@ -128,8 +134,12 @@ public final class ReplicaFetchers implements PartitionListener {
                 .setTopics(new ArrayList<>());
     }
 
-    int partitionMaxBytes() {
-        return settings.get(ReplicationSettings.REPLICA_FETCH_MAX_BYTES);
+    FetchThrottle throttle() {
+        return throttle;
+    }
+
+    int partitionMaxBytes(TopicIdPartition partition) {
+        return Math.min(settings.get(ReplicationSettings.REPLICA_FETCH_MAX_BYTES), throttle.maxBytes(partition));
     }
 
     long timeoutMs() {
