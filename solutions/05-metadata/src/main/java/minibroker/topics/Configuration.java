@@ -36,19 +36,28 @@ public final class Configuration {
     private final int nodeId;
     private final List<Setting<?>> topicSettings;
     private final List<Setting<?>> brokerSettings;
+    private final List<Setting<?>> dynamicSettings;
     private final List<SettingAlias> aliases;
     private final Map<String, String> properties;
 
+    /** Creates a configuration in which only the defaults for topics can change while the broker runs. */
+    public Configuration(int nodeId, List<Setting<?>> topicSettings, List<Setting<?>> brokerSettings,
+            List<SettingAlias> aliases, Map<String, String> properties) {
+        this(nodeId, topicSettings, brokerSettings, List.of(), aliases, properties);
+    }
+
     /**
-     * @param topicSettings  the settings of topics; their broker-wide counterparts are added to the broker's settings
-     * @param brokerSettings all other settings of brokers
-     * @param aliases        the smallest unit first
-     * @param properties     the content of server.properties; names that are no broker settings are ignored
+     * @param topicSettings   the settings of topics; their broker-wide counterparts are added to the broker's settings
+     * @param brokerSettings  all other settings of brokers
+     * @param dynamicSettings those of {@code brokerSettings} that can change while the broker runs
+     * @param aliases         the smallest unit first
+     * @param properties      the content of server.properties; names that are no broker settings are ignored
      * @throws ConfigException if a property has an invalid value
      */
     public Configuration(int nodeId, List<Setting<?>> topicSettings, List<Setting<?>> brokerSettings,
-            List<SettingAlias> aliases, Map<String, String> properties) {
+            List<Setting<?>> dynamicSettings, List<SettingAlias> aliases, Map<String, String> properties) {
         this.nodeId = nodeId;
+        this.dynamicSettings = dynamicSettings;
         this.topicSettings = topicSettings;
         this.aliases = aliases;
         this.brokerSettings = new ArrayList<>(brokerSettings);
@@ -73,9 +82,10 @@ public final class Configuration {
         return brokerSettings;
     }
 
-    /** Returns true if a broker's setting can change while the broker runs. These are the defaults for topics. */
+    /** Returns true if a broker's setting can change while the broker runs. All defaults for topics can. */
     boolean isDynamic(String brokerSetting) {
-        return topicSettings.stream().anyMatch(setting -> brokerSetting.equals(setting.brokerName()));
+        return topicSettings.stream().anyMatch(setting -> brokerSetting.equals(setting.brokerName()))
+                || dynamicSettings.stream().anyMatch(setting -> brokerSetting.equals(setting.name()));
     }
 
     // ---- the effective values ----
