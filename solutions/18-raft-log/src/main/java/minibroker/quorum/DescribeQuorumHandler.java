@@ -36,8 +36,9 @@ final class DescribeQuorumHandler implements ApiHandler {
     @Override
     public void handle(ApiContext context, AbstractRequest request, Responder reply) {
         if (node.leader() != null) {
+            var nodes = request.version() < 2 ? new NodeCollection() : nodes();        // older versions have no field for them
             reply.reply(new DescribeQuorumResponse(DescribeQuorumResponse.singletonResponse(
-                    LocalJournal.PARTITION.topicPartition(), describe(node.leader()), nodes())));
+                    LocalJournal.PARTITION.topicPartition(), describe(node.leader()), nodes)));
         } else if (forwards && node.state().leaderId() >= 0) {
             node.requests().forward(node.state().leaderId(), (DescribeQuorumRequest) request, response ->
                     reply.reply(response != null ? response : notLeader(request)));
