@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Storage;
@@ -299,6 +300,21 @@ public final class LogDirectory implements Logs {
             var aside = PartitionDirectory.of(storage(), partition.topicPartition())
                     .moveAside(PartitionDirectory.DELETE, env.random());
             deleteLater(aside, log.get().settings().fileDeleteDelayMs());
+        }
+    }
+
+    /**
+     * Deletes the directories of logs that are not open, if {@code hasMoved} is true for them. They belong to replicas that were
+     * moved to other brokers while this one was not running.
+     */
+    public void deleteMovedAway(Predicate<TopicIdPartition> hasMoved) throws IOException {
+        for (var name : checkpoints.unopened()) {
+            var directory = PartitionDirectory.of(storage(), name);
+            var topicId = directory.isOurs() ? directory.topicId() : Optional.<Uuid>empty();
+            if (topicId.isPresent() && hasMoved.test(new TopicIdPartition(topicId.get(), name))) {
+                deleteLater(directory.moveAside(PartitionDirectory.DELETE, env.random()), 0);
+                checkpoints.forget(name);
+            }
         }
     }
 

@@ -145,6 +145,14 @@ public final class TopicSettings {
             "How long compaction keeps a tombstone, so that consumers have time to read it.")
             .inheriting("log.cleaner.delete.retention.ms"));
 
+    public static final Setting<List<String>> LEADER_REPLICATION_THROTTLED_REPLICAS = declare(Setting.of(
+            "leader.replication.throttled.replicas", Type.LIST, List.of(), TopicSettings::requireReplicas,
+            "Replicas that obey leader.replication.throttled.rate while they lead: partition:broker,... or * for all."));
+
+    public static final Setting<List<String>> FOLLOWER_REPLICATION_THROTTLED_REPLICAS = declare(Setting.of(
+            "follower.replication.throttled.replicas", Type.LIST, List.of(), TopicSettings::requireReplicas,
+            "Replicas that obey follower.replication.throttled.rate while they follow: partition:broker,... or * for all."));
+
     // Features that this broker does not have. Only the value that does not need the feature is accepted.
 
     public static final Setting<Boolean> PREALLOCATE = declare(Setting.of(
@@ -171,14 +179,6 @@ public final class TopicSettings {
         unused("remote.log.delete.on.disable", Type.BOOLEAN, false, "there is no tiered storage");
     }
 
-    public static final Setting<List<String>> LEADER_REPLICATION_THROTTLED_REPLICAS = declare(Setting.of(
-            "leader.replication.throttled.replicas", Type.LIST, List.of(), onlyValue(List.of(), null, "there are no quotas"),
-            "Replicas for which the leader limits its sending rate. Only the empty list is accepted."));
-
-    public static final Setting<List<String>> FOLLOWER_REPLICATION_THROTTLED_REPLICAS = declare(Setting.of(
-            "follower.replication.throttled.replicas", Type.LIST, List.of(), onlyValue(List.of(), null, "there are no quotas"),
-            "Replicas that limit their fetching rate. Only the empty list is accepted."));
-
     /** All settings above, in the same order. */
     public static final List<Setting<?>> ALL = Collections.unmodifiableList(DECLARED);
 
@@ -203,6 +203,13 @@ public final class TopicSettings {
                 throw new ConfigException(name, given, "Only " + value + " is supported: " + why);
             }
         }, () -> "[" + value + "]");
+    }
+
+    private static void requireReplicas(String name, Object value) {
+        var replicas = (List<?>) value;
+        if (!replicas.equals(List.of("*")) && !replicas.stream().allMatch(each -> each.toString().matches("(\\d+:\\d+)?"))) {
+            throw new ConfigException(name, value, "Must be * or a list of partition:broker, such as 0:1,0:2,1:3");
+        }
     }
 
     private static long days(int days) {

@@ -37,6 +37,8 @@ class TopicSettingsTest {
                 "Invalid value 2.0 for configuration min.cleanable.dirty.ratio: Value must be no more than 1");
         refused("preallocate", "maybe",
                 "Invalid value maybe for configuration preallocate: Expected value to be either true or false");
+        refused("leader.replication.throttled.replicas", "0:1,*", "Invalid value [0:1, *] for configuration "
+                + "leader.replication.throttled.replicas: Must be * or a list of partition:broker, such as 0:1,0:2,1:3");
     }
 
     @Test

@@ -9,7 +9,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaA
 import org.apache.kafka.common.protocol.Errors;
 
 /** Checks replicas that the client has chosen itself. The order of the checks and the messages are Kafka's. */
-final class ManualAssignment {
+public final class ManualAssignment {
     private ManualAssignment() {}
 
     /** Returns the replicas of partitions 0, 1, 2 and so on. */
@@ -29,7 +29,7 @@ final class ManualAssignment {
     }
 
     /** Returns {@code replicas}, or throws an ApiException if a partition cannot have them. */
-    static List<Integer> checked(MetadataImage image, List<Integer> replicas, int replicationFactor) {
+    public static List<Integer> checked(MetadataImage image, List<Integer> replicas, int replicationFactor) {
         if (replicas.isEmpty()) {
             throw invalid("The manual partition assignment includes an empty replica list.");
         }

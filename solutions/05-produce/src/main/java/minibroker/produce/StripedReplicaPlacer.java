@@ -12,7 +12,7 @@ import minibroker.topics.ReplicaPlacer;
  *   brokers 1 2 3, replication factor 2, first broker 2:    p0 [2,3]   p1 [3,1]   p2 [1,2]   p3 [2,3] …
  * </pre>
  *
- * Simplified: it ignores racks. Kafka's class of the same name spreads the replicas over them.
+ * It ignores racks; {@code RackAwarePlacer} of layer 28 adds them. Kafka's class of the same name does both.
  */
 public final class StripedReplicaPlacer implements ReplicaPlacer {
     private final RandomGenerator random;

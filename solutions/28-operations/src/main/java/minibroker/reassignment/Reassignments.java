@@ -1,0 +1,43 @@
+package minibroker.reassignment;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import minibroker.metadata.MetadataImage;
+import minibroker.metadata.MetadataRecord;
+import org.apache.kafka.common.Uuid;
+import org.pcollections.TreePMap;
+
+/** The moves that are in progress, at most one for each partition. Immutable, because it is a part of the metadata image. */
+record Reassignments(TreePMap<String, ReassignmentRecord> byPartition) implements MetadataImage.Part {
+    private static final Reassignments NONE = new Reassignments(TreePMap.empty());
+
+    static Reassignments in(MetadataImage image) {
+        return image.part(Reassignments.class).orElse(NONE);
+    }
+
+    Collection<ReassignmentRecord> all() {
+        return byPartition.values();
+    }
+
+    Optional<ReassignmentRecord> find(Uuid topicId, int partition) {
+        return Optional.ofNullable(byPartition.get(key(topicId, partition)));
+    }
+
+    Reassignments with(ReassignmentRecord move) {
+        return new Reassignments(byPartition.plus(key(move.topicId(), move.partition()), move));
+    }
+
+    Reassignments without(Uuid topicId, int partition) {
+        return new Reassignments(byPartition.minus(key(topicId, partition)));
+    }
+
+    private static String key(Uuid topicId, int partition) {
+        return topicId + "-" + partition;
+    }
+
+    @Override
+    public List<MetadataRecord> toRecords() {
+        return List.copyOf(all());
+    }
+}
