@@ -48,7 +48,8 @@ final class ControllerWatch implements AutoCloseable {
     private Controller ask() throws ExecutionException, InterruptedException {
         try {
             var quorum = admin.describeMetadataQuorum().quorumInfo().get();
-            return new Controller(quorum.leaderId(), quorum.leaderEpoch());
+            var isElected = quorum.leaderEpoch() > 0;                // a single mini-broker needs no election
+            return new Controller(quorum.leaderId(), isElected ? quorum.leaderEpoch() : null);
         } catch (ExecutionException e) {
             if (!(e.getCause() instanceof UnsupportedVersionException)) {
                 throw e;
