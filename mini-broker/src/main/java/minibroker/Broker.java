@@ -21,6 +21,7 @@ import minibroker.metadata.MetadataRecordCodec;
 import minibroker.metrics.MeasuredHandler;
 import minibroker.metrics.Metrics;
 import minibroker.produce.Partitions;
+import minibroker.reassignment.ReassignmentRecord;
 import minibroker.replication.ReplicaFetchers;
 import minibroker.replication.ReplicationLeader;
 import minibroker.replication.ReplicationSettings;
@@ -132,6 +133,7 @@ public final class Broker {
         states.listeners().forEach(metadata::addPartitionListener);
         var fetchers = new ReplicaFetchers(env, loop, metadata, partitions, new EpochTruncation(states.epochs()), settings,
                 context.config().interBrokerListener());
+        fetchers.throttleWith(new ReplicaMoves(context, metadata).newFollowerThrottle());
         metadata.addPartitionListener(fetchers);
         metadata.addConfigListener(new LogsFollowConfig());
 
@@ -143,6 +145,7 @@ public final class Broker {
     private void tidyDataDirectory() throws IOException {
         var clusterId = metadata.image().part(ClusterIdRecord.class);
         logs.joinCluster(clusterId.map(ClusterIdRecord::clusterId).orElse(logs.clusterId()));
+        new ReplicaMoves(context, metadata).deleteMovedAway();
         logs.moveStraysAside(partitions.names());
         logs.startPeriodicTasks();
     }
@@ -222,7 +225,8 @@ public final class Broker {
 
     /** Returns the codec for all kinds of metadata records. Later layers register theirs here. */
     static MetadataRecordCodec metadataRecords() {
-        return new MetadataRecordCodec().with(15, ProducerIdsRecord.class);
+        return new MetadataRecordCodec().with(15, ProducerIdsRecord.class)
+                .with(30, ReassignmentRecord.class).with(31, ReassignmentRecord.Ended.class);
     }
 
     /**

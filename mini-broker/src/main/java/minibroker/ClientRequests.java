@@ -24,6 +24,7 @@ import minibroker.produce.LeaderAppend;
 import minibroker.produce.Partitions;
 import minibroker.produce.ProduceHandler;
 import minibroker.produce.StripedReplicaPlacer;
+import minibroker.reassignment.RackAwarePlacer;
 import minibroker.replication.AcksAll;
 import minibroker.replication.AvailableOffsetsHandler;
 import minibroker.replication.DeletedEverywhere;
@@ -39,7 +40,9 @@ import minibroker.topics.DeleteTopicsHandler;
 import minibroker.topics.DescribeClusterHandler;
 import minibroker.topics.DescribeConfigsHandler;
 import minibroker.topics.DescribeLogDirsHandler;
+import minibroker.topics.DescribeTopicPartitionsHandler;
 import minibroker.topics.IncrementalAlterConfigsHandler;
+import minibroker.topics.ListConfigResourcesHandler;
 import minibroker.topics.MetadataHandler;
 import minibroker.topics.TopicCreation;
 import minibroker.transaction.DescribeProducersHandler;
@@ -73,6 +76,9 @@ import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
  * lists the families of requests, and a new request is one more line in the method of its family.
  */
 final class ClientRequests {
+    /** The level of Kafka 4.4, "4.4-IV2". Web consoles show it as the version of the cluster, and choose their requests by it. */
+    private static final short METADATA_VERSION = 33;
+
     private final Environment env;
     private final EventLoop loop;
     private final BrokerConfig config;
@@ -82,6 +88,7 @@ final class ClientRequests {
     private final Partitions partitions;
     private final ReplicationLeader replication;
     private final LogStates states;
+    private final ReplicaMoves moves;
     private final RequestTable table = new RequestTable();
 
     ClientRequests(BrokerContext context, ClusterMetadata metadata, Partitions partitions, ReplicationLeader replication,
@@ -95,12 +102,13 @@ final class ClientRequests {
         this.partitions = partitions;
         this.replication = replication;
         this.states = states;
+        this.moves = new ReplicaMoves(context, metadata);
     }
 
     /** Returns all handlers. Call this once, because some of them are told from now on when partitions change. */
     RequestTable table() {
-        var creation = new TopicCreation(config.configuration(), env.random(), new StripedReplicaPlacer(env.random()),
-                logs.ignoresCase());
+        var placer = new RackAwarePlacer(new StripedReplicaPlacer(env.random()), metadata::image);
+        var creation = new TopicCreation(config.configuration(), env.random(), placer, logs.ignoresCase());
         var autoCreation = new AutoTopicCreation(metadata, creation, Map.of(
                 OffsetSettings.TOPIC, "offsets.topic.replication.factor",
                 TransactionSettings.TOPIC, TransactionSettings.REPLICATION_FACTOR.name()));
@@ -112,6 +120,7 @@ final class ClientRequests {
         putCluster(autoCreation);
         putTopics(creation);
         putSettings();
+        moves.putRequests(table);
         putAcls();
         var groups = putGroups(leader, autoCreation);
         putTransactions(leader, transactional, groups);
@@ -123,7 +132,7 @@ final class ClientRequests {
     private void putRecords(LeaderAppend leader) {
         var deletion = notified(new DeletedEverywhere(loop, replication));
         var fetch = notified(new FetchHandler(loop, metadata::image, partitions, settings.get(FetchSettings.FETCH_MAX_BYTES),
-                replication, states.fetchAnnotator(), Broker.heapShareBytes()));
+                replication, states.fetchAnnotator().andThen(moves.newLeaderThrottle()), Broker.heapShareBytes()));
         table.put(ApiKeys.PRODUCE, new ProduceHandler(metadata::image, leader))
                 .put(ApiKeys.FETCH, fetch)
                 .put(ApiKeys.LIST_OFFSETS, new AvailableOffsetsHandler(metadata::image, replication::isBehindEarlierLeaders,
@@ -139,6 +148,7 @@ final class ClientRequests {
         table.put(ApiKeys.API_VERSIONS, new MisroutedConnections(logs.clusterId(), config.nodeId(), apiVersions()))
                 .put(ApiKeys.METADATA, new MetadataHandler(logs.clusterId(), metadata, config.configuration(), autoCreation,
                         partitions.offline()))
+                .put(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitionsHandler(metadata, partitions.offline()))
                 .put(ApiKeys.DESCRIBE_CLUSTER, new DescribeClusterHandler(logs.clusterId(), metadata))
                 .put(ApiKeys.DESCRIBE_LOG_DIRS, new DescribeLogDirsHandler(logs, () -> !partitions.offline().isEmpty()))
                 .put(ApiKeys.ELECT_LEADERS, new ElectLeadersHandler(loop, metadata));
@@ -146,8 +156,9 @@ final class ClientRequests {
 
     /** All brokers of a cluster run the same release, so the level of a feature is fixed, and is not stored in the metadata. */
     private ApiVersionsHandler apiVersions() {
-        var supported = Map.of("transaction.version", new SupportedVersionRange((short) 1, (short) 2));
-        var finalized = new FinalizedFeatures(Map.of("transaction.version", (short) 2), 1);
+        var supported = Map.of("transaction.version", new SupportedVersionRange((short) 1, (short) 2),
+                "metadata.version", new SupportedVersionRange(METADATA_VERSION, METADATA_VERSION));
+        var finalized = new FinalizedFeatures(Map.of("transaction.version", (short) 2, "metadata.version", METADATA_VERSION), 1);
         return new ApiVersionsHandler(table, Features.supportedFeatures(supported), () -> finalized);
     }
 
@@ -160,6 +171,7 @@ final class ClientRequests {
     private void putSettings() {
         var alter = new IncrementalAlterConfigsHandler(loop, metadata, config.configuration());
         table.put(ApiKeys.DESCRIBE_CONFIGS, new DescribeConfigsHandler(metadata, config.configuration()))
+                .put(ApiKeys.LIST_CONFIG_RESOURCES, new ListConfigResourcesHandler(metadata))
                 .put(ApiKeys.INCREMENTAL_ALTER_CONFIGS, alter)
                 .put(ApiKeys.ALTER_CONFIGS, new AlterConfigsHandler(loop, metadata, alter));
     }

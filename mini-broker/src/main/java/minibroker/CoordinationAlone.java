@@ -4,13 +4,19 @@ import java.io.IOException;
 import minibroker.log.LogDirectory;
 import minibroker.metadata.LocalJournal;
 import minibroker.produce.Partitions;
+import minibroker.runtime.Clock;
+import minibroker.topics.QuorumOfOneHandler;
+import minibroker.wire.RequestTable;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** A single broker. It decides alone and leads all partitions, so most steps have nothing to do. */
 final class CoordinationAlone implements Coordination {
+    private final Clock clock;
     private final LogDirectory logs;
     private final Membership membership;
 
     CoordinationAlone(BrokerContext context, Listeners listeners) throws IOException {
+        this.clock = context.env().clock();
         this.logs = context.logs();
         var journal = LocalJournal.open(logs, Broker.metadataRecords(), context.env(), context.loop());
         this.membership = new Membership(context, listeners, journal);
@@ -44,6 +50,12 @@ final class CoordinationAlone implements Coordination {
         } else {
             then.run();
         }
+    }
+
+    @Override
+    public void addRequests(RequestTable table) {
+        var journal = logs.log(LocalJournal.PARTITION).orElseThrow();
+        table.put(ApiKeys.DESCRIBE_QUORUM, new QuorumOfOneHandler(membership.metadata(), journal, clock));
     }
 
     @Override

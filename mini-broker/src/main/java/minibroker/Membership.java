@@ -136,6 +136,7 @@ final class Membership {
         lifecycle.stayRegistered(listeners.advertised(), context.config().rack());
         lifecycle.resignFrom(partitions::offline);
         new Controller(context.loop(), metadata, quorum, context.settings(), this::mayLoseRecords).start();
+        new ReplicaMoves(context, metadata).watch(quorum);
     }
 
     /** Fences this broker. This is tried only once, because the controller does the same when the broker is silent. */

@@ -40,7 +40,7 @@ final class NodeSettings {
             "Used if log.dirs is not set.");
 
     static final Setting<String> BROKER_RACK = Setting.of("broker.rack", Type.STRING, null, null,
-            "The rack or zone of this broker. Clients receive it with the metadata.");
+            "The rack or zone of this broker. The replicas of a new partition are spread over the racks.");
 
     static final List<Setting<?>> ALL = List.of(NODE_ID, BROKER_ID, PROCESS_ROLES, LISTENERS, ADVERTISED_LISTENERS,
             CONTROLLER_LISTENER_NAMES, INTER_BROKER_LISTENER_NAME, LISTENER_SECURITY_PROTOCOL_MAP, LOG_DIRS, LOG_DIR,

@@ -14,6 +14,7 @@ import minibroker.log.LogDirectorySettings;
 import minibroker.log.TopicSettings;
 import minibroker.offset.OffsetSettings;
 import minibroker.quorum.QuorumSettings;
+import minibroker.reassignment.ThrottleSettings;
 import minibroker.replication.ReplicationSettings;
 import minibroker.runtime.Setting;
 import minibroker.topics.Configuration;
@@ -40,10 +41,14 @@ final class SettingsCatalogue {
             OffsetSettings.ALL,
             CleanerSettings.ALL,
             ReplicationSettings.ALL,
+            ThrottleSettings.ALL,
             ControllerSettings.ALL,
             QuorumSettings.ALL,
             IdempotenceSettings.ALL,
             TransactionSettings.ALL);
+
+    /** The settings of brokers that can change while they run, besides the defaults for topics. */
+    private static final List<Setting<?>> DYNAMIC = ThrottleSettings.ALL;
 
     /** Names for the same settings with larger units. If both are given, the smaller unit has priority. */
     static final List<SettingAlias> ALIASES = List.of(
@@ -56,7 +61,7 @@ final class SettingsCatalogue {
 
     /** Returns the configuration of one node. */
     static Configuration configuration(int nodeId, Map<String, String> properties) {
-        return new Configuration(nodeId, OF_TOPICS, OF_BROKERS, ALIASES, properties);
+        return new Configuration(nodeId, OF_TOPICS, OF_BROKERS, DYNAMIC, ALIASES, properties);
     }
 
     @SafeVarargs

@@ -143,7 +143,8 @@ class EveryVersionCheck {
     private static boolean isAboutATopic(ApiKeys api) {
         return switch (api) {
             case PRODUCE, FETCH, LIST_OFFSETS, METADATA, DELETE_TOPICS, CREATE_PARTITIONS, DELETE_RECORDS, DESCRIBE_CONFIGS,
-                    ALTER_CONFIGS, INCREMENTAL_ALTER_CONFIGS, OFFSET_FOR_LEADER_EPOCH -> true;
+                    ALTER_CONFIGS, INCREMENTAL_ALTER_CONFIGS, OFFSET_FOR_LEADER_EPOCH, DESCRIBE_TOPIC_PARTITIONS,
+                    ALTER_PARTITION_REASSIGNMENTS -> true;
             default -> false;
         };
     }

@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -14,6 +15,9 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
@@ -42,9 +46,11 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.Altera
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfigCollection;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
@@ -63,6 +69,8 @@ import org.apache.kafka.common.requests.AlterConfigsRequest;
 import org.apache.kafka.common.requests.CreateAclsRequest;
 import org.apache.kafka.common.requests.DeleteAclsRequest;
 import org.apache.kafka.common.requests.DescribeAclsRequest;
+import org.apache.kafka.common.requests.DescribeQuorumRequest;
+import org.apache.kafka.common.requests.DescribeTopicPartitionsRequest;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -105,6 +113,13 @@ final class RequestsOfEveryVersion {
         byApi.put(ApiKeys.ELECT_LEADERS, (version, topic) ->
                 new ElectLeadersRequestData().setTimeoutMs(3_000).setTopicPartitions(null));
         byApi.put(ApiKeys.INIT_PRODUCER_ID, (version, topic) -> initProducerId(version));
+        byApi.put(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, (version, topic) ->
+                new DescribeTopicPartitionsRequest.Builder(List.of(topic)).build(version).data());
+        byApi.put(ApiKeys.LIST_CONFIG_RESOURCES, (version, topic) -> new ListConfigResourcesRequestData());
+        byApi.put(ApiKeys.DESCRIBE_QUORUM, (version, topic) ->
+                DescribeQuorumRequest.singletonRequest(new TopicPartition("__cluster_metadata", 0)));
+        byApi.put(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, (version, topic) -> alterPartitionReassignments(topic));
+        byApi.put(ApiKeys.LIST_PARTITION_REASSIGNMENTS, (version, topic) -> new ListPartitionReassignmentsRequestData());
     }
 
     /** What can be asked. */
@@ -192,6 +207,12 @@ final class RequestsOfEveryVersion {
         var partition = new DeleteRecordsPartition().setPartitionIndex(0).setOffset(0);
         return new DeleteRecordsRequestData().setTimeoutMs(3_000)
                 .setTopics(List.of(new DeleteRecordsTopic().setName(topic).setPartitions(List.of(partition))));
+    }
+
+    private static ApiMessage alterPartitionReassignments(String topic) {
+        var partition = new ReassignablePartition().setPartitionIndex(0).setReplicas(List.of(1));
+        return new AlterPartitionReassignmentsRequestData()
+                .setTopics(List.of(new ReassignableTopic().setName(topic).setPartitions(List.of(partition))));
     }
 
     private static ApiMessage describeCluster(short version) {

@@ -48,6 +48,7 @@ final class FieldValues {
         produce();
         fetch();
         listOffsets();
+        operations();
     }
 
     /** How often an API is asked; one that is not known here is an error. */
@@ -61,6 +62,8 @@ final class FieldValues {
             case CREATE_PARTITIONS, DELETE_TOPICS, DESCRIBE_LOG_DIRS -> 3;
             case API_VERSIONS, DESCRIBE_CLUSTER -> 2;
             case DESCRIBE_ACLS, CREATE_ACLS, DELETE_ACLS -> 1;
+            case ALTER_PARTITION_REASSIGNMENTS, DESCRIBE_TOPIC_PARTITIONS -> 3;
+            case LIST_PARTITION_REASSIGNMENTS, LIST_CONFIG_RESOURCES, DESCRIBE_QUORUM -> 1;
             default -> throw new IllegalStateException("the differential suite has no questions for " + api
                     + ", which the broker advertises: give its fields values in FieldValues");
         };
@@ -154,6 +157,33 @@ final class FieldValues {
         put("DESCRIBE_LOG_DIRS.topics.topic", TOPIC);
         put("DESCRIBE_LOG_DIRS.topics.partitions[]", lengths(1, 2, 3));
         put("DESCRIBE_LOG_DIRS.topics.partitions", PARTITION);
+    }
+
+    private void operations() {
+        put("ALTER_PARTITION_REASSIGNMENTS.timeoutMs", TIMEOUT);
+        put("ALTER_PARTITION_REASSIGNMENTS.allowReplicationFactorChange", flag());
+        put("ALTER_PARTITION_REASSIGNMENTS.topics[]", lengths(1, 1, 2));
+        put("ALTER_PARTITION_REASSIGNMENTS.topics.name", TOPIC);
+        put("ALTER_PARTITION_REASSIGNMENTS.topics.partitions[]", lengths(1, 2));
+        put("ALTER_PARTITION_REASSIGNMENTS.topics.partitions.partitionIndex", PARTITION);
+        put("ALTER_PARTITION_REASSIGNMENTS.topics.partitions.replicas[]", lengths(-1, 1, 1, 2));
+        put("ALTER_PARTITION_REASSIGNMENTS.topics.partitions.replicas", BROKERS);
+        put("LIST_PARTITION_REASSIGNMENTS.timeoutMs", usual(5_000));
+        put("LIST_PARTITION_REASSIGNMENTS.topics[]", lengths(-1, 1, 2));
+        put("LIST_PARTITION_REASSIGNMENTS.topics.name", TOPIC);
+        put("LIST_PARTITION_REASSIGNMENTS.topics.partitionIndexes[]", lengths(1, 2));
+        put("LIST_PARTITION_REASSIGNMENTS.topics.partitionIndexes", PARTITION);
+        put("DESCRIBE_TOPIC_PARTITIONS.topics[]", lengths(0, 1, 2, 3));
+        put("DESCRIBE_TOPIC_PARTITIONS.topics.name", TOPIC);
+        put("DESCRIBE_TOPIC_PARTITIONS.responsePartitionLimit", usual(2_000, 1, 2, 3).odd(0, -1, Integer.MAX_VALUE));
+        put("DESCRIBE_TOPIC_PARTITIONS.cursor.topicName", TOPIC);
+        put("DESCRIBE_TOPIC_PARTITIONS.cursor.partitionIndex", usual(0, 0, 1, 2).odd(-1, 3, 100));
+        put("LIST_CONFIG_RESOURCES.resourceTypes[]", lengths(0, 1, 2));
+        put("LIST_CONFIG_RESOURCES.resourceTypes", RESOURCE_TYPE);
+        put("DESCRIBE_QUORUM.topics[]", usual(1));
+        put("DESCRIBE_QUORUM.topics.topicName", usual("__cluster_metadata"));
+        put("DESCRIBE_QUORUM.topics.partitions[]", usual(1));
+        put("DESCRIBE_QUORUM.topics.partitions.partitionIndex", usual(0));
     }
 
     private void configs() {
