@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import minibroker.Broker;
 import minibroker.log.LogReader;
 import minibroker.log.PartitionLog;
 import minibroker.produce.Partitions.Hosted;
@@ -32,8 +31,8 @@ final class ClusterPromises {
     private final Map<Integer, Integer> leaders = new TreeMap<>();             // by leader epoch
     private final Map<Integer, Compared> compared = new TreeMap<>();           // by broker
 
-    /** How far the log of one process was compared. */
-    private record Compared(Broker process, long endOffset) {}
+    /** How far a log was compared. A broker opens another one after a start, or when the partition returns to it. */
+    private record Compared(PartitionLog log, long endOffset) {}
 
     ClusterPromises(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -54,11 +53,11 @@ final class ClusterPromises {
             anEpochHasOneLeader(node, hosted.leaderEpoch());
         }
         var before = compared.get(node.id);
-        var from = before == null || before.process() != node.broker() ? 0 : before.endOffset();
+        var from = before == null || before.log() != hosted.log() ? 0 : before.endOffset();
         var highWatermark = hosted.log().offsets().highWatermark();
         committedRecordsStay(node, from, hosted.log());
         replicasAgree(node, from, highWatermark, hosted.log());
-        compared.put(node.id, new Compared(node.broker(), Math.max(from, highWatermark)));
+        compared.put(node.id, new Compared(hosted.log(), Math.max(from, highWatermark)));
     }
 
     private void anEpochHasOneLeader(ClusterNode node, int epoch) {

@@ -135,11 +135,17 @@ final class SimulatedCluster {
                 .max(Comparator.comparingInt(PartitionRecord::partitionEpoch));
     }
 
-    /** Returns true if all brokers run, and each has all acknowledged records. */
+    /** Returns true if all brokers run, and each replica has all acknowledged records. */
     boolean isInSync() {
         return nodes.stream().allMatch(ClusterNode::isReady) && newest(PARTITION.topic(), 0).isPresent()
                 && newest(OFFSETS, 0).isPresent()
-                && nodes.stream().flatMap(node -> node.broker().partitions().names().stream()).distinct()
-                        .allMatch(each -> newest(each.topic(), each.partition()).orElseThrow().isr().size() == nodes.size());
+                && partitions().stream().map(each -> newest(each.topic(), each.partition()).orElseThrow())
+                        .allMatch(now -> now.isr().size() == now.replicas().size());
+    }
+
+    /** Returns the partitions of all running brokers. */
+    List<TopicPartition> partitions() {
+        return nodes.stream().filter(ClusterNode::isReady).flatMap(node -> node.broker().partitions().names().stream())
+                .distinct().toList();
     }
 }

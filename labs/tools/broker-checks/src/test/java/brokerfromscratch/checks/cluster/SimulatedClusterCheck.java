@@ -1,5 +1,6 @@
 package brokerfromscratch.checks.cluster;
 
+import minibroker.simulator.SeededRuns.Run;
 import minibroker.simulator.SeededRuns;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -8,6 +9,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A cluster of three brokers in virtual time")
 class SimulatedClusterCheck {
     private static final int SEEDS = 20;
+    private static final int SEEDS_WITH_MOVES = 8;
     private static final int FAULTS = 12;
     private static final int SETTLING_MS = 60_000;
 
@@ -16,19 +18,33 @@ class SimulatedClusterCheck {
     void keepsItsPromises() {
         SeededRuns.of("labs/tools/broker-checks", SimulatedClusterCheck.class).check(SEEDS, run -> {
             var cluster = new SimulatedCluster(run.simulation(), run.random());
-            var faults = new ClusterFaults(run, cluster);
-            var promises = new ClusterPromises(cluster);
-            cluster.run(5_000, promises::check);
-            for (int i = 0; i < FAULTS; i++) {
-                faults.next();
-                cluster.run(run.random().nextInt(run.random().nextBoolean() ? 500 : 10_000), promises::check);
-            }
-            faults.end();
-            cluster.endLoad();
-            promises.everythingIsInSyncAgain(SETTLING_MS);
-            promises.acknowledgedRecordsAreThere();
-            promises.consumersSeeTheSame();
-            cluster.commits().assertAllAreThere(cluster);
+            survivesFaults(run, cluster, () -> {});
         });
+    }
+
+    @Test
+    @DisplayName("does the same while its replicas are moved, and completes each move")
+    void whileReplicasMove() {
+        SeededRuns.of("labs/tools/broker-checks", SimulatedClusterCheck.class).check(SEEDS_WITH_MOVES, run -> {
+            var cluster = new SimulatedCluster(run.simulation(), run.random());
+            survivesFaults(run, cluster, new RandomMoves(run, cluster)::end);
+        });
+    }
+
+    private static void survivesFaults(Run run, SimulatedCluster cluster, Runnable afterFaults) {
+        var faults = new ClusterFaults(run, cluster);
+        var promises = new ClusterPromises(cluster);
+        cluster.run(5_000, promises::check);
+        for (int i = 0; i < FAULTS; i++) {
+            faults.next();
+            cluster.run(run.random().nextInt(run.random().nextBoolean() ? 500 : 10_000), promises::check);
+        }
+        faults.end();
+        afterFaults.run();
+        cluster.endLoad();
+        promises.everythingIsInSyncAgain(SETTLING_MS);
+        promises.acknowledgedRecordsAreThere();
+        promises.consumersSeeTheSame();
+        cluster.commits().assertAllAreThere(cluster);
     }
 }

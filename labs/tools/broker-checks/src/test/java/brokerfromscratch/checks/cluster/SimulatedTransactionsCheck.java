@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import minibroker.simulator.SeededRuns.Run;
 import minibroker.simulator.SeededRuns;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A transaction on three brokers in virtual time")
 class SimulatedTransactionsCheck {
     private static final int SEEDS = 5;
+    private static final int SEEDS_WITH_MOVES = 2;
     private static final int FAULTS = 12;
     private static final int SETTLING_MS = 90_000;
     private static final String TOPIC = "numbers";
@@ -30,27 +32,41 @@ class SimulatedTransactionsCheck {
     void allOrNothing() {
         SeededRuns.of("labs/tools/broker-checks", SimulatedTransactionsCheck.class).check(SEEDS, run -> {
             var cluster = new SimulatedCluster(run.simulation(), run.random());
-            cluster.endLoad();
-            var counters = Stream.of(1, 2).map(version -> new TransactionalCounter(cluster, PARTITIONS, version, run.random()))
-                    .toList();
-            start(cluster, counters);
-            var readers = new ArrayList<CommittedReader>();
-            addReaders(cluster, readers);
-
-            var faults = new ClusterFaults(run, cluster);
-            for (int i = 0; i < FAULTS; i++) {
-                cluster.simulation.runFor(run.random().nextInt(run.random().nextBoolean() ? 500 : 10_000));
-                faults.next();
-            }
-            faults.end();
-            counters.forEach(counter -> commitsAgain(cluster, counter));
-            letTransactionsTimeOut(cluster, counters);
-            addReaders(cluster, readers);
-            cluster.simulation.runFor(5_000);
-
-            assertThat(readers).as("no transaction hangs").hasSize(2 * PARTITIONS.size()).allMatch(CommittedReader::isAtEnd);
-            counters.forEach(counter -> assertEachNumberOnce(counter, readers));
+            survivesFaults(run, cluster, () -> {});
         });
+    }
+
+    @Test
+    @DisplayName("does the same while its partitions and those of its coordinators are moved to other brokers")
+    void whileReplicasMove() {
+        SeededRuns.of("labs/tools/broker-checks", SimulatedTransactionsCheck.class).check(SEEDS_WITH_MOVES, run -> {
+            var cluster = new SimulatedCluster(run.simulation(), run.random());
+            survivesFaults(run, cluster, new RandomMoves(run, cluster)::end);
+        });
+    }
+
+    private static void survivesFaults(Run run, SimulatedCluster cluster, Runnable afterFaults) {
+        cluster.endLoad();
+        var counters = Stream.of(1, 2).map(version -> new TransactionalCounter(cluster, PARTITIONS, version, run.random()))
+                .toList();
+        start(cluster, counters);
+        var readers = new ArrayList<CommittedReader>();
+        addReaders(cluster, readers);
+
+        var faults = new ClusterFaults(run, cluster);
+        for (int i = 0; i < FAULTS; i++) {
+            cluster.simulation.runFor(run.random().nextInt(run.random().nextBoolean() ? 500 : 10_000));
+            faults.next();
+        }
+        faults.end();
+        afterFaults.run();
+        counters.forEach(counter -> commitsAgain(cluster, counter));
+        letTransactionsTimeOut(cluster, counters);
+        addReaders(cluster, readers);
+        cluster.simulation.runFor(5_000);
+
+        assertThat(readers).as("no transaction hangs").hasSize(2 * PARTITIONS.size()).allMatch(CommittedReader::isAtEnd);
+        counters.forEach(counter -> assertEachNumberOnce(counter, readers));
     }
 
     private static void start(SimulatedCluster cluster, List<TransactionalCounter> counters) {
