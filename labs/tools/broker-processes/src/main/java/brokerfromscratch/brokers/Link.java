@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
@@ -83,7 +83,10 @@ public final class Link implements AutoCloseable {
         delayNanos = oneWay.toNanos();
     }
 
-    /** Lets nothing pass until {@link #heal()}. As with a broken cable, no connection is closed, and both sides just wait. */
+    /**
+     * Lets nothing pass until {@link #heal()}. As with a broken cable, no connection is closed, and both sides just wait. If one
+     * side gives up or dies in the meantime, its connection ends, and the bytes that were waiting are lost.
+     */
     public synchronized void cut() {
         cut = true;
     }
@@ -135,6 +138,7 @@ public final class Link implements AutoCloseable {
             if (!fromClient && !from.isClosed()) {
                 tap.closedByBroker();
             }
+            dropIfCut(from, to);
             inFlight.put(new Chunk(System.nanoTime() + delayNanos, new byte[0]));
         });
     }
@@ -144,8 +148,10 @@ public final class Link implements AutoCloseable {
         Chunk chunk;
         do {
             chunk = inFlight.take();
-            TimeUnit.NANOSECONDS.sleep(chunk.dueNanos() - System.nanoTime());
-            waitWhileCut();
+            while (chunk.dueNanos() - System.nanoTime() > 0) {
+                LockSupport.parkNanos(chunk.dueNanos() - System.nanoTime());      // sleep rounds up to whole milliseconds
+            }
+            waitWhileCut(to);
             if (chunk.bytes().length == 0 || !write(to, chunk.bytes())) {
                 drop(from);
                 drop(to);
@@ -153,9 +159,18 @@ public final class Link implements AutoCloseable {
         } while (chunk.bytes().length > 0);
     }
 
-    private synchronized void waitWhileCut() throws InterruptedException {
-        while (cut) {
+    private synchronized void waitWhileCut(Socket to) throws InterruptedException {
+        while (cut && !to.isClosed()) {
             wait();
+        }
+    }
+
+    /** Clients reconnect after each timeout, so their old connections would pile up during a long cut. */
+    private synchronized void dropIfCut(Socket from, Socket to) {
+        if (cut) {
+            drop(from);
+            drop(to);
+            notifyAll();
         }
     }
 
