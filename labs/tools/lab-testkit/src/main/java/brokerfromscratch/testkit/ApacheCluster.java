@@ -1,13 +1,11 @@
 package brokerfromscratch.testkit;
 
+import brokerfromscratch.brokers.ApacheKafka;
 import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.BrokerCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +17,7 @@ import java.util.Map;
  */
 public final class ApacheCluster extends OneProcessCluster {
     private ApacheCluster(DataFolder folder, List<Integer> ports, Map<String, String> settings) {
-        super(folder, new Broker(folder.path(), properties -> command(folder, ports.get(0), properties),
-                withOurs(settings, ports)));
+        super(folder, new Broker(folder.path(), ApacheKafka.of(classPath()), withOurs(settings, ports)));
     }
 
     /** Formats a data folder and starts a node on it, with these settings of server.properties. */
@@ -56,49 +53,5 @@ public final class ApacheCluster extends OneProcessCluster {
                 "transaction.state.log.min.isr", "1"));
         all.putAll(settings);
         return all;
-    }
-
-    /** Returns the command line of the broker. Kafka needs a data folder that was formatted with the same settings. */
-    static List<String> command(DataFolder folder, int port, Path properties) {
-        try {
-            if (!Files.exists(folder.data().resolve("meta.properties"))) {
-                Files.write(folder.path().resolve("log4j2.properties"), logging(port));
-                format(folder, properties);
-            }
-            return kafka(folder, "kafka.Kafka", properties.toString());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** The log goes to standard error. Standard output gets the same line as from mini-broker. */
-    private static List<String> logging(int port) {
-        return List.of(
-                "appender.log.type=Console", "appender.log.name=log", "appender.log.target=SYSTEM_ERR",
-                "appender.log.layout.type=PatternLayout", "appender.log.layout.pattern=%d{HH:mm:ss.SSS} %p %c{1}: %m%n",
-                "rootLogger.level=WARN", "rootLogger.appenderRef.log.ref=log",
-                "appender.ready.type=Console", "appender.ready.name=ready",
-                "appender.ready.layout.type=PatternLayout", "appender.ready.layout.pattern=ready: 127.0.0.1:" + port + "%n",
-                "appender.ready.filter.started.type=RegexFilter", "appender.ready.filter.started.regex=.*Kafka Server started.*",
-                "logger.server.name=kafka.server.KafkaRaftServer", "logger.server.level=INFO",
-                "logger.server.appenderRef.ready.ref=ready");
-    }
-
-    private static void format(DataFolder folder, Path properties) throws IOException {
-        var log = folder.path().resolve("format.log");
-        var tool = new ProcessBuilder(kafka(folder, "kafka.tools.StorageTool", "format", "-t", "AAAAAAAAAAAAAAAAAAAAAQ", "-c",
-                properties.toString())).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-        if (tool.onExit().join().exitValue() != 0) {
-            throw new IllegalStateException("Kafka's data folder could not be formatted:\n" + Files.readString(log));
-        }
-    }
-
-    private static List<String> kafka(DataFolder folder, String... mainAndArguments) {
-        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-                "-Duser.language=", "-Duser.region=",           // it names its files with the digits of the user's language
-                "-Dlog4j2.configurationFile=" + folder.path().resolve("log4j2.properties"), "-cp", classPath()));
-        command.addAll(Arrays.asList(mainAndArguments));
-        return command;
     }
 }

@@ -2,6 +2,7 @@ package brokerfromscratch.testkit;
 
 import static org.awaitility.Awaitility.await;
 
+import brokerfromscratch.brokers.ApacheKafka;
 import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.BrokerCluster;
 import java.io.IOException;
@@ -49,7 +50,7 @@ public final class ThreeBrokerCluster implements Cluster {
             var own = BrokerCluster.settings(id, ports, settings);
             var folder = folders.get(id - 1);
             brokers.put(id, here.contains(id) ? new InThisJvm(own, dataOf(id)) : new BrokerProcess(isApache
-                    ? new Broker(folder.path(), properties -> ApacheCluster.command(folder, port(id), properties), own)
+                    ? new Broker(folder.path(), ApacheKafka.of(ApacheCluster.classPath()), own)
                     : new Broker(folder.path(), ProcessCluster.command(!here.isEmpty()), own)));
         }
     }

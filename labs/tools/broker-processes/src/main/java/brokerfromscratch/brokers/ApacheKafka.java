@@ -1,0 +1,79 @@
+package brokerfromscratch.brokers;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.function.Function;
+
+/** Builds the command line that starts Apache Kafka as a {@link Broker}. */
+public final class ApacheKafka {
+    private static final String LOGGING = "log4j2.properties";
+
+    private ApacheKafka() {}
+
+    /** Returns the command line for a given server.properties, whose first listener is for clients and has a fixed port. */
+    public static Function<Path, List<String>> of(String classPath) {
+        return properties -> {
+            try {
+                prepare(classPath, properties);
+                return java(classPath, properties, "kafka.Kafka", properties.toString());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
+    }
+
+    /** Returns whether Apache Kafka has run in the folder of a {@link Broker}. */
+    public static boolean hasUsed(Path folder) {
+        return Files.exists(folder.resolve(LOGGING));
+    }
+
+    /** Kafka needs a data folder that was formatted with the same settings. */
+    private static void prepare(String classPath, Path properties) throws IOException {
+        var settings = new Properties();
+        try (var in = Files.newInputStream(properties)) {
+            settings.load(in);
+        }
+        var port = settings.getProperty("listeners").split(",")[0].replaceFirst(".*:", "");
+        Files.write(properties.resolveSibling(LOGGING), logging(port));
+        if (!Files.exists(Path.of(settings.getProperty("log.dirs"), "meta.properties"))) {
+            format(classPath, properties);
+        }
+    }
+
+    /** The log goes to standard error. Standard output gets the same line as from mini-broker. */
+    private static List<String> logging(String port) {
+        return List.of(
+            "appender.log.type=Console", "appender.log.name=log", "appender.log.target=SYSTEM_ERR",
+            "appender.log.layout.type=PatternLayout", "appender.log.layout.pattern=%d{HH:mm:ss.SSS} %p %c{1}: %m%n",
+            "rootLogger.level=WARN", "rootLogger.appenderRef.log.ref=log",
+            "appender.ready.type=Console", "appender.ready.name=ready",
+            "appender.ready.layout.type=PatternLayout", "appender.ready.layout.pattern=ready: 127.0.0.1:" + port + "%n",
+            "appender.ready.filter.started.type=RegexFilter", "appender.ready.filter.started.regex=.*Kafka Server started.*",
+            "logger.server.name=kafka.server.KafkaRaftServer", "logger.server.level=INFO",
+            "logger.server.appenderRef.ready.ref=ready");
+    }
+
+    private static void format(String classPath, Path properties) throws IOException {
+        var log = properties.resolveSibling("format.log");
+        var command = java(classPath, properties, "kafka.tools.StorageTool", "format", "-t", "AAAAAAAAAAAAAAAAAAAAAQ", "-c",
+            properties.toString());
+        var tool = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        if (tool.onExit().join().exitValue() != 0) {
+            throw new BrokerFailure("Kafka's data folder could not be formatted:\n" + Files.readString(log));
+        }
+    }
+
+    private static List<String> java(String classPath, Path properties, String... mainAndArguments) {
+        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+            "-Duser.language=", "-Duser.region=",           // it names its files with the digits of the user's language
+            "-Dlog4j2.configurationFile=" + properties.resolveSibling(LOGGING), "-cp", classPath));
+        command.addAll(List.of(mainAndArguments));
+        return command;
+    }
+}
