@@ -12,7 +12,7 @@ public final class BrokerCleanup {
 
     private BrokerCleanup(List<Broker> brokers) {
         this.brokers = brokers;
-        this.hook = new Thread(this::stopBrokers, "ending");
+        this.hook = new Thread(() -> stop(brokers), "ending");
     }
 
     public static BrokerCleanup stopping(Broker broker) {
@@ -38,11 +38,12 @@ public final class BrokerCleanup {
 
     /** Stops the brokers now. */
     public void now() {
-        stopBrokers();
+        stop(brokers);
         cancel();
     }
 
-    private void stopBrokers() {
+    /** Stops these brokers together. They cannot be started again. */
+    static void stop(List<Broker> brokers) {
         brokers.forEach(Broker::requestStopForGood);
         try {
             for (var broker : brokers) {
