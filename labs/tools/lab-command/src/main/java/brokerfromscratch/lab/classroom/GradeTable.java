@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.classroom;
 
+import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.LabException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,7 +66,7 @@ record GradeTable(List<Grade> grades) {
         var byLab = grades.stream()
             .collect(Collectors.groupingBy(grade -> grade.submission().labName(), LinkedHashMap::new, Collectors.toList()));
         try (var frame = GradeTable.class.getResourceAsStream(PAGE)) {
-            return TextFiles.decoded(frame.readAllBytes()).replace("{{tables}}", each(byLab.values(), this::table));
+            return EditorText.decoded(frame.readAllBytes()).replace("{{tables}}", each(byLab.values(), this::table));
         }
     }
 

@@ -1,17 +1,16 @@
 package brokerfromscratch.lab.classroom;
 
+import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.text.Normalizer;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -23,28 +22,11 @@ final class TextFiles {
 
     private TextFiles() {}
 
-    /** Returns the text with line feeds, and without a byte order mark. */
-    static String decoded(byte[] bytes) {
-        return new String(bytes, encodingOf(bytes)).replace("\ufeff", "").replaceAll("\r\n?", "\n");
-    }
-
-    /** A source begins with a character of ASCII, which has a zero byte in UTF-16. */
-    private static Charset encodingOf(byte[] bytes) {
-        if (bytes.length >= 2 && (bytes[0] == (byte) 0xff || bytes[1] == 0)) {
-            return StandardCharsets.UTF_16LE;
-        }
-        if (bytes.length >= 2 && (bytes[0] == (byte) 0xfe || bytes[0] == 0)) {
-            return StandardCharsets.UTF_16BE;
-        }
-        var isUtf8 = Arrays.equals(new String(bytes, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8), bytes);
-        return isUtf8 ? StandardCharsets.UTF_8 : Charset.forName("windows-1252");
-    }
-
     /** Returns the sources in a folder by their paths below it, sorted. */
     static Map<String, String> sourcesIn(Path folder) throws IOException {
         var texts = new TreeMap<String, String>();
         for (var file : MarkedLayer.sourceFiles(folder)) {
-            texts.put(MarkedLayer.name(folder, file), decoded(Files.readAllBytes(file)));
+            texts.put(MarkedLayer.name(folder, file), EditorText.decoded(Files.readAllBytes(file)));
         }
         return texts;
     }

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.classroom;
 
+import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.marks.MarkedLayer;
@@ -139,7 +140,7 @@ final class Unpacking {
             require(bytes.length <= MAX_SOURCE_MB * MB, file.getKey() + " is larger than " + MAX_SOURCE_MB + " MB");
             require(++files <= MAX_FILES && sourceBytes <= MAX_ALL_SOURCES_MB * MB,
                 "it has more than " + MAX_FILES + " sources, or more than " + MAX_ALL_SOURCES_MB + " MB of them");
-            return TextFiles.decoded(bytes);
+            return EditorText.decoded(bytes);
         }
     }
 

@@ -1,0 +1,27 @@
+package brokerfromscratch.lab;
+
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/** Decodes texts as people's editors save them. */
+public final class EditorText {
+    private EditorText() {}
+
+    /** Returns the text with line feeds, and without a byte order mark. */
+    public static String decoded(byte[] bytes) {
+        return new String(bytes, encodingOf(bytes)).replace("\ufeff", "").replaceAll("\r\n?", "\n");
+    }
+
+    /** A source begins with a character of ASCII, which has a zero byte in UTF-16. */
+    private static Charset encodingOf(byte[] bytes) {
+        if (bytes.length >= 2 && (bytes[0] == (byte) 0xff || bytes[1] == 0)) {
+            return StandardCharsets.UTF_16LE;
+        }
+        if (bytes.length >= 2 && (bytes[0] == (byte) 0xfe || bytes[0] == 0)) {
+            return StandardCharsets.UTF_16BE;
+        }
+        var isUtf8 = Arrays.equals(new String(bytes, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8), bytes);
+        return isUtf8 ? StandardCharsets.UTF_8 : Charset.forName("windows-1252");
+    }
+}
