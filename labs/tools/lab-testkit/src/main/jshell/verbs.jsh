@@ -11,6 +11,7 @@ import minibroker.simulator.*
 import org.apache.kafka.clients.consumer.*
 import org.apache.kafka.clients.producer.*
 import static brokerfromscratch.testkit.shell.ShellCommands.*
+import static brokerfromscratch.testkit.shell.SiteCommands.*
 
 java.util.Locale.setDefault(Locale.ROOT)
 System.out.println("Commands: cluster(1)  cluster(3)  produce(topic, value)  consume(topic)  segments(topic)  kill()  restart()  help()")

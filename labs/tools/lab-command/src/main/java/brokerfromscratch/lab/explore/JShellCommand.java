@@ -51,6 +51,7 @@ public final class JShellCommand implements Callable<Integer> {
         }
         var work = repository.root().resolve("target/lab/jshell" + (lab == null ? "" : "-" + lab.lab()));
         var options = options(classPath(repository, lab), startup(repository, lab, work));
+        options.add("-R-Dlab.root=" + repository.root());
         if (script != null) {
             requireScript();
             return new Script(script).play(System.out, options) ? 0 : 1;

@@ -46,6 +46,11 @@ public final class ShellCommands {
         kill()   restart()                      ends the broker as SIGKILL does, and starts it again on the same data
         kill(2)   restart(2)                    the same with broker 2 of three; the others continue
         clients().producer()                    Kafka's own producer; there are also .consumer() and .admin()
+        sites()   site("west")                  starts the sites east and west with MirrorMaker; chooses one for the commands
+        awaitRecords("east.readings", 3)        waits until three records have arrived, and prints them
+        delayLink(80)   cutLink()   healLink()  sets the round trip between the sites in ms; cuts their link; heals it
+        killSite("east")   startSite("east")    ends a site as SIGKILL does, and starts it again on the same data
+        closeSites()                            stops both sites; on Windows, call it before you leave
         """;
 
     private static Cluster cluster;                       // null until the first cluster(n); JShell has one thread
@@ -89,6 +94,13 @@ public final class ShellCommands {
         cluster = brokers == 1 ? InJvmCluster.start(settings) : ThreeBrokerCluster.startHere(settings);
         clients = Clients.of(cluster);
         cluster.brokerIds().forEach(id -> out.printf("broker %d serves at %s%n", id, address(id)));
+    }
+
+    /** Lets all commands use a cluster that is running already. The previous one is closed. */
+    static void use(Cluster running) {
+        close();
+        cluster = running;
+        clients = Clients.of(running);
     }
 
     private static String address(int brokerId) {
