@@ -8,6 +8,7 @@
  *   marks        lessons in the finished code, and the starters that are made from them
  *   demo         a test of a running broker, for lab demo and lab check --mine
  *   check        checks of the learner's code
+ *   sites        two sites with MirrorMaker between them: lab site
  *   explore      starts brokers, looks at them, and makes them fail: lab run, lab look, lab break
  *   learner      lab start, lab hint and other commands for one's own code
  *   classroom    lab hand-in and lab grade

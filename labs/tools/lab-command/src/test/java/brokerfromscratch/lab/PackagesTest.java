@@ -17,7 +17,7 @@ class PackagesTest {
 
     /** From the bottom; {@code package-info} of the first one describes them. */
     private static final List<String> LAYERS = List.of(ROOT, ROOT + ".course", ROOT + ".marks", ROOT + ".demo", ROOT + ".check",
-        ROOT + ".explore", ROOT + ".learner", ROOT + ".classroom", ROOT + ".pages", ROOT + ".main");
+        ROOT + ".sites", ROOT + ".explore", ROOT + ".learner", ROOT + ".classroom", ROOT + ".pages", ROOT + ".main");
 
     private static final JavaClasses ALL = new ClassFileImporter()
         .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages(ROOT);

@@ -3,11 +3,14 @@ package brokerfromscratch.lab.explore;
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.CleanStop;
+import brokerfromscratch.brokers.TwoSites;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.LearnerCode;
+import brokerfromscratch.lab.sites.SitesRun;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -63,6 +66,9 @@ public final class RunCommand implements Callable<Integer> {
     @Mixin
     private MetricsOption metrics = new MetricsOption();
 
+    @Mixin
+    private SiteOptions sites = new SiteOptions();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (port < 0 || port > 65_535) {
@@ -74,12 +80,18 @@ public final class RunCommand implements Callable<Integer> {
         }
         var repository = Repository.ofThisCommand();
         repository.requireBrokerJar();
-        for (var needed : brokers == 1 || port == 0 ? List.of(port) : BrokerCluster.ports(port)) {
+        sites.check(coordination, metrics);
+        for (var needed : ports()) {
             requireFreePort(needed);
         }
         var command = mine ? BrokerJar.of(LearnerCode.classPath(repository, System.err::println))
             : BrokerJar.of(repository.brokerJar());
         command = metrics.addedTo(command, repository, brokers);
+        if (sites.areTwo()) {
+            var run = new SitesRun(repository, directory(data != null ? data : SitesRun.usualFolder(repository)),
+                Terminal.ofThisProcess());
+            return sites.run(run, port, brokers, command);
+        }
         if (coordination.isZooKeeper()) {
             return coordination.run(repository, directory(data != null ? data : repository.zooKeeperData()), port, command);
         }
@@ -91,6 +103,13 @@ public final class RunCommand implements Callable<Integer> {
         var properties = BrokerJar.writeProperties(directory.resolve("lab-run.properties"), port, directory);
         System.err.println("The broker keeps its data in " + directory + ". Ctrl-C stops the broker.");
         return start(command.apply(properties));
+    }
+
+    private List<Integer> ports() throws IOException {
+        if (port != 0 && sites.areTwo()) {
+            return TwoSites.ports(port, brokers);
+        }
+        return brokers == 1 || port == 0 ? List.of(port) : BrokerCluster.ports(port);
     }
 
     private Path directory(Path wanted) throws IOException {
@@ -107,6 +126,9 @@ public final class RunCommand implements Callable<Integer> {
 
     /** Tests the port before the start, because here the message can say what helps. */
     private static void requireFreePort(int port) throws IOException {
+        if (port > 65_535) {
+            throw new WrongUse("the other brokers need ports up to " + port + ", which is above 65535; choose a lower --port");
+        }
         try (var probe = new ServerSocket(port, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
             assert probe.isBound();
         } catch (BindException e) {

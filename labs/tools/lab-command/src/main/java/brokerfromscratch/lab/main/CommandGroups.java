@@ -15,7 +15,7 @@ final class CommandGroups implements IHelpSectionRenderer {
 
     private static Map<String, List<String>> groups() {
         var groups = new LinkedHashMap<String, List<String>>();
-        groups.put("Try it", List.of("demo", "run", "console", "look", "kafka", "zookeeper", "compare"));
+        groups.put("Try it", List.of("demo", "run", "console", "look", "kafka", "zookeeper", "site", "connect", "compare"));
         groups.put("Work through the labs", List.of("start", "watch", "check", "moment"));
         groups.put("Stuck", List.of("hint", "solution", "reset", "which"));
         groups.put("Look inside", List.of("break", "diagnose", "jshell"));

@@ -15,6 +15,7 @@ import brokerfromscratch.lab.explore.RunCommand;
 import brokerfromscratch.lab.explore.ZooKeeperCommand;
 import brokerfromscratch.lab.explore.BreakCommand;
 import brokerfromscratch.lab.explore.CompareCommand;
+import brokerfromscratch.lab.explore.ConnectCommand;
 import brokerfromscratch.lab.explore.ConsoleCommand;
 import brokerfromscratch.lab.explore.DiagnoseCommand;
 import brokerfromscratch.lab.explore.DoctorCommand;
@@ -31,6 +32,7 @@ import brokerfromscratch.lab.learner.StartCommand;
 import brokerfromscratch.lab.learner.WhichCommand;
 import brokerfromscratch.lab.pages.BookCommand;
 import brokerfromscratch.lab.pages.SlidesCommand;
+import brokerfromscratch.lab.sites.SiteCommand;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Locale;
@@ -59,6 +61,8 @@ import picocli.CommandLine;
         LookCommand.class,
         KafkaCommand.class,
         ZooKeeperCommand.class,
+        SiteCommand.class,
+        ConnectCommand.class,
         CompareCommand.class,
         BreakCommand.class,
         DiagnoseCommand.class,
