@@ -1,10 +1,7 @@
 package minibroker.transaction;
 
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -26,9 +23,6 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** Answers ListTransactions and DescribeTransactions, which show tools the state of the coordinator (KIP-664). */
 public final class TransactionAdminHandler {
-    private static final int MAX_PATTERN_LENGTH = 1_000;
-    private static final int MAX_EXPANDED_LENGTH = 500_000;
-    private static final Pattern REPETITION = Pattern.compile("(\\d+),?\\}");
     private static final List<String> STATES_OF_KAFKA_ONLY = List.of("Dead", "PrepareEpochFence");
 
     private final Clock clock;
@@ -43,7 +37,7 @@ public final class TransactionAdminHandler {
     public void list(ApiContext context, AbstractRequest body, Responder reply) {
         var request = ((ListTransactionsRequest) body).data();
         var data = new ListTransactionsResponseData();
-        var pattern = compile(Objects.requireNonNullElse(request.transactionalIdPattern(), ""));
+        var pattern = ClientPatterns.compile(Objects.requireNonNullElse(request.transactionalIdPattern(), ""));
         if (coordinator.isLoading() || pattern.isEmpty()) {
             var error = pattern.isEmpty() ? Errors.INVALID_REGULAR_EXPRESSION : Errors.COORDINATOR_LOAD_IN_PROGRESS;
             data.setErrorCode(error.code());
@@ -58,26 +52,6 @@ public final class TransactionAdminHandler {
             }
         }
         reply.reply(new ListTransactionsResponse(data));
-    }
-
-    /** Uses RE2, as Kafka does: with {@code java.util.regex}, a pattern could block the event loop for hours. */
-    static Optional<Predicate<String>> compile(String pattern) {
-        try {
-            return pattern.length() > MAX_PATTERN_LENGTH || expandedLength(pattern) > MAX_EXPANDED_LENGTH ? Optional.empty()
-                    : Optional.of(pattern.isEmpty() ? id -> true : Pattern.compile(pattern)::matches);
-        } catch (PatternSyntaxException e) {
-            return Optional.empty();
-        }
-    }
-
-    /** Returns an upper bound. RE2 copies what is repeated, so {@code ((a{999}){999}){999}} would fill the heap. */
-    private static double expandedLength(String pattern) {
-        double length = pattern.length();
-        var counts = REPETITION.matcher(pattern);
-        while (counts.find()) {
-            length *= Math.max(1, Double.parseDouble(counts.group(1)));
-        }
-        return length;
     }
 
     private static boolean isState(String name) {

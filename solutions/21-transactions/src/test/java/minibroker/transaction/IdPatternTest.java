@@ -10,7 +10,7 @@ class IdPatternTest {
     @Test
     @DisplayName("may have repetitions, unless they would fill the heap")
     void repetitions() {
-        assertThat(TransactionAdminHandler.compile("ship-[0-9]{2,4}").orElseThrow()).accepts("ship-123").rejects("ship-1");
-        assertThat(TransactionAdminHandler.compile("((a{999}){1,999}){999,}")).isEmpty();
+        assertThat(ClientPatterns.compile("ship-[0-9]{2,4}").orElseThrow()).accepts("ship-123").rejects("ship-1");
+        assertThat(ClientPatterns.compile("((a{999}){1,999}){999,}")).isEmpty();
     }
 }
