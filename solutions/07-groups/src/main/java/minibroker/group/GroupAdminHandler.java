@@ -6,13 +6,13 @@ import minibroker.group.GroupMetadata.State;
 import minibroker.wire.ApiContext;
 import minibroker.wire.Responder;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;
+import org.apache.kafka.common.message.DeleteGroupsResponseData.DeletableGroupResult;
+import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroup;
 import org.apache.kafka.common.message.DescribeGroupsResponseData.DescribedGroupMember;
-import org.apache.kafka.common.message.DescribeGroupsResponseData;
-import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.message.ListGroupsResponseData;
+import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.DeleteGroupsRequest;
@@ -25,7 +25,7 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** Answers the requests of tools: ListGroups, DescribeGroups and DeleteGroups. Each public method is an {@code ApiHandler}. */
 public final class GroupAdminHandler {
-    private static final String TYPE = "classic";                          // the others come with lab 30
+    private static final String TYPE = "classic";
     private static final int FIRST_VERSION_WITH_NOT_FOUND = 6;
     private static final List<AclOperation> OPERATIONS = List.of(AclOperation.READ, AclOperation.DESCRIBE, AclOperation.DELETE,
             AclOperation.DESCRIBE_CONFIGS, AclOperation.ALTER_CONFIGS);
@@ -43,15 +43,23 @@ public final class GroupAdminHandler {
         if (groups.isLoading()) {
             response.setErrorCode(Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
         }
-        groups.all().forEach((groupId, group) -> {
-            var now = group.metadata();
-            if (contains(request.statesFilter(), now.state().toString()) && contains(request.typesFilter(), TYPE)
-                    && context.allows(AclOperation.DESCRIBE, ResourceType.GROUP, groupId)) {
-                response.groups().add(new ListedGroup().setGroupId(groupId).setProtocolType(now.protocolType())
-                        .setGroupState(now.state().toString()).setGroupType(TYPE));
-            }
-        });
+        response.setGroups(groups.groupIds().stream()
+                .filter(groupId -> context.allows(AclOperation.DESCRIBE, ResourceType.GROUP, groupId))
+                .map(this::listed)
+                .filter(group -> contains(request.statesFilter(), group.groupState()))
+                .filter(group -> contains(request.typesFilter(), group.groupType()))
+                .toList());
         reply.reply(new ListGroupsResponse(response));
+    }
+
+    private ListedGroup listed(String groupId) {
+        var listed = new ListedGroup().setGroupId(groupId);
+        var modern = groups.modern().get(groupId);
+        if (modern != null) {
+            return listed.setProtocolType(modern.type()).setGroupState(modern.stateName()).setGroupType(modern.type());
+        }
+        var now = groups.all().get(groupId).metadata();
+        return listed.setProtocolType(now.protocolType()).setGroupState(now.state().toString()).setGroupType(TYPE);
     }
 
     /** An empty filter contains everything. */
@@ -95,7 +103,8 @@ public final class GroupAdminHandler {
                 .setMemberAssignment(member.assignment().array());
     }
 
-    private static int operations(ApiContext context, String groupId) {
+    /** Returns what the client may do with the group: one bit for each operation. */
+    public static int operations(ApiContext context, String groupId) {
         return OPERATIONS.stream().filter(operation -> context.allows(operation, ResourceType.GROUP, groupId))
                 .mapToInt(operation -> 1 << operation.code()).sum();
     }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import minibroker.group.GroupMetadata.State;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
@@ -23,6 +24,7 @@ public final class GroupCoordinator {
     private final Settings settings;
     private final GroupStore store;
     private final Map<String, CoordinatedGroup> groups = new TreeMap<>();
+    private Map<String, ModernGroup> modern = Map.of();
 
     public GroupCoordinator(EventLoop loop, Environment env, Settings settings, GroupStore store) {
         this.loop = loop;
@@ -50,32 +52,56 @@ public final class GroupCoordinator {
         return groups.computeIfAbsent(groupId, id -> new CoordinatedGroup(id, loop, env, settings, store));
     }
 
-    /** All groups by id: a live view. */
+    /** All classic groups by id: a live view. */
     public Map<String, CoordinatedGroup> all() {
         return Collections.unmodifiableMap(groups);
     }
 
+    /** Sets a live view of the groups with another protocol. Their layer sees to it that no id is in both collections. */
+    public void shareIdsWith(Map<String, ? extends ModernGroup> otherGroups) {
+        modern = Collections.unmodifiableMap(otherGroups);
+    }
+
+    /** The groups with another protocol by id: a live view. */
+    public Map<String, ModernGroup> modern() {
+        return modern;
+    }
+
+    /** Returns the ids of the groups of all protocols. */
+    public List<String> groupIds() {
+        return Stream.concat(groups.keySet().stream(), modern.keySet().stream()).toList();
+    }
+
+    /** Returns whether the group exists and has members, with whatever protocol. */
+    public boolean hasMembers(String groupId) {
+        return modern.containsKey(groupId) ? modern.get(groupId).hasMembers()
+                : find(groupId).filter(group -> group.state() != State.EMPTY).isPresent();
+    }
+
     /** Deletes a group that has no members, with its offsets. */
     public void delete(String groupId, Consumer<Errors> then) {
-        var error = deleteError(groupId);
-        if (error != Errors.NONE) {
-            then.accept(error);
-            return;
+        if (hasMembers(groupId)) {
+            then.accept(Errors.NON_EMPTY_GROUP);
+        } else if (modern.containsKey(groupId)) {
+            modern.get(groupId).delete(then);
+        } else if (groups.containsKey(groupId)) {
+            deleteClassic(groupId, then);
+        } else {
+            then.accept(Errors.GROUP_ID_NOT_FOUND);
         }
+    }
+
+    private void deleteClassic(String groupId, Consumer<Errors> then) {
         store.delete(groupId, answer -> {
-            if (answer == Errors.NONE && deleteError(groupId) == Errors.NONE) {              // a member may have joined meanwhile
+            // A member may have joined meanwhile.
+            if (answer == Errors.NONE && groups.containsKey(groupId) && !hasMembers(groupId)) {
                 groups.remove(groupId).stop();
             }
             then.accept(answer);
         });
     }
 
-    private Errors deleteError(String groupId) {
-        return find(groupId).map(group -> group.state() == State.EMPTY ? Errors.NONE : Errors.NON_EMPTY_GROUP)
-                .orElse(Errors.GROUP_ID_NOT_FOUND);
-    }
-
-    /** Drops groups that have another coordinator now. Requests that wait are answered with an error. */
+    /** Drops classic groups that have another coordinator or protocol now. Requests that wait are answered with an error. */
     public void drop(Predicate<String> groupIds) {
         for (var groupId : List.copyOf(groups.keySet())) {
             if (groupIds.test(groupId)) {

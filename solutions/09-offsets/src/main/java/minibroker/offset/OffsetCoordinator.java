@@ -98,15 +98,15 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     /** Removes the topic's offsets: they mean nothing in a topic that is created with the same name later. */
     @Override
     public void topicDeleted(Topic topic) {
-        groups.all().keySet().forEach(groupId ->
+        groups.groupIds().forEach(groupId ->
                 deleteOffsets(groupId, partition -> partition.topic().equals(topic.name()), ignored -> {}));
     }
 
     private void expire(long retentionMs) {
         var nowMs = clock.wallMs();
-        for (var groupId : List.copyOf(groups.all().keySet())) {
-            if (!unstable(groupId).isEmpty()) {
-                continue;                                                         // a transaction uses the group
+        for (var groupId : groups.groupIds()) {
+            if (!unstable(groupId).isEmpty() || groups.modern().containsKey(groupId) && groups.hasMembers(groupId)) {
+                continue;                                         // a transaction uses it, or members that are stored elsewhere
             }
             var offsets = offsets(groupId);
             deleteOffsets(groupId, partition -> stored.isExpired(groupId, offsets.get(partition), nowMs, retentionMs), error -> {
@@ -141,10 +141,15 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
 
     @Override
     public void delete(String groupId, Consumer<Errors> then) {
+        append(groupId, tombstones(groupId), then);                               // one batch: all of it or nothing is deleted
+    }
+
+    /** Returns the records that delete all that this layer stores of a group. */
+    public List<CoordinatorRecord> tombstones(String groupId) {
         var records = new ArrayList<CoordinatorRecord>();
         partitionsOf(groupId).forEach(partition -> records.add(new OffsetCommit(groupId, partition, null)));
         records.add(new GroupState(groupId, null, -1));
-        append(groupId, records, then);                                           // one batch: all of it or nothing is deleted
+        return records;
     }
 
     // ---- the log ----

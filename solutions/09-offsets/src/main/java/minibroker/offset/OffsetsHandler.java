@@ -6,11 +6,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import minibroker.group.CoordinatedGroup;
 import minibroker.group.GroupCoordinator;
 import minibroker.group.GroupMetadata;
+import minibroker.group.ModernGroup;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataImage.Topic;
 import minibroker.runtime.Clock;
@@ -42,6 +44,7 @@ import org.apache.kafka.common.resource.ResourceType;
 /** Answers OffsetCommit, OffsetFetch and OffsetDelete. Each public method is an {@code ApiHandler}. */
 public final class OffsetsHandler {
     private static final int FIRST_COMMIT_VERSION_WITH_NOT_FOUND = 9;
+    private static final int FIRST_COMMIT_VERSION_WITH_MEMBER_EPOCH = 9;
 
     private final Clock clock;
     private final Supplier<MetadataImage> image;
@@ -111,16 +114,17 @@ public final class OffsetsHandler {
 
     private void commit(ApiContext context, OffsetCommitRequestData request, Map<TopicIdPartition, OffsetAndMetadata> accepted,
             Consumer<Errors> then) {
+        var byName = new LinkedHashMap<TopicPartition, OffsetAndMetadata>();
+        accepted.forEach((partition, offset) -> byName.put(partition.topicPartition(), offset));
         var error = error(context, AclOperation.READ, request.groupId());
         if (error == Errors.NONE) {
-            error = groupError(context, request);
+            var modern = groups.modern().get(request.groupId());
+            error = modern == null ? groupError(context, request) : groupError(context, request, modern, byName.keySet());
         }
         if (error != Errors.NONE) {
             then.accept(error);
             return;
         }
-        var byName = new LinkedHashMap<TopicPartition, OffsetAndMetadata>();
-        accepted.forEach((partition, offset) -> byName.put(partition.topicPartition(), offset));
         offsets.commit(request.groupId(), byName, then);
     }
 
@@ -131,6 +135,13 @@ public final class OffsetsHandler {
         var ifMissing = context.apiVersion() >= FIRST_COMMIT_VERSION_WITH_NOT_FOUND
                 ? Errors.GROUP_ID_NOT_FOUND : Errors.ILLEGAL_GENERATION;
         return group.map(known -> known.commitError(request.memberId(), request.groupInstanceId(), generation)).orElse(ifMissing);
+    }
+
+    private static Errors groupError(ApiContext context, OffsetCommitRequestData request, ModernGroup group,
+            Set<TopicPartition> partitions) {
+        var error = group.commitError(request.memberId(), request.generationIdOrMemberEpoch(), partitions);
+        var isMember = group.hasMembers() && error != Errors.UNKNOWN_MEMBER_ID;
+        return isMember && context.apiVersion() < FIRST_COMMIT_VERSION_WITH_MEMBER_EPOCH ? Errors.UNSUPPORTED_VERSION : error;
     }
 
     // ---- OffsetFetch ----
@@ -159,6 +170,9 @@ public final class OffsetsHandler {
 
     private OffsetFetchResponseGroup fetch(ApiContext context, OffsetFetchRequestGroup asked) {
         var error = error(context, AclOperation.DESCRIBE, asked.groupId());
+        if (error == Errors.NONE && groups.modern().containsKey(asked.groupId())) {
+            error = groups.modern().get(asked.groupId()).fetchError(asked.memberId(), asked.memberEpoch());
+        }
         if (error != Errors.NONE) {
             return OffsetFetchResponse.groupError(asked, error, context.apiVersion());
         }
@@ -210,7 +224,7 @@ public final class OffsetsHandler {
         var request = ((OffsetDeleteRequest) body).data();
         var group = groups.find(request.groupId()).map(CoordinatedGroup::metadata);
         var error = error(context, AclOperation.DELETE, request.groupId());
-        if (error == Errors.NONE) {
+        if (error == Errors.NONE && !groups.modern().containsKey(request.groupId())) {
             error = group.map(OffsetsHandler::deleteError).orElse(Errors.GROUP_ID_NOT_FOUND);
         }
         if (error != Errors.NONE) {
@@ -221,7 +235,7 @@ public final class OffsetsHandler {
         var accepted = new LinkedHashSet<TopicPartition>();
         for (var topic : request.topics()) {
             for (var partition : topic.partitions()) {
-                var refusal = deleteError(context, group.get(), topic.name(), partition.partitionIndex());
+                var refusal = deleteError(context, request.groupId(), topic.name(), partition.partitionIndex());
                 if (refusal == Errors.NONE) {
                     accepted.add(new TopicPartition(topic.name(), partition.partitionIndex()));
                 } else {
@@ -240,14 +254,16 @@ public final class OffsetsHandler {
         return group.members().isEmpty() || isForConsumers ? Errors.NONE : Errors.NON_EMPTY_GROUP;
     }
 
-    private Errors deleteError(ApiContext context, GroupMetadata group, String topic, int partition) {
+    private Errors deleteError(ApiContext context, String groupId, String topic, int partition) {
         if (!context.allows(AclOperation.READ, ResourceType.TOPIC, topic)) {
             return Errors.TOPIC_AUTHORIZATION_FAILED;
         }
         if (image.get().partition(topic, partition).isEmpty()) {
             return Errors.UNKNOWN_TOPIC_OR_PARTITION;
         }
-        return isSubscribed(group, topic) ? Errors.GROUP_SUBSCRIBED_TO_TOPIC : Errors.NONE;
+        var isRead = groups.find(groupId).map(classic -> isSubscribed(classic.metadata(), topic))
+                .orElseGet(() -> groups.modern().get(groupId).isSubscribedTo(topic));
+        return isRead ? Errors.GROUP_SUBSCRIBED_TO_TOPIC : Errors.NONE;
     }
 
     /** A member names the same topics for each protocol, so the first one is enough. */

@@ -38,6 +38,6 @@ public record StableOffsetsHandler(Supplier<MetadataImage> image, GroupCoordinat
             return List.of();
         }
         return request.groups().stream().map(group -> group.groupId()).filter(id -> groups.availability(id) == Errors.NONE)
-                .filter(id -> groups.find(id).map(group -> group.metadata().members().isEmpty()).orElse(true)).toList();
+                .filter(id -> !groups.hasMembers(id)).toList();
     }
 }

@@ -92,7 +92,7 @@ public final class TxnOffsetCommitHandler implements ApiHandler {
         var adds = context.apiVersion() > TxnOffsetCommitRequest.LAST_STABLE_VERSION_BEFORE_TRANSACTION_V2;
         verification.verify(producer, List.of(partition), adds, errorOf -> {
             var verified = errorOf.apply(partition);
-            var error = verified != Errors.NONE ? verified : groupError(context, request);
+            var error = verified != Errors.NONE ? verified : groupError(context, request, records);
             if (error == Errors.NONE) {
                 pending.write(producer, request.groupId(), records, then);
             } else {
@@ -111,18 +111,29 @@ public final class TxnOffsetCommitHandler implements ApiHandler {
     }
 
     /** Unlike a consumer, a producer need not name a member, and it may commit while the group waits for its assignment. */
-    private Errors groupError(ApiContext context, TxnOffsetCommitRequestData request) {
+    private Errors groupError(ApiContext context, TxnOffsetCommitRequestData request, List<OffsetCommit> records) {
         var availability = groups.availability(request.groupId());             // it may have changed during the verification
         if (availability != Errors.NONE) {
             return availability;
         }
         var generation = request.generationIdOrMemberEpoch();
+        var namesMember = generation >= 0 || !request.memberId().isEmpty() || request.groupInstanceId() != null;
+        if (groups.modern().containsKey(request.groupId())) {
+            return namesMember ? modernGroupError(context, request, records) : Errors.NONE;
+        }
         if (generation >= 0 && groups.find(request.groupId()).isEmpty()) {
             return TxnOffsetCommitRequest.supportsGroupIdNotFoundError(context.apiVersion())
                     ? Errors.GROUP_ID_NOT_FOUND : Errors.ILLEGAL_GENERATION;
         }
         var error = groups.findOrCreate(request.groupId()).commitError(request.memberId(), request.groupInstanceId(), generation);
-        var namesMember = generation >= 0 || !request.memberId().isEmpty() || request.groupInstanceId() != null;
         return namesMember && error != Errors.REBALANCE_IN_PROGRESS ? error : Errors.NONE;
+    }
+
+    private Errors modernGroupError(ApiContext context, TxnOffsetCommitRequestData request, List<OffsetCommit> records) {
+        var error = groups.modern().get(request.groupId()).commitError(request.memberId(), request.generationIdOrMemberEpoch(),
+                records.stream().map(OffsetCommit::partition).toList());
+        var isTooNew = error == Errors.STALE_MEMBER_EPOCH
+                && !TxnOffsetCommitRequest.supportsStaleMemberEpochError(context.apiVersion());
+        return isTooNew ? Errors.ILLEGAL_GENERATION : error;
     }
 }
