@@ -42,6 +42,7 @@
     <module>solutions/25-exactly-once</module>
     <module>solutions/26-kubernetes</module>
     <module>solutions/28-operations</module>
+    <module>solutions/30-next-generation-groups</module>
     <module>mini-broker</module>
     <module>labs/tools/broker-processes</module>
     <module>labs/tools/zookeeper-server</module>
@@ -224,6 +225,11 @@
       <dependency>
         <groupId>brokerfromscratch</groupId>
         <artifactId>solution-28-operations</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>solution-30-next-generation-groups</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -19,6 +19,7 @@ import minibroker.metadata.Endpoint;
 import minibroker.metadata.MetadataImage;
 import minibroker.quorum.QuorumConfig;
 import minibroker.quorum.QuorumSettings;
+import minibroker.reconciliation.ConsumerGroupSettings;
 import minibroker.runtime.Settings;
 import minibroker.topics.Configuration;
 import minibroker.wire.WireSettings;
@@ -57,6 +58,7 @@ public final class BrokerConfig {
         this.unused = UnusedProperties.among(Settings.unknownNames(configuration.brokerSettings(), coordination.others()));
         this.settings = configuration.broker(MetadataImage.EMPTY);
         requireBrokerRole();
+        ConsumerGroupSettings.validate(settings);
         this.logDir = onlyLogDir();
         this.quorum = QuorumSettings.quorum(settings, nodeId);
         this.listeners = new ListenerConfig(settings, quorum.isPresent(), containerName);

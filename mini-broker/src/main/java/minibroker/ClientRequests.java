@@ -25,6 +25,10 @@ import minibroker.produce.Partitions;
 import minibroker.produce.ProduceHandler;
 import minibroker.produce.StripedReplicaPlacer;
 import minibroker.reassignment.RackAwarePlacer;
+import minibroker.reconciliation.ClassicJoinHandler;
+import minibroker.reconciliation.ConsumerGroupCoordinator;
+import minibroker.reconciliation.ConsumerGroupDescribeHandler;
+import minibroker.reconciliation.ConsumerGroupHeartbeatHandler;
 import minibroker.replication.AcksAll;
 import minibroker.replication.AvailableOffsetsHandler;
 import minibroker.replication.DeletedEverywhere;
@@ -157,8 +161,10 @@ final class ClientRequests {
     /** All brokers of a cluster run the same release, so the level of a feature is fixed, and is not stored in the metadata. */
     private ApiVersionsHandler apiVersions() {
         var supported = Map.of("transaction.version", new SupportedVersionRange((short) 1, (short) 2),
+                "group.version", new SupportedVersionRange((short) 1, (short) 1),
                 "metadata.version", new SupportedVersionRange(METADATA_VERSION, METADATA_VERSION));
-        var finalized = new FinalizedFeatures(Map.of("transaction.version", (short) 2, "metadata.version", METADATA_VERSION), 1);
+        var finalized = new FinalizedFeatures(Map.of("transaction.version", (short) 2, "group.version", (short) 1,
+                "metadata.version", METADATA_VERSION), 1);
         return new ApiVersionsHandler(table, Features.supportedFeatures(supported), () -> finalized);
     }
 
@@ -200,6 +206,8 @@ final class ClientRequests {
         var groups = new GroupCoordinator(loop, env, settings, offsets);
         offsets.begin(groups, loop, settings);
         var pending = new PendingOffsets(log, offsets, groups);
+        var modern = new ConsumerGroupCoordinator(loop, env.clock(), settings, metadata::image,
+                new ConsumerGroupCoordinator.Below(log, pending, groups, offsets));
         metadata.addPartitionListener(log);
         metadata.addPartitionListener(offsets);
 
@@ -210,7 +218,9 @@ final class ClientRequests {
         table.put(ApiKeys.FIND_COORDINATOR, new FindCoordinatorHandler(metadata, creation,
                         Map.of(CoordinatorType.GROUP, OffsetSettings.topic(settings, nodes),
                                 CoordinatorType.TRANSACTION, TransactionSettings.topic(settings, nodes))))
-                .put(ApiKeys.JOIN_GROUP, members::join)
+                .put(ApiKeys.CONSUMER_GROUP_HEARTBEAT, new ConsumerGroupHeartbeatHandler(modern, env.random(), settings))
+                .put(ApiKeys.CONSUMER_GROUP_DESCRIBE, new ConsumerGroupDescribeHandler(modern))
+                .put(ApiKeys.JOIN_GROUP, new ClassicJoinHandler(modern, members::join))
                 .put(ApiKeys.SYNC_GROUP, members::sync)
                 .put(ApiKeys.HEARTBEAT, members::heartbeat)
                 .put(ApiKeys.LEAVE_GROUP, members::leave)

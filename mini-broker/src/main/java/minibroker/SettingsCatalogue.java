@@ -15,6 +15,7 @@ import minibroker.log.TopicSettings;
 import minibroker.offset.OffsetSettings;
 import minibroker.quorum.QuorumSettings;
 import minibroker.reassignment.ThrottleSettings;
+import minibroker.reconciliation.ConsumerGroupSettings;
 import minibroker.replication.ReplicationSettings;
 import minibroker.runtime.Setting;
 import minibroker.topics.Configuration;
@@ -38,6 +39,7 @@ final class SettingsCatalogue {
             TopicDefaults.ALL,
             FetchSettings.ALL,
             GroupSettings.ALL,
+            ConsumerGroupSettings.ALL,
             OffsetSettings.ALL,
             CleanerSettings.ALL,
             ReplicationSettings.ALL,

@@ -90,6 +90,7 @@ class EveryVersionCheck {
     void isAskedHere() throws Exception {
         var asked = new ArrayList<>(new RequestsOfEveryVersion(NOBODYS_ID).apis());
         asked.addAll(GroupVersionsCheck.APIS);
+        asked.addAll(NextGenerationGroupCheck.APIS);
         asked.addAll(TransactionVersionsCheck.APIS);
 
         assertThat(advertised()).extracting(range -> ApiKeys.forId(range.apiKey())).containsExactlyInAnyOrderElementsOf(asked);

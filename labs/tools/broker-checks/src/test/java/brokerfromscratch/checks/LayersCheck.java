@@ -33,7 +33,7 @@ class LayersCheck {
             "PendingFetch", "ProduceResponder", "QuorumRequests", "ReplicaFetcher", "ReplicaFetchers", "ReplicaPlacer",
             "StripedReplicaPlacer", "TopicCreation",
             "Leaders", "MarkerSender", "MarkerWriter", "ReadCommitted", "TransactionalProduce", "TransactionRecordCodec",
-            "Verification", "LeaderThrottle");
+            "Verification", "LeaderThrottle", "GroupRecordCodec");
 
     @Test
     @DisplayName("knows only the layers before it")

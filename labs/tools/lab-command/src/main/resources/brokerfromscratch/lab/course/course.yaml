@@ -45,4 +45,4 @@
     - {lab: "29", name: two-sites, packageName: workbook.twosites, learn: "mirroring, fail-over and fail-back, duplicates that do no harm"}
 - title: Extra
   labs:
-    - {lab: "30", name: next-generation-groups, packageName: minibroker.group848, learn: "member epochs, assignment by the broker, reconciliation"}
+    - {lab: "30", name: next-generation-groups, packageName: minibroker.reconciliation, learn: "member epochs, assignment by the broker, reconciliation"}

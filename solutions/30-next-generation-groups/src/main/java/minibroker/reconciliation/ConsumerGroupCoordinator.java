@@ -1,0 +1,170 @@
+package minibroker.reconciliation;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import minibroker.group.GroupCoordinator;
+import minibroker.metadata.MetadataImage;
+import minibroker.offset.CoordinatorLog;
+import minibroker.offset.CoordinatorRecord;
+import minibroker.offset.CoordinatorRecord.GroupState;
+import minibroker.offset.OffsetCoordinator;
+import minibroker.offset.OffsetSettings;
+import minibroker.reconciliation.CoordinatedConsumerGroup.Answer;
+import minibroker.reconciliation.GroupRecordCodec.Stored;
+import minibroker.record.BatchHeader;
+import minibroker.record.Record;
+import minibroker.runtime.Clock;
+import minibroker.runtime.EventLoop;
+import minibroker.runtime.Settings;
+import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The groups with {@code group.protocol=consumer} that this broker coordinates. It stands between {@code __consumer_offsets} and
+ * the state of the lower layers: it replays its own kinds of records, and passes on all others.
+ *
+ * <p><b>Invariant:</b> a group id belongs to this coordinator or to the classic one, never to both. A group without members
+ * changes its protocol when somebody joins with the other one, and keeps its offsets. Loop thread only.
+ */
+public final class ConsumerGroupCoordinator implements CoordinatorLog.State {
+    private static final Logger LOG = LoggerFactory.getLogger(ConsumerGroupCoordinator.class);
+
+    /** The parts of the lower layers with which this one shares its log; {@code state} replays that log for them. */
+    public record Below(CoordinatorLog log, CoordinatorLog.State state, GroupCoordinator classic, OffsetCoordinator offsets) {}
+
+    private final EventLoop loop;
+    private final Clock clock;
+    private final Settings settings;
+    private final Supplier<MetadataImage> image;
+    private final Below below;
+    private final Map<String, CoordinatedConsumerGroup> groups = new TreeMap<>();
+
+    /** Becomes the state of the log. */
+    public ConsumerGroupCoordinator(EventLoop loop, Clock clock, Settings settings, Supplier<MetadataImage> image, Below below) {
+        this.loop = loop;
+        this.clock = clock;
+        this.settings = settings;
+        this.image = image;
+        this.below = below;
+        below.log().begin(this);
+        below.classic().shareIdsWith(groups);
+    }
+
+    /** Returns {@code NONE} if this broker can answer for the group, whether it exists or not; otherwise the error to answer. */
+    Errors availability(String groupId) {
+        return below.log().availability(groupId);
+    }
+
+    Optional<ConsumerGroup> find(String groupId) {
+        return Optional.ofNullable(groups.get(groupId)).map(CoordinatedConsumerGroup::state);
+    }
+
+    MetadataImage image() {
+        return image.get();
+    }
+
+    boolean hasClassicMembers(String groupId) {
+        return !groups.containsKey(groupId) && below.classic().hasMembers(groupId);
+    }
+
+    /** Calls {@code then} once. The group must be available, and must have no classic members. */
+    void heartbeat(String groupId, Heartbeat heartbeat, Function<String, Set<String>> matching, Consumer<Answer> then) {
+        change(groupId, group -> group.heartbeat(heartbeat, matching, then));
+    }
+
+    /** A group is kept as long as something of it is stored. */
+    private void change(String groupId, Consumer<CoordinatedConsumerGroup> change) {
+        var group = groups.computeIfAbsent(groupId, id -> new CoordinatedConsumerGroup(id, this, loop, settings));
+        try {
+            change.accept(group);
+        } finally {
+            if (!group.state().exists()) {
+                groups.remove(groupId);
+            }
+        }
+    }
+
+    // ---- writing ----
+
+    /** Writes records of a group. If it has been an empty classic group until now, the same batch deletes that. */
+    void append(String groupId, List<GroupRecord> records, Consumer<Errors> then) {
+        if (records.isEmpty()) {
+            then.accept(Errors.NONE);
+        } else if (below.classic().find(groupId).isEmpty()) {
+            append(groupId, List.of(), records, then);
+        } else {
+            append(groupId, List.of(new GroupState(groupId, null, -1)), records, then);
+            if (find(groupId).filter(ConsumerGroup::exists).isPresent()) {
+                below.classic().drop(groupId::equals);
+            }
+        }
+    }
+
+    /** Writes the tombstones of a group, and those of its offsets. */
+    void delete(String groupId, List<GroupRecord> tombstones, Consumer<Errors> then) {
+        append(groupId, below.offsets().tombstones(groupId), tombstones, then);
+    }
+
+    /** Turns a group without members into an empty classic group. */
+    void makeClassic(String groupId, Consumer<Errors> then) {
+        append(groupId, new GroupChange(find(groupId).orElseThrow(), image()).delete().records(), then);
+        if (!groups.containsKey(groupId)) {
+            below.classic().findOrCreate(groupId);
+        }
+    }
+
+    /** When this returns, the records have been replayed or rejected. They are committed later. */
+    private void append(String groupId, List<CoordinatorRecord> first, List<GroupRecord> records, Consumer<Errors> then) {
+        var batch = below.offsets().batchOf(first);
+        var nowMs = clock.wallMs();
+        records.forEach(record -> batch.append(nowMs, GroupRecordCodec.key(groupId, record), GroupRecordCodec.value(record)));
+        below.log().append(groupId, batch, then);
+    }
+
+    // ---- replaying ----
+
+    @Override
+    public void replay(BatchHeader batch, Record record, Predicate<String> keys) {
+        if (!batch.isTransactional() && !batch.isControl() && GroupRecordCodec.isKnown(record.key())) {
+            replay(record);
+        } else {
+            below.state().replay(batch, record, keys);
+        }
+    }
+
+    @Override
+    public void replay(Record record) {
+        parse(record).ifPresent(stored -> change(stored.groupId(), group -> group.replay(stored.record())));
+    }
+
+    /** Returns nothing for a record that makes no sense: a tool may have written it, and the broker must start all the same. */
+    private static Optional<Stored> parse(Record record) {
+        try {
+            return Optional.of(GroupRecordCodec.read(record.key(), record.value()));
+        } catch (RuntimeException e) {
+            LOG.error("{}, offset {}: the record cannot be parsed", OffsetSettings.TOPIC, record.offset(), e);
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void loaded(Predicate<String> keys) {
+        below.state().loaded(keys);
+        below.classic().drop(groups::containsKey);              // the lower layers take each id with offsets for a classic group
+        groups.keySet().stream().filter(keys).map(groups::get).forEach(CoordinatedConsumerGroup::start);
+    }
+
+    @Override
+    public void dropped(Predicate<String> keys) {
+        groups.keySet().stream().filter(keys).toList().forEach(groupId -> groups.remove(groupId).stop());
+        below.state().dropped(keys);
+    }
+}

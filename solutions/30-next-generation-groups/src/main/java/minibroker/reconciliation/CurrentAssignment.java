@@ -1,0 +1,45 @@
+package minibroker.reconciliation;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The {@link Assignment} of a member, with as much of its history as fencing needs.
+ *
+ * @param previousEpoch the member's epoch before the last change of its assignment
+ * @param ownedSince    for each partition that it owns, the epoch in which it has received it
+ * @param isWaiting     true if it has nothing to give up, but other members still own a part of its target
+ */
+record CurrentAssignment(Assignment assignment, int previousEpoch, Map<Partition, Integer> ownedSince, boolean isWaiting) {
+    static final CurrentAssignment NONE = new CurrentAssignment(Assignment.NONE, 0, Map.of(), false);
+
+    int epoch() {
+        return assignment.epoch();
+    }
+
+    /** Returns whether the member has reached the target of this epoch. */
+    boolean hasReached(int targetEpoch) {
+        return epoch() == targetEpoch && assignment.revoking().isEmpty() && !isWaiting;
+    }
+
+    /** Returns the state after a step of the {@link Reconciler}. */
+    CurrentAssignment then(Assignment next, Target target) {
+        var since = new TreeMap<Partition, Integer>();
+        next.assigned().forEach(each -> since.put(each, assignment.assigned().contains(each) ? since(each) : next.epoch()));
+        next.revoking().forEach(each -> since.put(each, since(each)));
+        return new CurrentAssignment(next, next.equals(assignment) ? previousEpoch : epoch(), since,
+                next.revoking().isEmpty() && !next.assigned().containsAll(target.partitions()));
+    }
+
+    int since(Partition partition) {
+        return ownedSince.getOrDefault(partition, epoch());
+    }
+
+    /** Returns the state of a static member whose process has ended or just begun: it has nothing left to give up. */
+    CurrentAssignment withoutProcess(int newEpoch) {
+        var since = new TreeMap<Partition, Integer>();
+        assignment.assigned().forEach(each -> since.put(each, 0));
+        return new CurrentAssignment(new Assignment(newEpoch, assignment.assigned(), Set.of()), 0, since, isWaiting);
+    }
+}

@@ -1,0 +1,43 @@
+package minibroker.reconciliation;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import minibroker.runtime.EventLoop;
+
+/** One timer for each member, all with the same purpose. Loop thread only. */
+final class Deadlines {
+    private static final int RETRY_MS = 1_000;
+
+    private final EventLoop loop;
+    private final Consumer<String> whenMissed;
+    private final Map<String, EventLoop.Timer> timers = new TreeMap<>();
+
+    /** Calls {@code whenMissed} with the member's id until the deadline is cancelled, because a removal can fail. */
+    Deadlines(EventLoop loop, Consumer<String> whenMissed) {
+        this.loop = loop;
+        this.whenMissed = whenMissed;
+    }
+
+    void restart(String memberId, long delayMs) {
+        cancel(memberId);
+        timers.put(memberId, loop.schedule(delayMs, () -> {
+            restart(memberId, RETRY_MS);
+            whenMissed.accept(memberId);
+        }));
+    }
+
+    boolean has(String memberId) {
+        return timers.containsKey(memberId);
+    }
+
+    void cancel(String memberId) {
+        Optional.ofNullable(timers.remove(memberId)).ifPresent(EventLoop.Timer::cancel);
+    }
+
+    void cancelAll() {
+        List.copyOf(timers.keySet()).forEach(this::cancel);
+    }
+}
