@@ -3,20 +3,16 @@ package minibroker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import minibroker.compaction.CleanerSettings;
-import minibroker.compaction.LogCleaner;
 import minibroker.controller.ControllerSettings;
 import minibroker.epoch.EpochTruncation;
 import minibroker.idempotence.ProducerIdsRecord;
-import minibroker.log.LogDirectory;
-import minibroker.log.LogDirectorySettings;
 import minibroker.log.LogSettings;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.ConfigListener;
 import minibroker.metadata.MetadataImage;
-import minibroker.metadata.MetadataRecord.ClusterIdRecord;
 import minibroker.metadata.MetadataRecordCodec;
 import minibroker.metrics.MeasuredHandler;
 import minibroker.metrics.Metrics;
@@ -27,7 +23,7 @@ import minibroker.replication.ReplicationLeader;
 import minibroker.replication.ReplicationSettings;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
-import minibroker.zookeeper.DirectoryOwner;
+import minibroker.runtime.Storage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +39,7 @@ public final class Broker {
     private static final long LONGEST_LEAVE_MS = 5_000;
 
     private final BrokerContext context;
-    private final LogDirectory logs;
+    private final BrokerLogs logs;
     private final LogStates states;
     private final Listeners listeners;
     private final Coordination coordination;
@@ -51,36 +47,44 @@ public final class Broker {
     private final ClusterMetadata metadata;
     private final ReplicationLeader replication;
     private final Partitions partitions;
-    private final LogCleaner cleaner;
     private ParsedSettings parsed;
 
     private record ParsedSettings(MetadataImage image, String topic, LogSettings settings) {}
+
+    /** Starts a broker whose only data directory is that of {@code env}. */
+    public static Broker start(Environment env, EventLoop loop, BrokerConfig config, Consumer<Broker> whenReady)
+            throws IOException {
+        return start(env, List.of(env.storage()), loop, config, whenReady);
+    }
 
     /**
      * Starts a broker. Each step begins when the one above it is done. This method returns at the first step that has to wait,
      * and the event loop runs the others.
      *
+     * @param storages  one for each of {@code log.dirs}
      * @param whenReady called once, in a later turn, when the broker can answer clients
      * @throws IOException if another broker uses the directory, or an address is in use; the message names it
      */
-    public static Broker start(Environment env, EventLoop loop, BrokerConfig config, Consumer<Broker> whenReady)
-            throws IOException {
+    public static Broker start(Environment env, List<Storage> storages, EventLoop loop, BrokerConfig config,
+            Consumer<Broker> whenReady) throws IOException {
         config.warning().ifPresent(log::warn);
         var states = LogStates.of(env.clock(), config.settings());
-        var logs = lockDataDirectory(env, loop, config, states);
+        var directories = BrokerLogs.lock(env, storages, loop, config, states);
         try {
-            var broker = new Broker(new BrokerContext(env, loop, config, logs, new Metrics(env.clock())), states);
+            var inMain = env.with(directories.main().storage());
+            var broker = new Broker(new BrokerContext(inMain, loop, config, directories, new Metrics(env.clock())), states);
             var coordination = broker.coordination;             // alone, by Raft or by ZooKeeper
             new Steps(loop)
-                    .run(broker.cleaner::start)                 // it compacts each log once that is open
+                    .run(broker.logs::startCleaners)            // they compact each log once that is open
                     .await(coordination::connect)
                     .await(broker.metadata::catchUp)            // in a cluster, this waits until a majority runs
                     .await(coordination::claimId)               // a copy of another broker ends here
                     .await(coordination::forgetLeadership)      // an earlier process may have lost its last records
+                    .await(broker::findLogs)                    // those of a missing directory are offline
                     .run(broker.metadata::publish)              // each layer learns which partitions this broker has
                     .await(broker.partitions::whenOpen)         // their logs are recovered, a few in each turn
                     .await(coordination::agreeOnClusterId)
-                    .run(broker::tidyDataDirectory)
+                    .run(broker.logs::tidy)
                     .run(broker::listenForClients)
                     .await(broker.membership::register)         // clients can find this broker, and it may lead
                     .run(() -> coordination.watchCluster(broker.partitions))
@@ -88,25 +92,15 @@ public final class Broker {
                     .begin();
             return broker;
         } catch (UncheckedIOException e) {
-            logs.abandon();                                     // releases the directory for the next attempt
+            directories.abandon();                              // releases them for the next attempt
             throw e.getCause();
         } catch (IOException | RuntimeException e) {
-            logs.abandon();
+            directories.abandon();
             throw e;
         }
     }
 
     // ---- the steps of the start ----
-
-    /** Opens the data directory, but no log yet. Each log will know its producers, leader epochs and transactions. */
-    private static LogDirectory lockDataDirectory(Environment env, EventLoop loop, BrokerConfig config, LogStates states)
-            throws IOException {
-        var clusterId = config.mostBrokers() > 1 ? "" : null;                   // the others may have one already
-        var settings = LogDirectorySettings.from(config.settings(), config.nodeId(), clusterId);
-        DirectoryOwner.require(env.storage(), config.zooKeeper().isPresent());
-        OldMetadata.convert(env, settings, metadataRecords());
-        return LogDirectory.open(env, loop, settings, states.forEachLog());
-    }
 
     /** Creates the layers and connects them. None of them does anything yet. */
     private Broker(BrokerContext context, LogStates states) throws IOException {
@@ -114,7 +108,6 @@ public final class Broker {
         var loop = context.loop();
         var settings = context.settings();
         this.context = context;
-        this.logs = context.logs();
         this.states = states;
         this.listeners = new Listeners(env.transport(), context.config());
 
@@ -125,7 +118,8 @@ public final class Broker {
 
         // partitions: this broker leads some of them, and copies others from their leaders
         this.replication = new ReplicationLeader(loop, env.clock(), settings.get(ReplicationSettings.REPLICA_LAG_TIME_MAX_MS));
-        this.partitions = new Partitions(logs, this::logSettings, replication);
+        this.logs = new BrokerLogs(context, membership);
+        this.partitions = new Partitions(logs.all(), this::logSettings, replication);
         replication.begin(metadata, partitions);
         states.begin(partitions);
         metadata.addPartitionListener(partitions);
@@ -136,18 +130,11 @@ public final class Broker {
         fetchers.throttleWith(new ReplicaMoves(context, metadata).newFollowerThrottle());
         metadata.addPartitionListener(fetchers);
         metadata.addConfigListener(new LogsFollowConfig());
-
-        this.cleaner = new LogCleaner(env, loop, logs, CleanerSettings.from(settings), Runtime.getRuntime().maxMemory());
         BrokerMetrics.connect(context, coordination, partitions, fetchers, states);
     }
 
-    /** Stores the cluster's id, and starts retention. The metadata is complete, so every log that it does not know is a stray. */
-    private void tidyDataDirectory() throws IOException {
-        var clusterId = metadata.image().part(ClusterIdRecord.class);
-        logs.joinCluster(clusterId.map(ClusterIdRecord::clusterId).orElse(logs.clusterId()));
-        new ReplicaMoves(context, metadata).deleteMovedAway();
-        logs.moveStraysAside(partitions.names());
-        logs.startPeriodicTasks();
+    private void findLogs(Runnable then) throws IOException {
+        logs.findLogs(partitions, then);
     }
 
     private void listenForClients() throws IOException {
@@ -158,7 +145,9 @@ public final class Broker {
     }
 
     private void reportReady(Consumer<Broker> whenReady) {
-        log.info("ready on {} with data in {}, cluster {}", listeners.advertised(), logs.storage().location(), logs.clusterId());
+        var paths = logs.all().directories().stream().map(directory -> directory.storage().location()).toList();
+        log.info("ready on {} with data in {}, cluster {}", listeners.advertised(), String.join(" and ", paths),
+                context.logs().clusterId());
         whenReady.accept(this);
     }
 
@@ -207,18 +196,14 @@ public final class Broker {
     /** Stops cleanly: closes the listeners, writes everything to disk, and then writes the marker of a clean shutdown. */
     public void shutdown() throws IOException {
         listeners.closeForClients();
-        try {
-            cleaner.stop();
-        } finally {
-            logs.close();
-        }
+        logs.close();
         log.info("stopped; the longest turn of the event loop, including those of the start, took {} ms",
                 Math.round(longestTurnNanos() / 1e6));
     }
 
-    /** Ends the broker without writing anything, to simulate a kill inside a running JVM. Releases the data directory. */
-    void abandon() throws IOException {
-        logs.abandon();
+    /** Ends the broker without writing anything, to simulate a kill inside a running JVM. Releases the data directories. */
+    void abandon() {
+        context.directories().abandon();
     }
 
     // ---- for the layers ----

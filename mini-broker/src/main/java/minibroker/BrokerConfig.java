@@ -41,7 +41,7 @@ public final class BrokerConfig {
     private static final char UNREADABLE = '\uFFFD';
 
     private final int nodeId;
-    private final String logDir;
+    private final List<String> logDirs;
     private final Optional<QuorumConfig> quorum;
     private final CoordinationConfig coordination;
     private final ListenerConfig listeners;
@@ -59,7 +59,7 @@ public final class BrokerConfig {
         this.settings = configuration.broker(MetadataImage.EMPTY);
         requireBrokerRole();
         ConsumerGroupSettings.validate(settings);
-        this.logDir = onlyLogDir();
+        this.logDirs = checkedLogDirs();
         this.quorum = QuorumSettings.quorum(settings, nodeId);
         this.listeners = new ListenerConfig(settings, quorum.isPresent(), containerName);
     }
@@ -131,9 +131,14 @@ public final class BrokerConfig {
         return nodeId;
     }
 
-    /** Returns the directory for all data of this broker. */
+    /** Returns the first of {@link #logDirs}. */
     public String logDir() {
-        return logDir;
+        return logDirs.get(0);
+    }
+
+    /** Returns the directories for the data of this broker. There is at least one. */
+    public List<String> logDirs() {
+        return logDirs;
     }
 
     /** Returns the rack, or null if none was given. */
@@ -256,16 +261,22 @@ public final class BrokerConfig {
         }
     }
 
-    private String onlyLogDir() {
+    private List<String> checkedLogDirs() {
         var key = settings.get(NodeSettings.LOG_DIRS) != null ? NodeSettings.LOG_DIRS : NodeSettings.LOG_DIR;
         var directories = settings.get(key);
         if (directories == null || directories.isEmpty()) {
             throw new ConfigException("log.dirs is missing: name the directory for this broker's data, such as "
                     + "log.dirs=/var/lib/mini-broker");
         }
-        if (directories.size() > 1) {
-            throw new ConfigException(key.name(), directories, "This broker stores its data in one directory; name only one");
+        if (directories.contains("") || directories.size() > 1 && overlap(directories)) {
+            throw new ConfigException(key.name(), directories,
+                    "Name each directory once, none inside of another, and nothing but directories between the commas");
         }
-        return directories.get(0);
+        return List.copyOf(directories);
+    }
+
+    private static boolean overlap(List<String> directories) {
+        var paths = directories.stream().map(each -> Path.of(each).toAbsolutePath().normalize()).toList();
+        return paths.stream().anyMatch(one -> paths.stream().filter(one::startsWith).count() > 1);
     }
 }

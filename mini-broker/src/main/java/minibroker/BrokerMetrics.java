@@ -27,6 +27,12 @@ final class BrokerMetrics {
         metrics.add(states.traffic()::addTo);
         metrics.add(new LoopMetrics(context.env())::addTo);
         metrics.gauge("kafka.server:type=ReplicaFetcherManager,name=MaxLag,clientId=Replica", fetchers::maxLag);
-        metrics.gauge("kafka.log:type=LogManager,name=OfflineLogDirectoryCount", () -> partitions.offline().isEmpty() ? 0 : 1);
+        metrics.gauge("kafka.log:type=LogManager,name=OfflineLogDirectoryCount", () -> directoriesWithErrors(partitions));
+    }
+
+    /** Counts what DescribeLogDirs shows with an error: also a full disk, although only some of its partitions are offline. */
+    private static long directoriesWithErrors(Partitions partitions) {
+        var logs = partitions.logs();
+        return logs.offlineDirectories().size() + partitions.offline().stream().map(logs::locationOf).distinct().count();
     }
 }

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +16,7 @@ import minibroker.runtime.DirectoryStorage;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.SocketTransport;
+import minibroker.runtime.Storage;
 import minibroker.runtime.SystemClock;
 
 /**
@@ -26,6 +29,7 @@ final class BrokerRunner {
     private final SocketTransport transport;
     private final EventLoop loop;
     private final BackgroundWorker worker;
+    private final List<Storage> storages = new ArrayList<>();
     private final Environment env;
     private final CompletableFuture<Broker> ready = new CompletableFuture<>();
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -43,7 +47,10 @@ final class BrokerRunner {
         this.loop = new EventLoop(clock, transport);
         this.worker = new BackgroundWorker(loop);
         var random = new SplittableRandom(new SecureRandom().nextLong());
-        this.env = new Environment(clock, random, new DirectoryStorage(Path.of(config.logDir())), transport, worker);
+        for (var path : config.logDirs()) {
+            storages.add(DirectoryStorage.at(Path.of(path)));
+        }
+        this.env = new Environment(clock, random, storages.get(0), transport, worker);
     }
 
     /** Returns a future that completes when the broker can answer clients, or with the exception that stopped its start. */
@@ -57,7 +64,7 @@ final class BrokerRunner {
      */
     void run() throws IOException {
         try {
-            serve(Broker.start(env, loop, config, this::started));
+            serve(Broker.start(env, storages, loop, config, this::started));
         } catch (IOException | RuntimeException | Error e) {
             ready.completeExceptionally(e);
             throw e;
@@ -67,7 +74,7 @@ final class BrokerRunner {
             }
             transport.close();
             worker.close();
-            env.storage().abandon();                     // after a clean stop, segments that wait for their deletion are open
+            storages.forEach(Storage::abandon);          // after a clean stop, segments that wait for their deletion are open
             ended.countDown();
         }
     }

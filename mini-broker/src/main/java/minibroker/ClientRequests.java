@@ -2,6 +2,7 @@ package minibroker;
 
 import java.util.Map;
 import minibroker.controller.ElectLeadersHandler;
+import minibroker.directories.AlterReplicaLogDirsHandler;
 import minibroker.epoch.OffsetForLeaderEpochHandler;
 import minibroker.fetch.FetchHandler;
 import minibroker.fetch.FetchSettings;
@@ -112,7 +113,8 @@ final class ClientRequests {
     /** Returns all handlers. Call this once, because some of them are told from now on when partitions change. */
     RequestTable table() {
         var placer = new RackAwarePlacer(new StripedReplicaPlacer(env.random()), metadata::image);
-        var creation = new TopicCreation(config.configuration(), env.random(), placer, logs.ignoresCase());
+        var creation = new TopicCreation(config.configuration(), env.random(), placer,
+                partitions.logs().directories().stream().anyMatch(LogDirectory::ignoresCase));
         var autoCreation = new AutoTopicCreation(metadata, creation, Map.of(
                 OffsetSettings.TOPIC, "offsets.topic.replication.factor",
                 TransactionSettings.TOPIC, TransactionSettings.REPLICATION_FACTOR.name()));
@@ -154,7 +156,8 @@ final class ClientRequests {
                         partitions.offline()))
                 .put(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitionsHandler(metadata, partitions.offline()))
                 .put(ApiKeys.DESCRIBE_CLUSTER, new DescribeClusterHandler(logs.clusterId(), metadata))
-                .put(ApiKeys.DESCRIBE_LOG_DIRS, new DescribeLogDirsHandler(logs, () -> !partitions.offline().isEmpty()))
+                .put(ApiKeys.DESCRIBE_LOG_DIRS, new DescribeLogDirsHandler(partitions.logs(), partitions.offline()))
+                .put(ApiKeys.ALTER_REPLICA_LOG_DIRS, new AlterReplicaLogDirsHandler(metadata, partitions.logs()))
                 .put(ApiKeys.ELECT_LEADERS, new ElectLeadersHandler(loop, metadata));
     }
 

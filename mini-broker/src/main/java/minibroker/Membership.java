@@ -96,10 +96,11 @@ final class Membership {
     }
 
     private IdOwnership ownership() {
+        var directories = context.directories();
         var directoryId = context.logs().directoryId().toString();
         return new IdOwnership(metadata.nodeId(), directoryId, listeners.advertised(),
-                directoryId.equals(context.config().replacementDirectoryId()),
-                partition -> context.logs().storage().exists(partition.toString()));
+                directoryId.equals(context.config().replacementDirectoryId()) || directories.areMissingLost(),
+                partition -> directories.online().stream().anyMatch(each -> each.storage().exists(partition.toString())));
     }
 
     /** Fences the registration of an earlier process of this broker. */

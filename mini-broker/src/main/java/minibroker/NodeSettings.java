@@ -1,11 +1,12 @@
 package minibroker;
 
 import java.util.List;
+import minibroker.directories.DirectorySurvey;
 import minibroker.runtime.Setting;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigDef.ValidList;
 
-/** The settings of one process: its id, its listeners and its data directory. Kafka: {@code KafkaConfig}. */
+/** The settings of one process: its id, its listeners and its data directories. Kafka: {@code KafkaConfig}. */
 final class NodeSettings {
     static final Setting<Integer> NODE_ID = Setting.of("node.id", Type.INT, null, null,
             "The id of this node in the cluster, 0 or more. There is no default.");
@@ -34,7 +35,7 @@ final class NodeSettings {
             "The security protocol of each listener. Only PLAINTEXT is supported yet.");
 
     static final Setting<List<String>> LOG_DIRS = Setting.of("log.dirs", Type.LIST, null, null,
-            "The directory for all data of this broker. There is no default.");
+            "The directories for the data of this broker, separated by commas. There is no default.");
 
     static final Setting<List<String>> LOG_DIR = Setting.of("log.dir", Type.LIST, null, null,
             "Used if log.dirs is not set.");
@@ -44,7 +45,7 @@ final class NodeSettings {
 
     static final List<Setting<?>> ALL = List.of(NODE_ID, BROKER_ID, PROCESS_ROLES, LISTENERS, ADVERTISED_LISTENERS,
             CONTROLLER_LISTENER_NAMES, INTER_BROKER_LISTENER_NAME, LISTENER_SECURITY_PROTOCOL_MAP, LOG_DIRS, LOG_DIR,
-            BROKER_RACK);
+            DirectorySurvey.LOST, BROKER_RACK);
 
     private NodeSettings() {}
 }

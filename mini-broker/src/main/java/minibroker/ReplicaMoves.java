@@ -3,6 +3,7 @@ package minibroker;
 import java.io.IOException;
 import minibroker.controller.Controller;
 import minibroker.fetch.FetchAnnotator;
+import minibroker.log.LogDirectory;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.reassignment.FollowerThrottle;
 import minibroker.reassignment.LeaderThrottle;
@@ -35,8 +36,8 @@ record ReplicaMoves(BrokerContext context, ClusterMetadata metadata) {
     }
 
     /** Deletes the replicas that were moved away while this broker was not running. The metadata must be complete. */
-    void deleteMovedAway() throws IOException {
-        context.logs().deleteMovedAway(partition -> metadata.image().partition(partition)
+    void deleteMovedAway(LogDirectory directory) throws IOException {
+        directory.deleteMovedAway(partition -> metadata.image().partition(partition)
                 .filter(now -> !now.replicas().contains(metadata.nodeId())).isPresent());
     }
 }

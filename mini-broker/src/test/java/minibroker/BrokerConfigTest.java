@@ -127,7 +127,9 @@ class BrokerConfigTest {
             advertised.listeners           | PLAINTEXT://0.0.0.0:1   | Clients cannot connect to 0.0.0.0
             inter.broker.listener.name     | OTHER                   | There is no such listener for brokers
             controller.listener.names      | PLAINTEXT               | so none is for clients
-            log.dirs                       | /a,/b                   | This broker stores its data in one directory
+            log.dirs                       | /a,/a/b                 | none inside of another
+            log.dirs                       | /a,/b/../a              | Name each directory once
+            log.dirs                       | /a,,/b                  | nothing but directories between the commas
             process.roles                  | controller              | only a controller is not supported
             process.roles                  | boss                    | String must be one of: broker, controller
             controller.quorum.voters       | 1@a:1,b:2               | Each voter has the form id@host:port

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 import java.util.zip.ZipInputStream;
 import minibroker.idempotence.ProducerIdsRecord;
 import minibroker.log.AtomicFile;
+import minibroker.log.DirectoryContents;
+import minibroker.log.LogDirectory;
 import minibroker.log.LogReader;
 import minibroker.runtime.DirectoryStorage;
 import minibroker.runtime.Storage;
@@ -64,6 +66,23 @@ class OldDataTest {
         assertThat(start(node, 1, ALONE, simulation)).isTrue();
         assertComplete(ready.get());
         assertThat(text(node, "meta.properties")).startsWith("version=3\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"4ae6f3a", "87c3dfb", "a9ecf20b", "version-3"})
+    @DisplayName("opens with all logs if log.dirs names a new directory before it")
+    void getsAnotherDirectory(String version) throws IOException {
+        var simulation = new Simulation(1);
+        var node = simulation.addNode("node");
+        var old = node.addDisk();
+        unpack(version, "", old);
+
+        assertThat(start(node, 1, ALONE, simulation)).isTrue();
+        assertThat(ready.get().partitions().logs().directories()).extracting(LogDirectory::storage)
+                .containsExactly(old, node.disk());
+        assertThat(ready.get().partitions().all()).isNotEmpty()
+                .allMatch(hosted -> old.exists(hosted.partition().topicPartition().toString()) && hosted.log() != null);
+        assertThat(new DirectoryContents(node.disk()).logs()).isEmpty();
     }
 
     @Test
@@ -291,7 +310,7 @@ class OldDataTest {
         all.putAll(Map.of("node.id", Integer.toString(id), "log.dirs", "on-a-simulated-disk"));
         node.boot(running -> {
             try {
-                Broker.start(running.env(), running.loop(), BrokerConfig.of(all), whenReady);
+                Broker.start(running.env(), List.copyOf(running.disks()), running.loop(), BrokerConfig.of(all), whenReady);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

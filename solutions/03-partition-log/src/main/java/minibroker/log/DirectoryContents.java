@@ -11,6 +11,11 @@ import org.apache.kafka.common.Uuid;
 
 /** Looks into a data directory that need not be open, and changes nothing. For a broker that has several of them. */
 public record DirectoryContents(Storage storage) {
+    /** Returns true if the directory exists, and has its {@code meta.properties}. */
+    public boolean hasId() {
+        return storage.exists(MetaProperties.FILE);
+    }
+
     /** Returns the {@code directory.id} in {@code meta.properties}; empty if the directory is new or missing. */
     public Optional<Uuid> directoryId() throws IOException {
         var text = new AtomicFile(storage, MetaProperties.FILE).read();

@@ -85,6 +85,11 @@ public final class Partitions implements PartitionListener {
         this((Logs) logs, settingsOf, commitRule);
     }
 
+    /** Returns where the logs are. */
+    public Logs logs() {
+        return logs;
+    }
+
     public Optional<Hosted> find(TopicIdPartition partition) {
         return Optional.ofNullable(hosted.get(partition));
     }

@@ -57,7 +57,7 @@ class EveryVersionCheck {
     }
 
     @TestFactory
-    @DisplayName("is answered without an error, except those about ACLs, because there is no authorizer")
+    @DisplayName("is answered without an error, except those about ACLs without an authorizer, and about an unknown directory")
     Stream<DynamicNode> isAnswered() throws Exception {
         var requests = new RequestsOfEveryVersion(clients.createTopic("answered", 1));
         clients.producer().send(new ProducerRecord<>("answered", "something to fetch")).get();
@@ -65,8 +65,9 @@ class EveryVersionCheck {
             var topic = api == ApiKeys.DELETE_TOPICS ? doomedTopic(version) : "answered";
             var response = connection.ask(api, version, requests.request(api, version, topic));
 
+            var expected = api == ApiKeys.ALTER_REPLICA_LOG_DIRS ? Errors.LOG_DIR_NOT_FOUND : Errors.NONE;
             assertThat(response.errorCounts()).as("%s", response)
-                    .containsOnlyKeys(isAboutAcls(api) ? Errors.SECURITY_DISABLED : Errors.NONE);
+                    .containsOnlyKeys(isAboutAcls(api) ? Errors.SECURITY_DISABLED : expected);
         });
     }
 

@@ -18,6 +18,9 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData.AlterReplicaLogDir;
+import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData.AlterReplicaLogDirTopic;
+import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
@@ -109,6 +112,7 @@ final class RequestsOfEveryVersion {
         byApi.put(ApiKeys.DELETE_ACLS, (version, topic) ->
                 new DeleteAclsRequestData().setFilters(List.of(DeleteAclsRequest.deleteAclsFilter(AclBindingFilter.ANY))));
         byApi.put(ApiKeys.DESCRIBE_LOG_DIRS, (version, topic) -> new DescribeLogDirsRequestData().setTopics(null));
+        byApi.put(ApiKeys.ALTER_REPLICA_LOG_DIRS, (version, topic) -> alterReplicaLogDirs(topic));
         byApi.put(ApiKeys.OFFSET_FOR_LEADER_EPOCH, (version, topic) -> offsetForLeaderEpoch(topic));
         byApi.put(ApiKeys.ELECT_LEADERS, (version, topic) ->
                 new ElectLeadersRequestData().setTimeoutMs(3_000).setTopicPartitions(null));
@@ -248,5 +252,13 @@ final class RequestsOfEveryVersion {
 
     private static ApiMessage initProducerId(short version) {
         return new InitProducerIdRequestData().setTransactionalId(null).setTransactionTimeoutMs(60_000);
+    }
+
+    private static AlterReplicaLogDirsRequestData alterReplicaLogDirs(String topic) {
+        var directory = new AlterReplicaLogDir().setPath("/not/in/log.dirs");
+        directory.topics().add(new AlterReplicaLogDirTopic().setName(topic).setPartitions(List.of(0)));
+        var request = new AlterReplicaLogDirsRequestData();
+        request.dirs().add(directory);
+        return request;
     }
 }

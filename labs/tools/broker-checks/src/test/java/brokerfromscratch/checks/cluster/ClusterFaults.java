@@ -68,7 +68,7 @@ final class ClusterFaults {
 
     /** Crashes a broker now, or in the middle of one of its next turns. It starts again after a while. */
     private void crash(ClusterNode node, String how, Runnable crash) {
-        if (!node.machine.isUp() || withoutPower != null && !withoutPower.isReady()) {
+        if (!node.machine.isUp() || isRecovering()) {
             return;
         }
         if (random.nextBoolean()) {
@@ -80,7 +80,19 @@ final class ClusterFaults {
         }
     }
 
-    private void kill(ClusterNode node) {
+    /** Returns true while a broker may count as in sync although it has lost records. The others must keep theirs. */
+    boolean isRecovering() {
+        return withoutPower != null && !withoutPower.isReady();
+    }
+
+    /** Kills a broker that is about to lose records in another way, and protects the others as after a power loss. */
+    void killBeforeLoss(ClusterNode node) {
+        withoutPower = node;
+        cluster.nodes.forEach(ClusterFaults::cancelCrash);
+        kill(node);
+    }
+
+    void kill(ClusterNode node) {
         node.machine.kill();
         startLater(node);
     }

@@ -2,19 +2,21 @@ package brokerfromscratch.checks.cluster;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import minibroker.Broker;
 import minibroker.BrokerConfig;
 import minibroker.simulator.SimNode;
 
-/** A machine of the cluster. Its processes come and go, and its disk stays. */
+/** A machine of the cluster. Its processes come and go, and its disks stay. */
 final class ClusterNode {
     private static final int CLIENT_PORT = 9092;
     private static final int CONTROLLER_PORT = 9093;
 
     final int id;
     final SimNode machine;
-    private final BrokerConfig config;
+    private final Map<String, String> settings;
     private Broker broker;
     private boolean ready;
 
@@ -23,7 +25,7 @@ final class ClusterNode {
         this.id = id;
         this.machine = machine;
         var host = "://10.0.0." + id + ":";
-        this.config = BrokerConfig.of(Map.of(
+        this.settings = new TreeMap<>(Map.of(
                 "node.id", Integer.toString(id),
                 "controller.quorum.voters", "1@10.0.0.1:9093,2@10.0.0.2:9093,3@10.0.0.3:9093",
                 "listeners", "PLAINTEXT" + host + CLIENT_PORT + ",CONTROLLER" + host + CONTROLLER_PORT,
@@ -36,6 +38,11 @@ final class ClusterNode {
                 "replica.lag.time.max.ms", "5000"));
     }
 
+    /** Changes a setting for the next start. */
+    void set(String name, String value) {
+        settings.put(name, value);
+    }
+
     void bootIfDown() {
         if (!machine.isUp()) {
             ready = false;
@@ -46,7 +53,8 @@ final class ClusterNode {
     /** With a full disk, a broker may not be able to start. Then it is started again later. */
     private void start(SimNode node) {
         try {
-            broker = Broker.start(node.env(), node.loop(), config, started -> ready = true);
+            broker = Broker.start(node.env(), List.copyOf(node.disks()), node.loop(), BrokerConfig.of(settings),
+                    started -> ready = true);
         } catch (IOException e) {
             node.kill();
         }

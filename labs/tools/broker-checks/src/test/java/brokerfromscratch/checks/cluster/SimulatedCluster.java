@@ -49,20 +49,39 @@ final class SimulatedCluster {
     private boolean isLoaded = true;
 
     SimulatedCluster(Simulation simulation, SplittableRandom random) {
+        this(simulation, random, 1);
+    }
+
+    /** With three disks for each broker, the partition is on the second one, and the committed offsets are on the third. */
+    SimulatedCluster(Simulation simulation, SplittableRandom random, int disks) {
         this.simulation = simulation;
         this.random = random;
         this.nodes = IntStream.rangeClosed(1, 3).mapToObj(id -> new ClusterNode(id, simulation.addNode("broker-" + id))).toList();
         this.clients = simulation.addNode("clients");
+        nodes.forEach(node -> IntStream.range(1, disks).forEach(more -> node.machine.addDisk()));
         nodes.forEach(ClusterNode::bootIfDown);
-        clients.boot(node -> newClient().askUntil(ApiKeys.CREATE_TOPICS, (short) 7, topic(PARTITION.topic(), 1),
-                CreateTopicsResponse.class::cast,
+        clients.boot(node -> {
+            if (disks > 1) {
+                create("on-the-first-disk", this::beginLoad);
+            } else {
+                beginLoad();
+            }
+        });
+    }
+
+    private void beginLoad() {
+        create(PARTITION.topic(), () -> {
+            producer = new SimProducer(newClient(), clients.env(), PARTITION);
+            consumer = newConsumer();
+            commits = new OffsetCommits(newClient());
+            sendBatches();
+        });
+    }
+
+    private void create(String topicName, Runnable then) {
+        newClient().askUntil(ApiKeys.CREATE_TOPICS, (short) 7, topic(topicName, 1), CreateTopicsResponse.class::cast,
                 response -> response.errorCounts().containsKey(Errors.NONE)
-                        || response.errorCounts().containsKey(Errors.TOPIC_ALREADY_EXISTS), created -> {
-                    producer = new SimProducer(newClient(), node.env(), PARTITION);
-                    consumer = newConsumer();
-                    commits = new OffsetCommits(newClient());
-                    sendBatches();
-                }));
+                        || response.errorCounts().containsKey(Errors.TOPIC_ALREADY_EXISTS), created -> then.run());
     }
 
     static CreateTopicsRequestData topic(String topicName, int partitions) {
