@@ -9,6 +9,8 @@ imagePullSecrets: []                # - name: my-registry
 storage:
   size: 10Gi
   className: null
+  # Further volumes for each node, which become further log.dirs. Without a size or a class, they have those above.
+  more: []                          # - {name: b, size: 100Gi, className: cheap}
 
 # Addresses for clients outside of the cluster, one for each node.
 #   None          no access from outside

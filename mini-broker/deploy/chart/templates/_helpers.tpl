@@ -28,3 +28,21 @@ app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | trunc 63 | trimAll "-_." }}
 {{- end -}}
+
+{{/* The volumes of each node, as a JSON list. The first one keeps its name and its path, whatever is added. */}}
+{{- define "mini-broker.volumes" -}}
+{{- $first := dict "name" "data" "path" "/var/lib/mini-broker" "size" .Values.storage.size "className" .Values.storage.className -}}
+{{- $volumes := list $first -}}
+{{- $names := list -}}
+{{- range .Values.storage.more -}}
+{{- if has .name $names -}}
+{{- fail (printf "storage.more: two volumes have the name %s" .name) -}}
+{{- end -}}
+{{- $names = append $names .name -}}
+{{- $volume := dict "name" (printf "data-%s" .name) "path" (printf "/var/lib/mini-broker-%s" .name) -}}
+{{- $_ := set $volume "size" (.size | default $first.size) -}}
+{{- $_ := set $volume "className" (hasKey . "className" | ternary .className $first.className) -}}
+{{- $volumes = append $volumes $volume -}}
+{{- end -}}
+{{- toJson $volumes -}}
+{{- end -}}

@@ -14,7 +14,7 @@ data:
   # the same for all nodes; node.id and advertised.listeners are variables of each pod
   server.properties: |
     process.roles=broker{{ if gt $replicas 1 }},controller{{ end }}
-    log.dirs=/var/lib/mini-broker
+    log.dirs={{ range $index, $volume := include "mini-broker.volumes" . | fromJsonArray }}{{ if $index }},{{ end }}{{ $volume.path }}{{ end }}
 
     # All interfaces: the address of a pod is not known before it starts, and 127.0.0.1 cannot be reached from outside of the pod.
     listeners=PLAINTEXT://0.0.0.0:9092

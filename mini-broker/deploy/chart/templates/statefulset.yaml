@@ -6,6 +6,17 @@
 {{- if and $existing (ne (int (dig "spec" "replicas" 0 $existing)) (int .Values.replicas)) -}}
 {{- fail (printf "replicas: the cluster has %v nodes, and their number cannot change; create a new cluster and copy the topics" $existing.spec.replicas) -}}
 {{- end -}}
+{{- /* Kubernetes would reject the StatefulSet, but only after the config map has named directories that no pod has */ -}}
+{{- $volumes := include "mini-broker.volumes" . | fromJsonArray -}}
+{{- if $existing -}}
+{{- $before := list -}}
+{{- range $existing.spec.volumeClaimTemplates }}{{ $before = append $before .metadata.name }}{{ end -}}
+{{- $after := list -}}
+{{- range $volumes }}{{ $after = append $after .name }}{{ end -}}
+{{- if not (deepEqual $before $after) -}}
+{{- fail (printf "storage.more: the nodes have the volumes %v, and a StatefulSet cannot change them. First run \"kubectl delete statefulset %s --namespace %s --cascade=orphan\", which keeps all pods and their data, and then upgrade again" $before $name .Release.Namespace) -}}
+{{- end -}}
+{{- end -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -158,8 +169,10 @@ spec:
             capabilities:
               drop: [ALL]
           volumeMounts:
-            - name: data
-              mountPath: /var/lib/mini-broker
+            {{- range $volumes }}
+            - name: {{ .name }}
+              mountPath: {{ .path }}
+            {{- end }}
             - name: config
               mountPath: /mnt/shared/config
               readOnly: true
@@ -173,13 +186,15 @@ spec:
         - name: tmp
           emptyDir: {}
   volumeClaimTemplates:
+    {{- range $volumes }}
     - metadata:
-        name: data
+        name: {{ .name }}
       spec:
         accessModes: [ReadWriteOnce]
-        {{- if not (kindIs "invalid" .Values.storage.className) }}
-        storageClassName: {{ .Values.storage.className | quote }}
+        {{- if not (kindIs "invalid" .className) }}
+        storageClassName: {{ .className | quote }}
         {{- end }}
         resources:
           requests:
-            storage: {{ .Values.storage.size }}
+            storage: {{ .size }}
+    {{- end }}

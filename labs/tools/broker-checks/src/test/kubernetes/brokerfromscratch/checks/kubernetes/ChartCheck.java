@@ -59,6 +59,7 @@ class ChartCheck {
         "--set replicas=5",
         "--set replicas=1,outside.type=NodePort",
         "--set storage.className=fast,storage.size=1Ti",
+        "--set storage.more[0].name=b,storage.more[1].name=c",
         "--set outside.type=LoadBalancer,outside.host=broker-$(KAFKA_NODE_ID).example.com",
         "--set outside.type=NodePort,outside.firstNodePort=30000,outside.host=example.com",
         "--set image=registry.example.com:5000/team/broker:2,imagePullSecrets[0].name=secret,imagePullPolicy=Always",
@@ -76,6 +77,23 @@ class ChartCheck {
             assertThat(config.warning()).isEmpty();
             assertThat(config.quorum().isPresent()).isEqualTo(set.getSpec().getReplicas() > 1);
         }
+    }
+
+    @Test
+    @DisplayName("mounts further volumes as further log.dirs, and leaves the first one as it is")
+    void moreVolumes() throws Exception {
+        var before = Chart.render(helm, "orders", "--set", "storage.className=fast").the(StatefulSet.class).getSpec();
+        var chart = Chart.render(helm, "orders", "--set", "storage.className=fast,storage.more[0].name=b",
+                "--set", "storage.more[1].name=c,storage.more[1].size=1Ti,storage.more[1].className=cheap");
+        var set = chart.the(StatefulSet.class);
+
+        assertThat(set.getSpec().getVolumeClaimTemplates()).startsWith(before.getVolumeClaimTemplates().get(0))
+                .extracting(claim -> claim.getMetadata().getName() + " " + claim.getSpec().getStorageClassName() + " "
+                        + claim.getSpec().getResources().getRequests().get("storage"))
+                .containsExactly("data fast 10Gi", "data-b fast 10Gi", "data-c cheap 1Ti");
+        assertThat(set.getSpec().getTemplate().getSpec().getContainers().get(0).getVolumeMounts())
+                .filteredOn(mount -> mount.getName().startsWith("data")).extracting(mount -> mount.getMountPath())
+                .isEqualTo(configOf(set, 0, chart.the(ConfigMap.class).getData().get("server.properties")).logDirs());
     }
 
     @Test
@@ -174,6 +192,8 @@ class ChartCheck {
             outside.type=LoadBalancer,                      each node needs a name of its own
             outside.host=http://example.com,                host
             storage.size=10,                                size
+            storage.more[0].size=1Gi,                       name
+            'storage.more[0].name=b,storage.more[1].name=b', two volumes have the name b
             settings.node\\.id=7,                            node.id is set by the chart itself
             image=,                                         image
             """)
