@@ -79,7 +79,8 @@ public final class DataDirectories {
             missing.remove(directory.directoryId());
         } catch (IOException e) {
             unusable.add(found.storage().location());
-            LOG.error("the data directory {} is offline: {}", found.storage().location(), e.toString());
+            LOG.error("the data directory {} is offline: {}", found.storage().location(),
+                    e.getClass() == IOException.class ? e.getMessage() : e.toString());     // others may name only a path
         }
     }
 

@@ -20,7 +20,7 @@
 # ---- ApiVersions ----
 - apis: [API_VERSIONS]
   path: body.apiKeys[*]
-  kafka: '\{"apiKey":(?!(0|1|2|3|18|19|20|21|22|24|25|26|27|28|29|30|31|32|33|35|37|44|60|61|65|66|68|69),).*'
+  kafka: '\{"apiKey":(?!(0|1|2|3|18|19|20|21|22|24|25|26|27|28|29|30|31|32|33|34|35|37|44|60|61|65|66|68|69),).*'
   ours: absent
   reason: Kafka has APIs that labs 07 to 30 add here. The ones that we advertise must be the same, with the same versions.
 - {apis: [API_VERSIONS], path: 'body.finalizedFeatures[*]', kafka: '\{"name":"(?!transaction|group).*', ours: absent, reason: 'Our only features are transaction.version and group.version.'}
