@@ -14,7 +14,7 @@
 {{- $after := list -}}
 {{- range $volumes }}{{ $after = append $after .name }}{{ end -}}
 {{- if not (deepEqual $before $after) -}}
-{{- fail (printf "storage.more: the nodes have the volumes %v, and a StatefulSet cannot change them. First run \"kubectl delete statefulset %s --namespace %s --cascade=orphan\", which keeps all pods and their data, and then upgrade again" $before $name .Release.Namespace) -}}
+{{- fail (printf "storage.more: the nodes have the volumes %v, and a StatefulSet cannot change them. First run \"kubectl delete statefulset %s --namespace %s --cascade=orphan\", which keeps all pods and their data, and upgrade again. Then delete the pods one at a time, beginning with %s-0" $before $name .Release.Namespace $name) -}}
 {{- end -}}
 {{- end -}}
 apiVersion: apps/v1
