@@ -35,6 +35,7 @@ public final class Broker {
     private final Map<String, String> settings;
     private int port;                           // 0 until the first start
     private long beganNanos;
+    private boolean keepsProperties;
     private volatile Process process;
     private volatile List<String> agents = List.of();
     private volatile boolean stoppedForGood;    // set before the process is stopped, read after it is started
@@ -52,6 +53,11 @@ public final class Broker {
         this.settings = Map.copyOf(settings);
     }
 
+    /** Leaves server.properties to the caller, who may edit it between two starts. Otherwise each start writes it. */
+    public void keepProperties() {
+        keepsProperties = true;
+    }
+
     /** Starts the broker, and returns when it accepts connections. Returns the duration in milliseconds. */
     public long start() throws IOException {
         launch();
@@ -64,7 +70,7 @@ public final class Broker {
         beganNanos = System.nanoTime();
         Files.createDirectories(data());
         Files.deleteIfExists(output());          // it may still contain the line of an earlier start
-        var properties = BrokerJar.writeProperties(properties(), port, data(), settings);
+        var properties = keepsProperties ? properties() : BrokerJar.writeProperties(properties(), port, data(), settings);
         var words = command.apply(properties);
         agents = words.stream().filter(word -> word.startsWith("-javaagent:")).toList();
         process = new ProcessBuilder(words)
