@@ -51,6 +51,7 @@
     <module>labs/tools/lab-command</module>
     <module>labs/tools/lab-author</module>
     <module>labs/tools/web-console</module>
+    <module>labs/tools/incidents</module>
     <module>labs/tools/broker-checks</module>
     <module>labs/tools/lab-proofs</module>
     <module>book</module>
@@ -530,7 +531,7 @@
     <profile>
       <id>long</id>
       <properties>
-        <test>PrintedTest,LabsHoldTogetherCheck</test>
+        <test>PrintedTest,LabsHoldTogetherCheck,IncidentProofCheck</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <checkstyle.skip>true</checkstyle.skip>
       </properties>

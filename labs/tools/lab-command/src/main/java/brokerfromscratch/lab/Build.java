@@ -105,9 +105,12 @@ final class Build {
         return arguments.length > 0 && arguments[0].equals("author");
     }
 
-    /** True for {@code lab console}, which is a module of its own, because no other command needs its web server. */
+    /**
+     * True for {@code lab console} and {@code lab incident}, which are modules of their own. They are built together, because the
+     * console is used during an incident, and a build would then replace the jars of running brokers.
+     */
     static boolean needsConsole(String... arguments) {
-        return arguments.length > 0 && arguments[0].equals("console");
+        return arguments.length > 0 && List.of("console", "incident").contains(arguments[0]);
     }
 
     private void run() throws IOException, InterruptedException {
@@ -168,13 +171,13 @@ final class Build {
             say("Sources have changed: building the broker and this command.");
         }
         if (isFirstConsole) {
-            say("First use of the console: Maven builds it, and downloads up to " + CONSOLE_MB + " MB for its web server.");
+            say("First use of the console or an incident: Maven builds both, and downloads up to " + CONSOLE_MB + " MB.");
         }
     }
 
     private int runMaven() throws IOException, InterruptedException {
         var command = author ? "labs/tools/lab-author"
-            : console ? "labs/tools/lab-command,labs/tools/web-console" : "labs/tools/lab-command";
+            : console ? "labs/tools/web-console,labs/tools/incidents" : "labs/tools/lab-command";
         var maven = (labs ? maven("-B", "-Dlab.jars", "-pl", "labs/tools/lab-testkit," + command, "-am", "install")
             : maven("-B", "-Dlab.jars", "-pl", "mini-broker," + command, "-am", "package")).directory(root.toFile()).start();
         try (var lines = maven.inputReader(); var copy = new PrintWriter(Files.newBufferedWriter(log), true)) {

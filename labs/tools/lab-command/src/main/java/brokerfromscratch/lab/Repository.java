@@ -58,6 +58,10 @@ public record Repository(Path root) {
         return root.resolve("labs/tools/web-console/target/lab-console.jar");
     }
 
+    public Path incidentsJar() {
+        return root.resolve("labs/tools/incidents/target/lab-incidents.jar");
+    }
+
     public Path testkitJar() {
         return root.resolve("labs/tools/lab-testkit/target/testkit-3-SNAPSHOT.jar");
     }

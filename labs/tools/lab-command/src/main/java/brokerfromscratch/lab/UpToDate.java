@@ -48,11 +48,11 @@ final class UpToDate {
             && of(repository.authorsStamp()).areModulesOlder(repository, "labs/tools/lab-command", "labs/tools/lab-author");
     }
 
-    /** The same for the console. */
+    /** The same for the console and the incidents. */
     static boolean checkForConsole(Repository repository) throws IOException {
-        return exist(repository.consoleJar(), repository.consoleStamp())
+        return exist(repository.consoleJar(), repository.incidentsJar(), repository.consoleStamp())
             && areBrokersSourcesOlder(repository, repository.consoleStamp(), "labs/tools/broker-processes",
-                "labs/tools/web-console");
+                "labs/tools/web-console", "labs/tools/incidents");
     }
 
     private static UpToDate of(Path stamp) throws IOException {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 /** Runs Apache Kafka's own tools with any broker. */
 @Command(name = "kafka", description = {
     "Starts one of Apache Kafka's own tools. Without a name, it lists them.",
-    "The tool uses the broker at 127.0.0.1:9092, unless you set --bootstrap-server.",
+    "The tool uses the broker at 127.0.0.1:9092, or the cluster of a running incident, unless you set --bootstrap-server.",
     "Options after the name are passed to the tool. Options for this command must be before the name."})
 public final class KafkaCommand implements Callable<Integer> {
     private static final String BROKER = "127.0.0.1:9092";
@@ -37,8 +37,11 @@ public final class KafkaCommand implements Callable<Integer> {
         var tool = KafkaTool.named(words.get(0)).orElseThrow(() -> new WrongUse("'%s' is not a known tool. %s"
             .formatted(words.get(0), "For a list: " + OperatingSystem.labCommand() + " kafka")));
         var given = words.subList(1, words.size());
-        var arguments = tool.arguments(given, BROKER);
-        if (!arguments.equals(given)) {
+        var incident = IncidentFolder.of(Repository.ofThisCommand()).bootstrapServers();
+        var arguments = tool.arguments(given, incident.orElse(BROKER));
+        if (!arguments.equals(given) && incident.isPresent()) {
+            System.err.println("(using the cluster of the running incident)");
+        } else if (!arguments.equals(given)) {
             LookCommand.requireListener(BROKER);             // a tool would retry for a minute
         }
         var libs = kafka.libs(Repository.ofThisCommand(), terminal);

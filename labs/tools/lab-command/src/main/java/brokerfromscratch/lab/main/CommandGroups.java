@@ -18,7 +18,7 @@ final class CommandGroups implements IHelpSectionRenderer {
         groups.put("Try it", List.of("demo", "run", "console", "look", "kafka", "zookeeper", "site", "connect", "compare"));
         groups.put("Work through the labs", List.of("start", "watch", "check", "moment"));
         groups.put("Stuck", List.of("hint", "solution", "reset", "which"));
-        groups.put("Look inside", List.of("break", "diagnose", "jshell"));
+        groups.put("Look inside", List.of("break", "diagnose", "incident", "jshell"));
         groups.put("Read", List.of("book", "slides"));
         groups.put("In a class", List.of("hand-in", "grade"));
         groups.put("Set up", List.of("doctor", "import", "completion"));

@@ -19,6 +19,7 @@ import brokerfromscratch.lab.explore.ConnectCommand;
 import brokerfromscratch.lab.explore.ConsoleCommand;
 import brokerfromscratch.lab.explore.DiagnoseCommand;
 import brokerfromscratch.lab.explore.DoctorCommand;
+import brokerfromscratch.lab.explore.IncidentCommand;
 import brokerfromscratch.lab.explore.JShellCommand;
 import brokerfromscratch.lab.explore.KafkaCommand;
 import brokerfromscratch.lab.explore.LookCommand;
@@ -66,6 +67,7 @@ import picocli.CommandLine;
         CompareCommand.class,
         BreakCommand.class,
         DiagnoseCommand.class,
+        IncidentCommand.class,
         JShellCommand.class,
         DoctorCommand.class,
         BookCommand.class,

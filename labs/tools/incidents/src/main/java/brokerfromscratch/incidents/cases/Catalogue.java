@@ -1,0 +1,24 @@
+package brokerfromscratch.incidents.cases;
+
+import java.util.List;
+import java.util.Optional;
+
+/** All incidents, from easy to hard. */
+public final class Catalogue {
+    private Catalogue() {}
+
+    public static List<Incident> all() {
+        return List.of(
+            new OneLeader(),
+            new PoisonRecord(),
+            new TooFewInSync(),
+            new LargeRecord(),
+            new SlowConsumer(),
+            new HotKey(),
+            new HangingTransaction());
+    }
+
+    public static Optional<Incident> named(String name) {
+        return all().stream().filter(incident -> Texts.of(incident).name().equalsIgnoreCase(name)).findFirst();
+    }
+}

@@ -1,0 +1,32 @@
+package brokerfromscratch.incidents.cases;
+
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+
+/**
+ * What the reader is told about an incident. The texts can have the placeholders of {@code Names}, and {@code {lab}} and
+ * {@code {folder}}.
+ *
+ * @param name   a port, because a name must not give the cause away
+ * @param title  the symptom, in a few words
+ * @param level  easy, medium or hard
+ * @param labs   the labs that explain it
+ * @param report what a colleague would say
+ * @param hints  where to look; what is wrong; what to type
+ * @param metric the one that shows the problem first
+ */
+public record Texts(String name, String title, String level, String labs, String report, List<String> hints, Metric metric,
+        String debrief) {
+    /** @param above while the problem lasts, one value of this metric is above this number */
+    public record Metric(String name, double above) {}
+
+    public static Texts of(Incident incident) {
+        try (var yaml = incident.getClass().getResourceAsStream(incident.getClass().getSimpleName() + ".yaml")) {
+            return new YAMLMapper().readValue(yaml, Texts.class);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package brokerfromscratch.incidents.play;
+
+import brokerfromscratch.incidents.cases.Incident;
+import brokerfromscratch.incidents.scene.Measurements;
+import brokerfromscratch.incidents.scene.Scene;
+import brokerfromscratch.incidents.scene.Service;
+import brokerfromscratch.incidents.verdict.Verdict;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.WrongUse;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+
+/** An incident while it is played: it answers the commands of the reader's second terminal. */
+final class Game implements Mailbox.Commands {
+    static final List<String> COMMANDS =
+        List.of("status", "metrics", "logs", "stop", "start", "restart", "hint", "check", "debrief");
+    private static final int LOG_LINES = 20;
+    private static final String TOOLS = """
+        {lab} incident status          the brokers and applications, and where their settings are
+        {lab} incident metrics         the most important metrics; add a word to search all of them
+        {lab} incident logs NAME       the end of a log
+        {lab} incident restart NAME    after you have edited its settings; also stop and start
+        {lab} kafka                    Kafka's own tools; they use this cluster while it runs
+        {lab} console --bootstrap %s
+
+        {lab} incident hint            there are three
+        {lab} incident check           is it repaired, and what has that cost?
+        """;
+
+    private final Incident incident;
+    private final Scene scene;
+    private final Story story;
+    private final Repository repository;
+    private final long beganNanos = System.nanoTime();
+    private final AtomicInteger hintsSeen = new AtomicInteger();
+
+    Game(Incident incident, Scene scene, Story story, Repository repository) {
+        this.incident = incident;
+        this.scene = scene;
+        this.story = story;
+        this.repository = repository;
+    }
+
+    void welcome(Terminal terminal) {
+        story.report(terminal);
+        terminal.say("");
+        terminal.say("Leave this terminal open, and work in another one. Ctrl-C ends the incident.");
+        story.indented(TOOLS.formatted(scene.bootstrapServers()), terminal);
+    }
+
+    Duration age() {
+        return Duration.ofNanos(System.nanoTime() - beganNanos);
+    }
+
+    @Override
+    public int run(List<String> words, Terminal terminal) throws Exception {
+        var command = words.get(0);
+        var rest = words.subList(1, words.size());
+        switch (command) {
+            case "check" -> {
+                return check(terminal) ? 0 : 1;
+            }
+            case "status" -> status(terminal);
+            case "metrics" -> metrics(rest, terminal);
+            case "logs" -> logs(services(command, rest), terminal);
+            case "hint" -> hint(rest, terminal);
+            case "debrief" -> story.debrief(terminal);
+            default -> control(command, services(command, rest), terminal);
+        }
+        return 0;
+    }
+
+    private void status(Terminal terminal) {
+        story.report(terminal);
+        terminal.say("");
+        scene.services().forEach(service -> terminal.tell(service.name(), "%-8s %s", service.isRunning() ? "runs" : "stopped",
+            repository.show(service.settings().path())));
+        terminal.say("");
+        terminal.say("Each log is next to the settings. For your own clients: " + scene.bootstrapServers());
+        terminal.say("For Prometheus: " + scene.brokers().stream()
+            .map(broker -> scene.exporter().address(broker.settings().path()).toString()).collect(Collectors.joining(" ")));
+    }
+
+    private void metrics(List<String> words, Terminal terminal) throws InterruptedException {
+        var table = new MetricsTable(Measurements.of(scene), terminal);
+        if (words.isEmpty()) {
+            table.dashboard();
+        } else {
+            table.search(words);
+        }
+    }
+
+    private void logs(List<Service> services, Terminal terminal) throws IOException {
+        for (var service : services) {
+            var bytes = Files.exists(service.log()) ? Files.readAllBytes(service.log()) : new byte[0];
+            var lines = new String(bytes, StandardCharsets.UTF_8).lines().toList();
+            terminal.say("The end of " + repository.show(service.log()) + ":");
+            lines.stream().skip(Math.max(0, lines.size() - LOG_LINES)).forEach(terminal::say);
+        }
+    }
+
+    private void control(String command, List<Service> services, Terminal terminal) throws IOException, InterruptedException {
+        for (var service : services) {
+            if (command.equals("start") && service.isRunning()) {
+                terminal.say("%s runs already. It reads its settings again only if you restart it.", service.name());
+                continue;
+            }
+            service.stop();
+            if (!command.equals("stop")) {
+                service.start();
+            }
+            terminal.say("%s %s.", service.name(), service.isRunning() ? "has started" : "is stopped");
+        }
+        if (!scene.hasQuorum()) {
+            terminal.say("Fewer than two brokers run, so the cluster has no controller.");
+        }
+    }
+
+    private List<Service> services(String command, List<String> names) {
+        var known = scene.services().stream().map(Service::name).toList();
+        if (names.isEmpty() || !known.containsAll(names)) {
+            throw new WrongUse(command + " needs one or more of these names: " + String.join(", ", known));
+        }
+        return names.stream().map(name -> scene.services().get(known.indexOf(name))).toList();
+    }
+
+    private void hint(List<String> words, Terminal terminal) {
+        if (!words.isEmpty() && !String.join(" ", words).matches("[123]")) {
+            throw new WrongUse("there are the hints 1, 2 and 3. Without a number, you get the next one");
+        }
+        var number = words.isEmpty() ? Math.min(3, hintsSeen.get() + 1) : Integer.parseInt(words.get(0));
+        hintsSeen.accumulateAndGet(number, Math::max);
+        story.hint(number, terminal);
+    }
+
+    private boolean check(Terminal terminal) throws InterruptedException {
+        terminal.say("Watching the cluster for up to %d seconds ...", Verdict.LONGEST_WATCH.toSeconds());
+        var verdict = Verdict.of(scene, incident);
+        terminal.say("");
+        verdict.findings().forEach(finding -> terminal.say("  %-6s %s", finding.holds() ? "ok" : "NOT OK", finding.text()));
+        terminal.say("");
+        if (!verdict.isRepaired()) {
+            terminal.say(story.filled("Not repaired yet. After a change, wait a moment and ask again. Or: {lab} incident hint"));
+            return false;
+        }
+        terminal.say("Repaired after %d min, with %s. %s", Math.max(1, age().toMinutes()),
+            List.of("no hint", "one hint", "two hints", "all hints").get(hintsSeen.get()),
+            verdict.costs().isEmpty() ? "Nothing was lost." : "But it had a price:");
+        verdict.costs().forEach(cost -> terminal.say("  - " + cost));
+        terminal.say("");
+        story.debrief(terminal);
+        return true;
+    }
+}

@@ -1,0 +1,147 @@
+package brokerfromscratch.incidents.play;
+
+import brokerfromscratch.brokers.BrokerCleanup;
+import brokerfromscratch.brokers.BrokerCluster;
+import brokerfromscratch.incidents.cases.Catalogue;
+import brokerfromscratch.incidents.cases.Incident;
+import brokerfromscratch.incidents.cases.Texts;
+import brokerfromscratch.incidents.scene.BrokerService;
+import brokerfromscratch.incidents.scene.Logs;
+import brokerfromscratch.incidents.scene.Names;
+import brokerfromscratch.incidents.scene.Scene;
+import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.OperatingSystem;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.explore.IncidentFolder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** The process that {@code lab incident} starts. Its arguments are the words of that command; the seed is a system property. */
+public final class IncidentMain {
+    private static final int USUAL_PORT = 19_092;
+    private static final Duration LONGEST_GAME = Duration.ofHours(4);       // readings and logs grow for as long as it runs
+    private static final String LAB = OperatingSystem.labCommand();
+
+    private final Repository repository = Repository.ofThisCommand();
+    private final IncidentFolder folder = IncidentFolder.of(repository);
+    private final Mailbox mailbox = new Mailbox(folder.path().resolve(".commands"));
+    private final long seed = Long.getLong("incident.seed", ThreadLocalRandom.current().nextLong(1, 10_000));
+
+    private IncidentMain() {}
+
+    public static void main(String[] arguments) {
+        Locale.setDefault(Locale.ROOT);
+        BrokerCleanup.exitWithParent();
+        System.exit(Mailbox.run(new IncidentMain()::run, List.of(arguments), Terminal.ofThisProcess()));
+    }
+
+    private int run(List<String> words, Terminal terminal) throws Exception {
+        var first = words.isEmpty() ? "list" : words.get(0);
+        var rest = words.stream().skip(1).toList();
+        if (first.equals("list")) {
+            list(terminal);
+        } else if (first.equals("prove")) {
+            prove(rest.isEmpty() ? Catalogue.all() : rest.stream().map(IncidentMain::named).toList(), terminal);
+        } else if (first.equals("debrief") && rest.size() == 1) {
+            allTexts(story(named(rest.get(0))), terminal);
+        } else if (first.equals("start") && rest.size() == 1 && Catalogue.named(rest.get(0)).isPresent()) {
+            play(named(rest.get(0)), terminal);
+        } else if (Game.COMMANDS.contains(first)) {
+            return send(words, terminal);
+        } else if (rest.isEmpty()) {
+            play(named(first), terminal);
+        } else {
+            throw new WrongUse("'" + String.join(" ", words) + "' is not a command. For help: " + LAB + " incident --help");
+        }
+        return 0;
+    }
+
+    private static Incident named(String name) {
+        return Catalogue.named(name).orElseThrow(() -> new WrongUse(
+            "'" + name + "' is not an incident or a command. " + LAB + " incident lists the incidents, and --help the commands"));
+    }
+
+    private static void list(Terminal terminal) {
+        terminal.say("Each incident is a running cluster with a problem. Find the cause, and repair it in any way that works.");
+        terminal.say("");
+        Catalogue.all().stream().map(Texts::of)
+            .forEach(texts -> terminal.say("  %-12s %-8s %s", texts.name(), texts.level(), texts.title()));
+        terminal.say("");
+        terminal.say("Begin with: %s incident rotterdam", LAB);
+    }
+
+    private Story story(Incident incident) {
+        return new Story(Texts.of(incident), Names.of(seed), repository.show(folder.path()));
+    }
+
+    private static void allTexts(Story story, Terminal terminal) {
+        story.report(terminal);
+        for (int number = 1; number <= story.texts().hints().size(); number++) {
+            terminal.say("");
+            story.hint(number, terminal);
+        }
+        terminal.say("");
+        story.debrief(terminal);
+    }
+
+    private int send(List<String> words, Terminal terminal) throws IOException, InterruptedException {
+        if (folder.bootstrapServers().isEmpty()) {
+            throw new LabException(folder.isInUse() ? "the incident is still starting. Wait for its report in the other terminal"
+                : "no incident is running. Start one in another terminal, for example: " + LAB + " incident rotterdam");
+        }
+        return mailbox.send(words, terminal, folder::isInUse);
+    }
+
+    private void play(Incident incident, Terminal terminal) throws Exception {
+        try (var lock = takeFolder()) {
+            terminal.say("Starting three brokers and their applications in %s ...", repository.show(folder.path()));
+            var scene = new Scene(folder.path(), Names.of(seed), usualPortIfFree(), repository.brokerJar());
+            incident.stage(scene);
+            var game = new Game(incident, scene, story(incident), repository);
+            folder.announce(scene.bootstrapServers());
+            terminal.say("");
+            game.welcome(terminal);
+            while (game.age().compareTo(LONGEST_GAME) < 0) {
+                mailbox.serve(game);
+            }
+            terminal.say("The incident has ended after %d hours.", LONGEST_GAME.toHours());
+        }
+    }
+
+    private void prove(List<Incident> incidents, Terminal terminal) throws Exception {
+        try (var lock = takeFolder()) {
+            for (var incident : incidents) {
+                new Proof(folder.path(), repository.brokerJar(), terminal).ofAllRepairs(incident, seed);
+            }
+            terminal.say("Each incident was red at first, and green after each of its repairs.");
+        }
+    }
+
+    private AutoCloseable takeFolder() throws IOException {
+        var lock = folder.lock();
+        BrokerService.killLeftOvers(folder.path());
+        Folders.empty(folder.path());
+        Logs.install(folder.path().resolve(".other.log"));
+        return lock;
+    }
+
+    /** The same addresses each time are kinder to the history of the reader's shell. */
+    private static int usualPortIfFree() {
+        for (var port : BrokerCluster.ports(USUAL_PORT)) {
+            try {
+                new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1")).close();
+            } catch (IOException inUse) {
+                return 0;
+            }
+        }
+        return USUAL_PORT;
+    }
+}

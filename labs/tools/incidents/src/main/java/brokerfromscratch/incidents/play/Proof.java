@@ -1,0 +1,74 @@
+package brokerfromscratch.incidents.play;
+
+import brokerfromscratch.incidents.cases.Incident;
+import brokerfromscratch.incidents.cases.Repair;
+import brokerfromscratch.incidents.cases.Texts;
+import brokerfromscratch.incidents.scene.Measurements;
+import brokerfromscratch.incidents.scene.Names;
+import brokerfromscratch.incidents.scene.Scene;
+import brokerfromscratch.incidents.verdict.Verdict;
+import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.Terminal;
+import java.nio.file.Path;
+
+/**
+ * Proves that an incident is red at first, and green after a repair, with the cost that this repair is known to have. The metric
+ * of its debrief must show the problem, and be normal again after the repair of the hints.
+ */
+record Proof(Path folder, Path brokerJar, Terminal terminal) {
+    private static final int VERDICTS_AFTER_REPAIR = 5;       // on a busy machine, a repair takes its time
+
+    /** Tries each repair on a cluster of its own, and with another seed. */
+    void ofAllRepairs(Incident incident, long seed) throws Exception {
+        for (int i = 0; i < incident.repairs().size(); i++) {
+            of(incident, incident.repairs().get(i), seed + i);
+        }
+    }
+
+    void of(Incident incident, Repair repair, long seed) throws Exception {
+        terminal.say("%s, seed %d: %s", Texts.of(incident).name(), seed, repair.name());
+        Folders.empty(folder);
+        try (var scene = new Scene(folder, Names.of(seed), 0, brokerJar)) {
+            incident.stage(scene);
+            var before = Verdict.of(scene, incident);
+            require(!before.isRepaired(), "it is green without a repair", before);
+            before.findings().stream().filter(finding -> !finding.holds()).forEach(finding -> say("red", finding.text()));
+            var metric = Texts.of(incident).metric();
+            scene.await(metric.name() + " shows the problem", () -> highest(metric, scene) > metric.above());
+            say("metric", "%s is %,.0f".formatted(metric.name(), highest(metric, scene)));
+            repair.steps().apply(scene);
+            var after = verdictAfterRepair(scene, incident);
+            require(after.isRepaired(), "it is still red", after);
+            say("green", after.costs().isEmpty() ? "Nothing was lost." : String.join(" ", after.costs()));
+            require(repair.cost().isEmpty() ? after.costs().isEmpty() : after.costs().toString().contains(repair.cost()),
+                "the cost should be \"" + repair.cost() + "\"", after);
+            if (repair.name().equals(incident.repairs().get(0).name())) {
+                scene.await(metric.name() + " is normal again", () -> highest(metric, scene) <= metric.above());
+                say("metric", "%s is %,.0f".formatted(metric.name(), highest(metric, scene)));
+            }
+        }
+    }
+
+    private static double highest(Texts.Metric metric, Scene scene) throws InterruptedException {
+        return Measurements.of(scene).all().values(metric.name()).max().orElse(Double.NaN);
+    }
+
+    private static Verdict verdictAfterRepair(Scene scene, Incident incident) throws InterruptedException {
+        var verdict = Verdict.of(scene, incident);
+        for (int asked = 1; asked < VERDICTS_AFTER_REPAIR && !verdict.isRepaired(); asked++) {
+            verdict = Verdict.of(scene, incident);
+        }
+        return verdict;
+    }
+
+    private void say(String title, String text) {
+        terminal.tell(title, "%s", text);
+    }
+
+    private void require(boolean holds, String otherwise, Verdict verdict) {
+        if (!holds) {
+            throw new LabException("the proof has failed: " + otherwise + ". " + verdict + ". The logs are in " + folder);
+        }
+    }
+}

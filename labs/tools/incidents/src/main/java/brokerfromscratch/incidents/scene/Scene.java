@@ -1,0 +1,249 @@
+package brokerfromscratch.incidents.scene;
+
+import brokerfromscratch.brokers.Broker;
+import brokerfromscratch.brokers.BrokerCluster;
+import brokerfromscratch.brokers.BrokerJar;
+import brokerfromscratch.brokers.Exporter;
+import brokerfromscratch.lab.LabException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
+
+/** Three brokers, the fleet, the gateway and the alarms, in one folder. Nothing runs until an incident starts it. */
+public final class Scene implements AutoCloseable {
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Map<String, String> BROKER_SETTINGS = Map.of(
+        "auto.create.topics.enable", "false",
+        "group.initial.rebalance.delay.ms", "0",
+        "offsets.topic.num.partitions", "3",
+        "transaction.state.log.num.partitions", "3");
+
+    private final Path folder;
+    private final Names names;
+    private final Exporter exporter;
+    private final Function<Path, List<String>> brokerCommand;
+    private final String bootstrapServers;
+    private final List<Service> services = new CopyOnWriteArrayList<>();
+    private final List<BrokerService> brokers = new ArrayList<>();
+    private final List<AutoCloseable> closedAtEnd = new CopyOnWriteArrayList<>();
+    private final Map<String, Object> clientSettings = new HashMap<>();
+    private final Fleet fleet;
+    private final Gateway gateway;
+    private final Subscriber alarms;
+    private Admin admin;
+    private int replicationFactor;
+
+    /** @param port that of the first broker; 0 chooses free ports */
+    public Scene(Path folder, Names names, int port, Path brokerJar) throws IOException {
+        this.folder = folder;
+        this.names = names;
+        this.exporter = Exporter.onFreePorts(brokerJar);
+        this.brokerCommand = exporter.addedTo(BrokerJar.of(brokerJar));
+        Runtime.getRuntime().addShutdownHook(new Thread(this::endBrokers, "ending"));
+        var ports = port == 0 ? BrokerCluster.freePorts(6) : BrokerCluster.ports(port);
+        for (int id = 1; id <= BrokerCluster.THREE; id++) {
+            brokers.add(add(new BrokerService(new Broker(folder.resolve("broker-" + id), brokerCommand),
+                BrokerCluster.settings(id, ports, BROKER_SETTINGS), this::hasQuorum)));
+        }
+        bootstrapServers = IntStream.of(0, 2, 4).mapToObj(i -> "127.0.0.1:" + ports.get(i)).collect(Collectors.joining(","));
+        clientSettings.putAll(Map.of("bootstrap.servers", bootstrapServers, "request.timeout.ms", 5_000,
+            "default.api.timeout.ms", 15_000));
+        fleet = new Fleet(names);
+        gateway = add(new Gateway(folder.resolve("gateway"), fleet, names.topic(), bootstrapServers));
+        alarms = addSubscriber("alarms", names.group());
+    }
+
+    /** Lets the reader see, stop and start one more service. It ends with the scene. */
+    public <S extends Service> S add(S service) {
+        services.add(service);
+        return service;
+    }
+
+    /** Adds one more consumer group. The verdict requires that it keeps up. */
+    public Subscriber addSubscriber(String name, String group) throws IOException {
+        return add(new Subscriber(folder.resolve(name), names.topic(), group, bootstrapServers));
+    }
+
+    /** Closes something, such as a {@code Link}, when the scene ends. */
+    public <C extends AutoCloseable> C closeAtEnd(C resource) {
+        closedAtEnd.add(resource);
+        return resource;
+    }
+
+    public void startBrokers() throws IOException {
+        BrokerService.startTogether(brokers);
+    }
+
+    /** Creates the topic with three replicas. Each broker leads two partitions. */
+    public void createTopic() throws InterruptedException, ExecutionException {
+        createTopic(List.of(List.of(1, 2, 3), List.of(2, 3, 1), List.of(3, 1, 2)));
+    }
+
+    /** Creates the topic. Its partitions get these lists of replicas in turn. */
+    public void createTopic(List<List<Integer>> replicas) throws InterruptedException, ExecutionException {
+        replicationFactor = replicas.get(0).size();
+        var assignment = IntStream.range(0, Names.PARTITIONS).boxed()
+            .collect(Collectors.toMap(partition -> partition, partition -> replicas.get(partition % replicas.size())));
+        await("three brokers have registered", () -> admin().describeCluster().nodes().get().size() == brokers.size());
+        admin().createTopics(List.of(new NewTopic(names.topic(), assignment)
+            .configs(Map.of("min.insync.replicas", "" + Math.min(2, replicationFactor))))).all().get();
+    }
+
+    /** Starts the applications, and lets them work through the hour before the problem began. */
+    public void runNormally() throws IOException, InterruptedException {
+        gateway.start();
+        for (var subscriber : subscribers()) {
+            subscriber.start();
+        }
+        write(names.history(), Duration.ofMinutes(80), Duration.ofMinutes(20));
+        for (var subscriber : subscribers()) {
+            await(subscriber.name() + " has committed all readings", () -> Lag.of(admin(), subscriber).total() == 0);
+        }
+    }
+
+    /** Lets the gateway write readings of the 20 minutes since the problem began. */
+    public void writeBacklog(int readings) throws InterruptedException {
+        write(readings, Duration.ofMinutes(20), Duration.ZERO);
+    }
+
+    private void write(int readings, Duration from, Duration to) throws InterruptedException {
+        fleet.addPast(readings, from, to);
+        await("the gateway has written all readings", () -> fleet.oldestWaiting().isEmpty());
+    }
+
+    /** Waits until a condition holds. An exception counts as "not yet". */
+    public void await(String what, Callable<Boolean> condition) throws InterruptedException {
+        var lastFailure = "";
+        for (var began = System.nanoTime(); System.nanoTime() - began < PATIENCE.toNanos(); TimeUnit.MILLISECONDS.sleep(250)) {
+            try {
+                if (condition.call()) {
+                    return;
+                }
+            } catch (InterruptedException e) {
+                throw e;
+            } catch (Exception e) {
+                lastFailure = " (" + e + ")";
+            }
+        }
+        throw new LabException("waited in vain until " + what + lastFailure + ". The logs are in " + folder);
+    }
+
+    /** Returns the partitions of the topic to which the gateway writes. */
+    public List<TopicPartitionInfo> partitions() throws InterruptedException, ExecutionException {
+        var topic = gateway.topic().isEmpty() ? names.topic() : gateway.topic();
+        return admin().describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions();
+    }
+
+    public int minInSyncReplicas() throws InterruptedException, ExecutionException {
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, gateway.topic());
+        var settings = admin().describeConfigs(List.of(topic)).all().get().get(topic);
+        return Integer.parseInt(settings.get("min.insync.replicas").value());
+    }
+
+    /** The settings of the clients that stage and judge the incident. They can be changed until {@link #admin} is called. */
+    public Map<String, Object> clientSettings() {
+        return clientSettings;
+    }
+
+    public synchronized Admin admin() {
+        if (admin == null) {
+            admin = Admin.create(clientSettings);
+            closeAtEnd(() -> admin.close(Duration.ZERO));
+        }
+        return admin;
+    }
+
+    public boolean hasQuorum() {
+        return brokers.stream().filter(Service::isRunning).count() >= 2;
+    }
+
+    public List<Service> services() {
+        return List.copyOf(services);
+    }
+
+    public List<Subscriber> subscribers() {
+        return services.stream().filter(Subscriber.class::isInstance).map(Subscriber.class::cast).toList();
+    }
+
+    public List<BrokerService> brokers() {
+        return List.copyOf(brokers);
+    }
+
+    public BrokerService broker(int id) {
+        return brokers.get(id - 1);
+    }
+
+    /** The command line of a broker, for an incident that needs more of them. */
+    public Function<Path, List<String>> brokerCommand() {
+        return brokerCommand;
+    }
+
+    /** The number of replicas with which the topic was created. */
+    public int replicationFactor() {
+        return replicationFactor;
+    }
+
+    public Exporter exporter() {
+        return exporter;
+    }
+
+    public Path folder() {
+        return folder;
+    }
+
+    public Names names() {
+        return names;
+    }
+
+    public String bootstrapServers() {
+        return bootstrapServers;
+    }
+
+    public Fleet fleet() {
+        return fleet;
+    }
+
+    public Gateway gateway() {
+        return gateway;
+    }
+
+    public Subscriber alarms() {
+        return alarms;
+    }
+
+    /** Is enough when this JVM ends, because the applications end with it. */
+    private void endBrokers() {
+        services.stream().filter(BrokerService.class::isInstance).map(BrokerService.class::cast)
+            .forEach(broker -> quietly(broker::end));
+    }
+
+    @Override
+    public void close() {
+        services.stream().filter(service -> !(service instanceof BrokerService)).forEach(service -> quietly(service::stop));
+        closedAtEnd.forEach(Scene::quietly);
+        endBrokers();
+    }
+
+    private static void quietly(AutoCloseable ending) {
+        try {
+            ending.close();
+        } catch (Exception e) {
+            // the others must end, too
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package brokerfromscratch.incidents.verdict;
+
+import brokerfromscratch.incidents.scene.Lag;
+import brokerfromscratch.incidents.scene.Scene;
+import brokerfromscratch.incidents.scene.Subscriber;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+
+/** Counts what a repair has lost, and names the guarantees that it has given up. */
+final class Costs {
+    private final Scene scene;
+    private final BitSet acknowledged;
+    private final List<Stored> stored;
+    private final List<String> costs = new ArrayList<>();
+
+    private Costs(Scene scene) {
+        this.scene = scene;
+        this.acknowledged = scene.fleet().acknowledged();       // first, so that all of them are written before we read
+        this.stored = Stored.all(scene);
+    }
+
+    static List<String> of(Scene scene, Verdict.Rules rules) throws InterruptedException, ExecutionException {
+        var count = new Costs(scene);
+        count.lostReadings();
+        for (var subscriber : scene.subscribers()) {
+            count.missedBy(subscriber);
+        }
+        count.weakerGuarantees();
+        count.costs.addAll(rules.costs(scene, count.stored));
+        return count.costs;
+    }
+
+    private void lostReadings() {
+        var gone = (BitSet) acknowledged.clone();
+        stored.forEach(reading -> gone.clear(reading.id()));
+        addIf(!gone.isEmpty(), "The cluster has lost %,d of the %,d readings that it had acknowledged. The ships have no copy."
+            .formatted(gone.cardinality(), acknowledged.cardinality()));
+        addIf(scene.fleet().dropped() > 0, "The gateway has dropped " + readings(scene.fleet().dropped()) + ".");
+    }
+
+    /** A reading is missed if it was not handled, and is not ahead of the group either. */
+    private void missedBy(Subscriber subscriber) throws InterruptedException, ExecutionException {
+        var lag = Lag.of(scene.admin(), subscriber);            // first, because a reading is handled before it is committed
+        var missed = (BitSet) acknowledged.clone();
+        missed.andNot(subscriber.handled());
+        stored.stream().filter(reading -> reading.topic().equals(subscriber.topic()))
+            .filter(reading -> reading.offset() >= lag.at(reading.partition()).committed())
+            .forEach(reading -> missed.clear(reading.id()));
+        addIf(!missed.isEmpty(),
+            "The application " + subscriber.name() + " will never see " + readings(missed.cardinality()) + ".");
+    }
+
+    private void weakerGuarantees() throws InterruptedException, ExecutionException {
+        var acks = scene.gateway().setting("acks");
+        addIf(acks.equals("0") || acks.equals("1"), "With acks=" + acks + ", the failure of one broker can lose readings.");
+        var replicas = scene.partitions().stream().mapToInt(partition -> partition.replicas().size()).min().orElseThrow();
+        addIf(replicas < scene.replicationFactor(),
+            "The topic's replication factor has fallen from %d to %d.".formatted(scene.replicationFactor(), replicas));
+        addIf(scene.minInSyncReplicas() == 1 && scene.replicationFactor() > 1,
+            "With min.insync.replicas=1, an acknowledged reading may be on one disk only.");
+        scene.brokers().forEach(broker ->
+            addIf(!broker.isRunning(), broker.name() + " does not run, so the cluster cannot survive another failure."));
+    }
+
+    private void addIf(boolean applies, String cost) {
+        if (applies) {
+            costs.add(cost);
+        }
+    }
+
+    private static String readings(int count) {
+        return count == 1 ? "1 reading" : "%,d readings".formatted(count);
+    }
+}

@@ -1,0 +1,66 @@
+package brokerfromscratch.incidents.verdict;
+
+import brokerfromscratch.incidents.scene.Scene;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.KafkaException;
+
+/**
+ * The result of watching a cluster for some seconds.
+ *
+ * @param costs what was lost or given up; it is counted only when the incident is repaired
+ */
+public record Verdict(List<Finding> findings, List<String> costs) {
+    public static final Duration LONGEST_WATCH = Duration.ofSeconds(20);
+
+    /** What an incident adds to the rules that all of them have. */
+    public interface Rules {
+        /** Is asked about once a second. Each incident also requires that readings flow from the ships to all subscribers. */
+        default List<Finding> findings(Scene scene) throws InterruptedException, ExecutionException {
+            return List.of();
+        }
+
+        /** Returns what a repair has given up, besides lost readings, replicas and acknowledgements. */
+        default List<String> costs(Scene scene, List<Stored> readings) throws InterruptedException, ExecutionException {
+            return List.of();
+        }
+    }
+
+    /** Watches until all findings hold, or until {@link #LONGEST_WATCH} is over. */
+    public static Verdict of(Scene scene, Rules rules) throws InterruptedException {
+        var flow = new Flow(scene);
+        var began = System.nanoTime();
+        while (true) {
+            var verdict = look(scene, rules, flow);
+            if (verdict.isRepaired() || System.nanoTime() - began > LONGEST_WATCH.toNanos()) {
+                return verdict;
+            }
+            TimeUnit.SECONDS.sleep(1);
+        }
+    }
+
+    private static Verdict look(Scene scene, Rules rules, Flow flow) throws InterruptedException {
+        if (!scene.hasQuorum()) {
+            return failure("Fewer than two brokers run.");
+        }
+        try {
+            var findings = new ArrayList<>(rules.findings(scene));
+            findings.addAll(flow.look());
+            return new Verdict(findings, findings.stream().allMatch(Finding::holds) ? Costs.of(scene, rules) : List.of());
+        } catch (ExecutionException | KafkaException e) {
+            return failure("The cluster does not answer a question about the topic or a group: "
+                + (e.getCause() == null ? e : e.getCause()).getMessage());
+        }
+    }
+
+    private static Verdict failure(String text) {
+        return new Verdict(List.of(new Finding(false, text)), List.of());
+    }
+
+    public boolean isRepaired() {
+        return findings.stream().allMatch(Finding::holds);
+    }
+}

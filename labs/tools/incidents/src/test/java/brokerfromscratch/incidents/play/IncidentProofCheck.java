@@ -1,0 +1,25 @@
+package brokerfromscratch.incidents.play;
+
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+import brokerfromscratch.incidents.cases.Catalogue;
+import brokerfromscratch.lab.Terminal;
+import java.nio.file.Path;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** One incident with real brokers, for the long command. {@code lab incident prove} tries all of them. */
+@EnabledIfSystemProperty(named = "long", matches = "true")
+class IncidentProofCheck {
+    @Test
+    @DisplayName("an incident is red at first, and green after a repair that destroys data, which the verdict names")
+    void redThenGreen() {
+        var incident = Catalogue.named("santos").orElseThrow();
+        var destructive = incident.repairs().get(incident.repairs().size() - 1);
+        var proof = new Proof(Path.of("target/incident").toAbsolutePath(),
+            Path.of("../../../mini-broker/target/mini-broker.jar").toAbsolutePath().normalize(), Terminal.into(System.out));
+
+        assertThatNoException().isThrownBy(() -> proof.of(incident, destructive, Long.getLong("seed", 1)));
+    }
+}

@@ -1,0 +1,53 @@
+package brokerfromscratch.incidents.play;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import brokerfromscratch.incidents.cases.Catalogue;
+import brokerfromscratch.incidents.cases.Texts;
+import brokerfromscratch.incidents.scene.Names;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+class TextsTest {
+    private final List<Texts> all = Catalogue.all().stream().map(Texts::of).toList();
+
+    @Test
+    @DisplayName("each incident has a report, three hints and a debrief, and all their placeholders are known")
+    void complete() {
+        assertThat(all).allSatisfy(texts -> {
+            var story = new Story(texts, Names.of(1), "folder");
+            assertThat(texts).hasNoNullFieldsOrProperties();
+            assertThat(texts.hints()).hasSize(3);
+            assertThat(texts.metric().name()).isIn(MetricsTable.DASHBOARD);
+            assertThat(story.filled(texts.report() + texts.hints() + texts.debrief())).doesNotContainPattern("\\{[a-z]+}");
+        });
+    }
+
+    @Test
+    @DisplayName("no two incidents have the same name, and none has that of a command")
+    void names() {
+        assertThat(all).map(Texts::name).doesNotHaveDuplicates().doesNotContainAnyElementsOf(Game.COMMANDS);
+    }
+
+    @Test
+    @DisplayName("both pages list each incident")
+    void pages() throws IOException {
+        for (var texts : all) {
+            assertThat(Files.readString(Path.of("README.md")))
+                .contains(String.join(" | ", texts.name(), texts.level(), texts.title()));
+            assertThat(Files.readString(Path.of("INSTRUCTORS.md"))).contains("| " + texts.name() + " |");
+        }
+    }
+
+    @Test
+    @DisplayName("a seed always gives the same names, and twenty neighbours get different ones")
+    void seeds() {
+        assertThat(Names.of(7)).isEqualTo(Names.of(7));
+        assertThat(LongStream.rangeClosed(1, 20).mapToObj(seed -> Names.of(seed).placeholders())).doesNotHaveDuplicates();
+    }
+}

@@ -1,0 +1,53 @@
+package brokerfromscratch.lab.explore;
+
+import brokerfromscratch.lab.ChildProcess;
+import brokerfromscratch.lab.Repository;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Starts the program in labs/tools/incidents. */
+@Command(name = "incident", description = {
+    "Starts a cluster that has a problem, and checks that you have repaired it.",
+    "",
+    "  lab incident                  lists the incidents",
+    "  lab incident NAME             starts one, and runs until Ctrl-C; it deletes the files of the last one",
+    "",
+    "In another terminal, while it runs:",
+    "  lab incident status           repeats the report, and lists the brokers and applications with their settings",
+    "  lab incident metrics [WORD]   prints the most important metrics, or all that contain these words",
+    "  lab incident logs NAME        prints the end of the log of a broker or an application",
+    "  lab incident restart NAME     restarts it with its edited settings; there are also stop and start",
+    "  lab incident hint [N]         prints the next of three hints",
+    "  lab incident check            tells whether it is repaired (exit code 0), and what that has cost",
+    "  lab incident debrief          explains the incident, also if you give up",
+    "",
+    "For instructors and authors:",
+    "  lab incident debrief NAME     prints all texts of an incident, and starts nothing",
+    "  lab incident prove [NAME]     proves that each incident is red at first, and green after each known repair",
+    ""})
+public final class IncidentCommand implements Callable<Integer> {
+    @Option(names = "--seed", paramLabel = "N", description = "Chooses the names and the place of the problem (default: random).")
+    private Long seed;
+
+    @Parameters(arity = "0..*", paramLabel = "WORD", description = "The name of an incident, or one of the commands above.")
+    private List<String> words = List.of();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var repository = Repository.ofThisCommand();
+        repository.requireBrokerJar();
+        var options = new ArrayList<>(List.of("--enable-native-access=ALL-UNNAMED", "-Dlab.root=" + repository.root()));
+        if (seed != null) {
+            options.add("-Dincident.seed=" + seed);
+        }
+        // the broker's jar has the codecs, which the reader may choose for a producer
+        var classPath = List.of(repository.incidentsJar(), repository.commandJar(), repository.brokerJar());
+        return ChildProcess.run(
+            ChildProcess.java(ChildProcess.joined(classPath), options, "brokerfromscratch.incidents.play.IncidentMain", words));
+    }
+}

@@ -1,0 +1,58 @@
+package brokerfromscratch.lab.explore;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.Repository;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The folder of the incident. Its process holds a lock next to it, which the operating system removes when the process ends. */
+public record IncidentFolder(Path path) {
+    public static IncidentFolder of(Repository repository) {
+        return new IncidentFolder(repository.root().resolve("target/incident"));
+    }
+
+    /** Reserves the folder for this process, until the result is closed. */
+    public AutoCloseable lock() throws IOException {
+        Files.createDirectories(path);
+        var channel = FileChannel.open(lockFile(), CREATE, WRITE);
+        if (channel.tryLock() == null) {
+            channel.close();
+            throw new LabException("another incident is running. End it with Ctrl-C in its terminal");
+        }
+        Files.deleteIfExists(addressFile());
+        return channel;
+    }
+
+    /** Only other processes may ask this, because closing the file would release the lock of this one. */
+    public boolean isInUse() {
+        try (var channel = FileChannel.open(lockFile()); var lock = channel.tryLock(0, Long.MAX_VALUE, true)) {
+            return lock == null;
+        } catch (IOException neverUsed) {
+            return false;
+        }
+    }
+
+    /** Tells other processes that the incident is ready. */
+    public void announce(String bootstrapServers) throws IOException {
+        Files.move(Files.writeString(path.resolve(".new"), bootstrapServers), addressFile());
+    }
+
+    /** Returns the addresses of the brokers, if an incident is running and ready. */
+    public Optional<String> bootstrapServers() throws IOException {
+        return isInUse() && Files.exists(addressFile()) ? Optional.of(Files.readString(addressFile())) : Optional.empty();
+    }
+
+    private Path lockFile() {
+        return path.resolveSibling("incident.lock");
+    }
+
+    private Path addressFile() {
+        return path.resolve("bootstrap-servers.txt");
+    }
+}
