@@ -120,13 +120,17 @@ class DirectoriesAtStartTest {
     }
 
     @Test
-    @DisplayName("keeps a directory online that is only full")
+    @DisplayName("keeps a directory online that rejects changes while it is full, but not when it has room")
     void fullDisk() {
         start(first, second);
         second.capacityBytes(0);
+        second.broken(true);
         simulation.runFor(10_000);
-
         assertThat(broker.partitions().logs().offlineDirectories()).isEmpty();
+
+        second.capacityBytes(1 << 30);
+        simulation.runFor(10_000);
+        assertThat(broker.partitions().logs().offlineDirectories()).containsExactly(second.location());
     }
 
     /** Starts the broker again, and returns false if it crashes. */

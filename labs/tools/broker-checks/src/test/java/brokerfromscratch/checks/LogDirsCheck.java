@@ -13,11 +13,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import minibroker.BrokerConfig;
 import minibroker.EmbeddedBroker;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -132,6 +134,27 @@ class LogDirsCheck {
                     && clients.inSyncReplicas("readings", 1).size() == 2);
         }
         assertKept(IN_A, IN_B);
+    }
+
+    @Test
+    @DisplayName("lets an offline replica move to another broker, but makes no second log if it is moved back")
+    void reassigned() throws Exception {
+        settings.putAll(Map.of("coordination", "zookeeper", "zookeeper.connect", TemporaryZooKeeper.newPlace()));
+        try (var second = start(2, "second")) {
+            restart("a", "b");
+            clients.createTopic("readings", 2, List.of(2, 1));
+            await().atMost(PATIENCE).until(() -> Files.exists(folder.resolve("b/readings-1")));
+            Files.delete(folder.resolve("b/meta.properties"));
+            awaitOffline(2);
+
+            for (var replicas : List.of(List.of(2), List.of(2, 1))) {
+                var target = Optional.of(new NewPartitionReassignment(replicas));
+                clients.admin().alterPartitionReassignments(Map.of(IN_B, target)).all().get();
+            }
+            awaitOffline(2);
+            assertThat(folder.resolve("a/readings-1")).doesNotExist();
+            stop();
+        }
     }
 
     private void fill(String... directories) throws Exception {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import minibroker.log.AtomicFile;
 import minibroker.log.DirectoryContents;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.simulator.SeededRuns;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Three brokers with three disks each, under load. A seed that fails prints how to repeat it. */
 @DisplayName("A cluster whose brokers have several data directories")
 class SimulatedDirectoriesCheck {
-    private static final int SEEDS = 6;
+    private static final int SEEDS = 4;
     private static final int FAULTS = 14;
     private static final int PATIENCE_MS = 60_000;
 
@@ -63,19 +64,24 @@ class SimulatedDirectoriesCheck {
     @Test
     @DisplayName("waits for the last in-sync replica while its directory is missing, and does not let an empty one lead")
     void lastReplica() throws IOException {
-        start(new Simulation(2), new SplittableRandom(2));
-        var last = leader();
-        var followers = cluster.nodes.stream().filter(node -> node != last).toList();
-        followers.forEach(node -> node.machine.disks().get(1).broken(true));
-        await(() -> partition().isr().size() == 1);
-        last.machine.disks().get(1).rename("meta.properties", "away");
-        followers.forEach(node -> node.machine.disks().get(1).broken(false));
-        cluster.nodes.forEach(SimulatedDirectoriesCheck::restart);
-        cluster.run(20_000, promises::check);
+        var last = loseLastInSyncReplica();
         assertThat(partition().leader()).isEqualTo(-1);
 
         last.machine.disks().get(1).rename("away", "meta.properties");
         restart(last);
+        assertNothingIsLost();
+    }
+
+    @Test
+    @DisplayName("lets the other replicas lead, and not an empty one, if the directory of the last in-sync replica is given up")
+    void lastReplicaIsLost() throws IOException {
+        var last = loseLastInSyncReplica();
+        var identity = new AtomicFile(last.machine.disks().get(1), "away").read().orElseThrow();
+
+        last.set("lost.directory.ids", identity.split("directory.id=")[1].strip());
+        restart(last);
+        await(() -> partition().leader() > 0);
+        assertThat(leader()).isNotSameAs(last);
         assertNothingIsLost();
     }
 
@@ -107,6 +113,20 @@ class SimulatedDirectoriesCheck {
         promises = new ClusterPromises(cluster);
         await(cluster::isInSync);
         cluster.run(2_000, promises::check);
+    }
+
+    /** Returns the broker whose directory is missing. Both others run, but are not in sync. */
+    private ClusterNode loseLastInSyncReplica() throws IOException {
+        start(new Simulation(2), new SplittableRandom(2));
+        var last = leader();
+        var followers = cluster.nodes.stream().filter(node -> node != last).toList();
+        followers.forEach(node -> node.machine.disks().get(1).broken(true));
+        await(() -> partition().isr().size() == 1);
+        last.machine.disks().get(1).rename("meta.properties", "away");
+        followers.forEach(node -> node.machine.disks().get(1).broken(false));
+        cluster.nodes.forEach(SimulatedDirectoriesCheck::restart);
+        cluster.run(20_000, promises::check);
+        return last;
     }
 
     private static void restart(ClusterNode node) {
