@@ -24,13 +24,9 @@ final class MetricsOption {
         description = "The same at another port than 9404; 0 lets the system choose.")
     private Integer port;
 
-    boolean isWanted() {
-        return isOn || port != null;
-    }
-
     /** Returns the command line of the brokers, with the exporter if it was asked for. Each address is printed at the start. */
     Function<Path, List<String>> addedTo(Function<Path, List<String>> command, Repository repository, int brokers) {
-        if (!isWanted()) {
+        if (!isOn && port == null) {
             return command;
         }
         var first = port == null ? Exporter.USUAL_PORT : port;

@@ -80,13 +80,13 @@ public final class RunCommand implements Callable<Integer> {
         }
         var repository = Repository.ofThisCommand();
         repository.requireBrokerJar();
-        sites.check(coordination, metrics);
+        sites.check(coordination);
         for (var needed : ports()) {
             requireFreePort(needed);
         }
         var command = mine ? BrokerJar.of(LearnerCode.classPath(repository, System.err::println))
             : BrokerJar.of(repository.brokerJar());
-        command = metrics.addedTo(command, repository, brokers);
+        command = metrics.addedTo(command, repository, sites.areTwo() ? 2 * brokers : brokers);
         if (sites.areTwo()) {
             var run = new SitesRun(repository, directory(data != null ? data : SitesRun.usualFolder(repository)),
                 Terminal.ofThisProcess());

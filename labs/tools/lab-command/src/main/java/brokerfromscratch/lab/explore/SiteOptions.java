@@ -29,15 +29,15 @@ final class SiteOptions {
         return sites == 2;
     }
 
-    void check(Coordination coordination, MetricsOption metrics) {
+    void check(Coordination coordination) {
         if (sites != 1 && sites != 2) {
             throw new WrongUse("--sites must be 1 or 2, but was " + sites);
         }
         if (apache && !areTwo()) {
             throw new WrongUse("--apache needs --sites 2");
         }
-        if (areTwo() && (coordination.isZooKeeper() || metrics.isWanted())) {
-            throw new WrongUse("--sites 2 works neither with --coordination zookeeper nor with --metrics");
+        if (areTwo() && coordination.isZooKeeper()) {
+            throw new WrongUse("--sites 2 does not work with --coordination zookeeper; choose one of them");
         }
     }
 
