@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Sends one order to the sites of {@code lab run --sites 2}, and prints their state after it. */
-@Command(name = "site", description = {
+@Command(name = "site", subcommands = MeasureCommand.class, description = {
     "Delays, cuts and heals the link of lab run --sites 2, and kills or starts a site.",
     "Use it in a second terminal. An ORDER is one of these:",
     "  status       shows the sites, the link, and the age of the last heartbeats that have crossed it (default)",

@@ -1,0 +1,140 @@
+package brokerfromscratch.lab.sites;
+
+import brokerfromscratch.lab.LabException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** Writes numbered records at a steady rate with {@code acks=all}, and notes which ones were acknowledged, and when. */
+final class Gateway implements AutoCloseable {
+    /** A gateway with a second site changes to it when a record is not acknowledged within this time. */
+    static final int FAILOVER_AFTER_MS = 3_000;
+    private static final int DEFAULT_TIMEOUT_MS = 120_000;
+    private static final int WARM_UP_WRITES = 500;
+    private static final int TIMED_WRITES = 30;
+    private static final String VALUE = "x".repeat(100);
+
+    private final String name;
+    private final String topic;
+    private final String fallback;
+    private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+    private Producer<String, String> producer;
+    private Thread writer;
+    private volatile boolean isClosed;
+    private volatile boolean hasFailed;
+    private volatile long newestAcknowledgedSentNanos = System.nanoTime();
+    private volatile long lastAcknowledgementNanos;
+    private volatile long longestPauseNanos;
+
+    /** @param fallback the address of the second site, or null if there is none */
+    Gateway(String name, String topic, String bootstrapServers, String fallback) {
+        this.name = name;
+        this.topic = topic;
+        this.fallback = fallback;
+        this.producer = producer(bootstrapServers, fallback == null ? DEFAULT_TIMEOUT_MS : FAILOVER_AFTER_MS);
+    }
+
+    private static Producer<String, String> producer(String bootstrapServers, int timeoutMs) {
+        return new KafkaProducer<>(Map.of("bootstrap.servers", bootstrapServers, "linger.ms", 0, "delivery.timeout.ms", timeoutMs,
+            "max.block.ms", timeoutMs, "request.timeout.ms", FAILOVER_AFTER_MS), new StringSerializer(), new StringSerializer());
+    }
+
+    /** Writes one record after the other, and returns the milliseconds until each was acknowledged. */
+    List<Double> timeWrites() throws InterruptedException {
+        for (int i = 0; i < WARM_UP_WRITES; i++) {
+            producer.send(new ProducerRecord<>(topic, name + "-warm-" + i, VALUE));
+        }
+        producer.flush();
+        var times = new ArrayList<Double>();
+        for (int i = 0; i < TIMED_WRITES; i++) {
+            var began = System.nanoTime();
+            try {
+                producer.send(new ProducerRecord<>(topic, name + "-timed-" + i, VALUE)).get();
+            } catch (ExecutionException e) {
+                throw tooBusy();
+            }
+            times.add((System.nanoTime() - began) / 1e6);
+        }
+        return times;
+    }
+
+    void start(int recordsPerSecond) {
+        writer = new Thread(() -> write(TimeUnit.SECONDS.toNanos(1) / recordsPerSecond), name);
+        writer.start();
+    }
+
+    private void write(long intervalNanos) {
+        var began = System.nanoTime();
+        var mayChange = fallback != null;
+        for (long number = 0; !isClosed; number++) {
+            LockSupport.parkNanos(began + number * intervalNanos - System.nanoTime());
+            if (hasFailed && mayChange) {
+                mayChange = false;
+                producer.close(Duration.ZERO);
+                producer = producer(fallback, DEFAULT_TIMEOUT_MS);
+            }
+            var key = name + "-" + number;
+            var sentNanos = System.nanoTime();
+            producer.send(new ProducerRecord<>(topic, key, VALUE), (place, failure) -> note(key, sentNanos, failure));
+        }
+    }
+
+    private synchronized void note(String key, long sentNanos, Exception failure) {
+        if (failure != null) {
+            hasFailed = true;
+            return;
+        }
+        var now = System.nanoTime();
+        longestPauseNanos = acknowledged.isEmpty() ? 0 : Math.max(longestPauseNanos, now - lastAcknowledgementNanos);
+        lastAcknowledgementNanos = now;
+        newestAcknowledgedSentNanos = sentNanos;
+        acknowledged.add(key);
+    }
+
+    /** A gateway that has given up before the site is lost would measure nothing. */
+    void requireNoFailure() {
+        if (hasFailed) {
+            throw tooBusy();
+        }
+    }
+
+    private static LabException tooBusy() {
+        return new LabException("a write has failed although all sites are running. Is this machine too busy to measure?");
+    }
+
+    /** Returns whether a record was acknowledged that was sent after this time. */
+    boolean hasWrittenSince(long nanos) {
+        return newestAcknowledgedSentNanos - nanos > 0;
+    }
+
+    /** Returns the number of acknowledged records whose keys are not among these. */
+    long missingIn(List<String> keys) {
+        var found = Set.copyOf(keys);
+        return acknowledged.stream().filter(key -> !found.contains(key)).count();
+    }
+
+    /** Returns the longest time between two acknowledgements. */
+    double longestPauseSeconds() {
+        return longestPauseNanos / 1e9;
+    }
+
+    /** Stops writing. Nothing is acknowledged after this call. */
+    @Override
+    public void close() throws InterruptedException {
+        isClosed = true;
+        if (writer != null) {
+            writer.join();
+        }
+        producer.close(Duration.ZERO);
+    }
+}
