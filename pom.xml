@@ -531,7 +531,7 @@
     <profile>
       <id>long</id>
       <properties>
-        <test>PrintedTest,LabsHoldTogetherCheck,IncidentProofCheck</test>
+        <test>PrintedTest,LabsHoldTogetherCheck,IncidentProofCheck,MirrorMakerCheck</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <checkstyle.skip>true</checkstyle.skip>
       </properties>

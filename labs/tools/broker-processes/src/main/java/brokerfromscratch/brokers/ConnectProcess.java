@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
  * killed and started again. Any thread may call its methods.
  */
 public final class ConnectProcess implements AutoCloseable {
-    private static final int START_TIMEOUT_SECONDS = 300;        // it needs 5 s of a processor, but may get little of one
+    private static final int START_TIMEOUT_SECONDS = 300;        // seconds are usual, but the machine may be busy
     private static final int STOP_TIMEOUT_SECONDS = 10;
     private static final int POLL_MS = 200;
     private static final int LINES_SHOWN = 12;
