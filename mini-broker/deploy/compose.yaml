@@ -10,6 +10,12 @@
 # localhost:19192,localhost:29192,localhost:39192. Name its brokers, or the first cluster starts, too:
 #
 #   docker compose -f mini-broker/deploy/compose.yaml --profile zookeeper up --build zk-broker-1 zk-broker-2 zk-broker-3
+#
+# The profile "sites" is two clusters of one broker, which MirrorMaker 2 copies into each other. Clients connect to east at
+# localhost:19392, and to west at localhost:29392. The first command downloads MirrorMaker:
+#
+#   mvn -f mini-broker/deploy/connect-pom.xml
+#   docker compose -f mini-broker/deploy/compose.yaml --profile sites up --build east west mirror-east mirror-west
 
 x-broker: &broker
   image: mini-broker
@@ -59,6 +65,26 @@ x-zk-settings: &zk-settings
   KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,OUTSIDE:PLAINTEXT
   KAFKA_DEFAULT_REPLICATION_FACTOR: 3
   KAFKA_MIN_INSYNC_REPLICAS: 2
+
+x-site: &site
+  <<: *broker
+  profiles: [sites]
+
+x-site-settings: &site-settings
+  KAFKA_NODE_ID: 1
+  KAFKA_LISTENERS: PLAINTEXT://0.0.0.0:9092,OUTSIDE://0.0.0.0:9094
+  KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,OUTSIDE:PLAINTEXT
+
+x-mirror: &mirror
+  profiles: [sites]
+  image: ${JDK_IMAGE:-eclipse-temurin:25}
+  entrypoint: [java, -Xmx384m, -Dorg.slf4j.simpleLogger.defaultLogLevel=warn, -cp, "/opt/connect/*",
+    org.apache.kafka.connect.mirror.MirrorMaker, /opt/mirror-maker.properties]
+  user: "10001:10001"
+  restart: unless-stopped
+  volumes:
+    - {type: bind, source: ../target/connect, target: /opt/connect, read_only: true}
+    - {type: bind, source: ./mirror-maker.properties, target: /opt/mirror-maker.properties, read_only: true}
 
 services:
   broker-1:
@@ -169,6 +195,33 @@ services:
       KAFKA_NODE_ID: 3
       KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://zk-broker-3:9092,OUTSIDE://localhost:39192
 
+  east:
+    <<: *site
+    ports: ["127.0.0.1:19392:9094"]
+    volumes: ["east:/var/lib/mini-broker"]
+    environment:
+      <<: *site-settings
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://east:9092,OUTSIDE://localhost:19392
+
+  west:
+    <<: *site
+    ports: ["127.0.0.1:29392:9094"]
+    volumes: ["west:/var/lib/mini-broker"]
+    environment:
+      <<: *site-settings
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://west:9092,OUTSIDE://localhost:29392
+
+  # Each MirrorMaker reads from the other site, and writes to the site in its name.
+  mirror-east:
+    <<: *mirror
+    command: [--clusters, east]
+    depends_on: {east: {condition: service_healthy}}
+
+  mirror-west:
+    <<: *mirror
+    command: [--clusters, west]
+    depends_on: {west: {condition: service_healthy}}
+
 volumes:
   broker-1:
   broker-2:
@@ -182,3 +235,5 @@ volumes:
   zk-broker-1:
   zk-broker-2:
   zk-broker-3:
+  east:
+  west:
