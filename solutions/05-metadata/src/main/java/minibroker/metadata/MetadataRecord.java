@@ -20,6 +20,11 @@ public interface MetadataRecord {
     /** Returns the image after this record; called once, when the record is committed. Kafka: the {@code replay} methods. */
     MetadataImage applyTo(MetadataImage image);
 
+    /** Returns true if a later layer stores something for a client with this record, so that a full journal may reject it. */
+    default boolean isGrowth() {
+        return false;
+    }
+
     /** A topic exists; the records of its partitions follow. */
     record TopicRecord(String name, Uuid topicId) implements MetadataRecord {
         public TopicRecord {

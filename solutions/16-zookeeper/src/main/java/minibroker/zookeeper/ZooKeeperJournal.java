@@ -119,7 +119,7 @@ final class ZooKeeperJournal implements MetadataJournal {
     }
 
     private static boolean isGrowth(MetadataRecord record) {
-        return record instanceof PartitionRecord partition && partition.partitionEpoch() == 0
+        return record.isGrowth() || record instanceof PartitionRecord partition && partition.partitionEpoch() == 0
                 || record instanceof ConfigRecord config && config.value() != null && !IdOwnership.isOwner(config);
     }
 

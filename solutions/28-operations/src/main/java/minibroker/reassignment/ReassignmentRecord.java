@@ -32,6 +32,11 @@ public record ReassignmentRecord(Uuid topicId, int partition, List<Integer> orig
         return image.withPart(Reassignments.in(image).with(this));
     }
 
+    @Override
+    public boolean isGrowth() {
+        return true;
+    }
+
     Ended ended() {
         return new Ended(topicId, partition);
     }
