@@ -6,25 +6,16 @@ import brokerfromscratch.testkit.SimClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import minibroker.simulator.SeededRuns.Run;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsResponse;
 import org.apache.kafka.common.requests.ListPartitionReassignmentsResponse;
 
@@ -35,7 +26,7 @@ import org.apache.kafka.common.requests.ListPartitionReassignmentsResponse;
 final class RandomMoves {
     private static final int LONGEST_PAUSE_MS = 1_500;
     private static final int SETTLING_MS = 90_000;
-    private static final String BYTES_PER_SECOND = "20000";
+    private static final int BYTES_PER_SECOND = 20_000;
 
     private final Run run;
     private final SimulatedCluster cluster;
@@ -53,18 +44,10 @@ final class RandomMoves {
     }
 
     private void throttle() {
-        var side = random.nextBoolean() ? "leader" : "follower";
-        var request = new IncrementalAlterConfigsRequest.Builder(Map.of(
-                new ConfigResource(ConfigResource.Type.BROKER, ""), set(side + ".replication.throttled.rate", BYTES_PER_SECOND),
-                new ConfigResource(ConfigResource.Type.TOPIC, SimulatedCluster.PARTITION.topic()),
-                set(side + ".replication.throttled.replicas", "*")), false).build().data();
+        var request = MoveRequests.throttle(random.nextBoolean() ? "leader" : "follower", "*", BYTES_PER_SECOND);
         client = cluster.newClient();
         client.askUntil(ApiKeys.INCREMENTAL_ALTER_CONFIGS, (short) 1, request, IncrementalAlterConfigsResponse.class::cast,
                 response -> response.errorCounts().keySet().stream().allMatch(Errors.NONE::equals), throttled -> next());
-    }
-
-    private static Collection<AlterConfigOp> set(String name, String value) {
-        return List.of(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET));
     }
 
     private void next() {
@@ -89,10 +72,7 @@ final class RandomMoves {
     /** @param target null cancels */
     private void move(TopicPartition partition, List<Integer> target) {
         run.say("%6d ms  %s moves %s", cluster.simulation.nowMs(), partition, target == null ? "back" : "to " + target);
-        var topic = new ReassignableTopic().setName(partition.topic()).setPartitions(
-                List.of(new ReassignablePartition().setPartitionIndex(partition.partition()).setReplicas(target)));
-        var request = new AlterPartitionReassignmentsRequestData().setTimeoutMs(3_000).setTopics(List.of(topic));
-        client.ask(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, (short) 1, request, response -> {
+        client.ask(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, (short) 1, MoveRequests.move(partition, target), response -> {
             accepted += response.filter(each -> each.errorCounts().keySet().equals(Set.of(Errors.NONE))).isPresent() ? 1 : 0;
             client.disconnect("the next request goes to another broker");
             next();

@@ -1,0 +1,43 @@
+package brokerfromscratch.checks.cluster;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
+
+/** What {@code kafka-reassign-partitions} sends. */
+final class MoveRequests {
+    private MoveRequests() {}
+
+    /** @param target null cancels */
+    static ApiMessage move(TopicPartition partition, List<Integer> target) {
+        var topic = new ReassignableTopic().setName(partition.topic()).setPartitions(
+                List.of(new ReassignablePartition().setPartitionIndex(partition.partition()).setReplicas(target)));
+        return new AlterPartitionReassignmentsRequestData().setTimeoutMs(3_000).setTopics(List.of(topic));
+    }
+
+    /**
+     * Throttles the topic of {@link SimulatedCluster#PARTITION} on all brokers.
+     *
+     * @param side "leader" or "follower"
+     */
+    static ApiMessage throttle(String side, String replicas, int bytesPerSecond) {
+        var brokers = new ConfigResource(ConfigResource.Type.BROKER, "");
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, SimulatedCluster.PARTITION.topic());
+        return new IncrementalAlterConfigsRequest.Builder(Map.of(
+                brokers, set(side + ".replication.throttled.rate", Integer.toString(bytesPerSecond)),
+                topic, set(side + ".replication.throttled.replicas", replicas)), false).build().data();
+    }
+
+    private static Collection<AlterConfigOp> set(String name, String value) {
+        return List.of(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET));
+    }
+}
