@@ -87,6 +87,14 @@ class KafkaToolsCheck {
     }
 
     @Test
+    @DisplayName("see the version of the cluster, and its quorum")
+    void cluster() throws Exception {
+        assertThat(kafka("features describe"))
+                .anyMatch(line -> line.matches("Feature: metadata.version .* FinalizedVersionLevel: 4.4-IV2 .*"));
+        assertThat(kafka("metadata-quorum describe --status")).contains("LeaderId: 1", "MaxFollowerLag: 0");
+    }
+
+    @Test
     @DisplayName("write lines, and read them with a group that continues where it stopped")
     void console() throws Exception {
         givenLines("typed", 1, 10);
@@ -242,13 +250,14 @@ class KafkaToolsCheck {
         var libs = System.getProperty("apache.kafka.libs");
         var command = java("-Dlab.root=" + ROOT, "-jar", LAB.toString(), "kafka", "--libs", libs);
         command.addAll(List.of(words.split(" ")));
-        var beforeSubcommand = words.startsWith("transactions ");
-        command.addAll(beforeSubcommand ? command.indexOf("transactions") + 1 : command.size(),
+        var tool = words.split(" ")[0];
+        var beforeSubcommand = List.of("transactions", "features", "metadata-quorum").contains(tool);
+        command.addAll(beforeSubcommand ? command.indexOf(tool) + 1 : command.size(),
                 List.of("--bootstrap-server", broker));
         return run(text, command);
     }
 
-    private static List<String> java(String... words) {
+    static List<String> java(String... words) {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var command = new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto"));
         command.addAll(Arrays.asList(words));
@@ -256,7 +265,7 @@ class KafkaToolsCheck {
     }
 
     /** Returns the lines without the spaces that align columns. */
-    private static List<String> run(String input, List<String> command) throws IOException, InterruptedException {
+    static List<String> run(String input, List<String> command) throws IOException, InterruptedException {
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (var stdin = process.outputWriter(StandardCharsets.UTF_8)) {
             stdin.write(input);
