@@ -20,14 +20,25 @@
 # ---- ApiVersions ----
 - apis: [API_VERSIONS]
   path: body.apiKeys[*]
-  kafka: '\{"apiKey":(?!(0|1|2|3|18|19|20|21|22|24|25|26|27|28|29|30|31|32|33|34|35|37|44|60|61|65|66|68|69),).*'
+  kafka: '\{"apiKey":(?!(0|1|2|3|18|19|20|21|22|24|25|26|27|28|29|30|31|32|33|34|35|37|44|45|46|55|60|61|65|66|68|69|74|75),).*'
   ours: absent
   reason: Kafka has APIs that labs 07 to 30 add here. The ones that we advertise must be the same, with the same versions.
-- {apis: [API_VERSIONS], path: 'body.finalizedFeatures[*]', kafka: '\{"name":"(?!transaction|group).*', ours: absent, reason: 'Our only features are transaction.version and group.version.'}
-- {apis: [API_VERSIONS], path: 'body.supportedFeatures[*]', kafka: '\{"name":"(?!transaction|group).*', ours: absent, reason: 'Our only features are transaction.version and group.version.'}
+- {apis: [API_VERSIONS], path: 'body.finalizedFeatures[*]', kafka: '\{"name":"(?!transaction|group|metadata).*', ours: absent, reason: 'Our only features are transaction.version, group.version and metadata.version.'}
+- {apis: [API_VERSIONS], path: 'body.supportedFeatures[*]', kafka: '\{"name":"(?!transaction|group|metadata).*', ours: absent, reason: 'Our only features are transaction.version, group.version and metadata.version.'}
 - {apis: [API_VERSIONS], path: body.finalizedFeaturesEpoch, kafka: '\d+', ours: '1', reason: 'The levels of our features never change; Kafka sends an offset of its metadata.'}
 - {apis: [API_VERSIONS], path: 'body.supportedFeatures[*].minVersion', kafka: '0', ours: '1', reason: 'Our features cannot be turned off.'}
 - {apis: [API_VERSIONS], path: 'body.supportedFeatures[*]', kafka: absent, ours: '\{"name":"(transaction|group).*', reason: 'Before version 4, Kafka leaves out features whose lowest level is 0. Ours is 1.'}
+
+# ---- reassignments and web consoles ----
+- {apis: [API_VERSIONS], path: 'body.supportedFeatures[metadata.version].minVersion', kafka: '7', ours: '33', reason: 'We have one metadata version.'}
+- {apis: [ALTER_PARTITION_REASSIGNMENTS], path: 'body.responses[*].partitions[*].errorMessage', kafka: '".*"', ours: '".*"|null', reason: 'Messages are in our own words; programs go by the code.'}
+- {apis: [DESCRIBE_QUORUM], path: 'body.topics[*].partitions[*].highWatermark', kafka: '\d+', ours: '\d+', reason: 'The two metadata logs have different records.'}
+- {apis: [DESCRIBE_QUORUM], path: 'body.topics[*].partitions[*].currentVoters[*].logEndOffset', kafka: '\d+', ours: '\d+', reason: 'The two metadata logs have different records.'}
+- {apis: [DESCRIBE_QUORUM], path: 'body.topics[*].partitions[*].leaderEpoch', kafka: '1', ours: '0', reason: 'A single broker of ours holds no election.'}
+- {apis: [DESCRIBE_QUORUM], path: 'body.nodes[*].listeners[CONTROLLER]', kafka: '\{.*', ours: absent, reason: 'A single broker of ours has no listener for other voters, and names the one for clients.'}
+- {apis: [DESCRIBE_QUORUM], path: 'body.nodes[*].listeners[PLAINTEXT]', kafka: absent, ours: '\{.*', reason: 'A single broker of ours has no listener for other voters, and names the one for clients.'}
+- {apis: [LIST_CONFIG_RESOURCES], path: 'body.configResources[8*|16*|32*]', kafka: '\{.*', ours: absent, reason: 'Loggers, client metrics and groups have no settings here.'}
+- {apis: [DESCRIBE_CONFIGS], path: 'body.results[*].configs[*.throttled.rate|replica.alter.log.dirs.io*]', kafka: absent, ours: '\{.*', reason: 'Kafka lists these rates only while they are set.', rare: true}
 
 # ---- Produce ----
 - apis: [PRODUCE]
