@@ -129,7 +129,7 @@ final class Questioner {
 
     private JsonNode value(Type type, String path, Dice dice) {
         if (type instanceof Schema schema) {
-            return struct(schema, path, dice);
+            return type.isNullable() && dice.chance(0.6) ? NODES.nullNode() : struct(schema, path, dice);
         }
         if (type.isArray()) {
             return array(type, path, dice);
