@@ -62,7 +62,8 @@ final class ChannelFile implements StorageFile {
 
     @Override
     public long transferTo(long position, long count, WritableByteChannel target) throws IOException {
-        var moved = channel.transferTo(position, count, target);
+        var moved = target instanceof TlsChannel tls ? tls.transferFrom(channel, position, count)
+                : channel.transferTo(position, count, target);
         if (moved == 0 && count > 0 && channel.size() <= position) {       // the real size: another program may have cut the file
             throw new EOFException(name + " ends after " + channel.size() + " bytes, before position " + position);
         }

@@ -1,6 +1,7 @@
 package minibroker.runtime;
 
 import java.net.InetSocketAddress;
+import java.util.Optional;
 
 /** An open connection to a peer. Loop thread only. */
 public interface Connection {
@@ -30,4 +31,22 @@ public interface Connection {
      * poll.
      */
     void close(String why);
+
+    /** Like {@link #close}, but without a line in the log. */
+    default void end(String why) {
+        close(why);
+    }
+
+    /** Lowers the listener's limit for the next frames, for example until the peer has logged in; a larger value restores it. */
+    default void limitFrames(int maxFrameBytes) {}
+
+    /** False while the socket connects, and during the handshake of TLS. No frame is delivered or sent before. */
+    default boolean isEstablished() {
+        return true;
+    }
+
+    /** Returns the subject of the peer's TLS certificate, such as {@code CN=alice,O=harbour}, if it has shown a trusted one. */
+    default Optional<String> certificateName() {
+        return Optional.empty();
+    }
 }

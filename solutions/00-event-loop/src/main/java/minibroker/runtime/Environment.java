@@ -15,4 +15,9 @@ public record Environment(Clock clock, RandomGenerator random, Storage storage, 
     public Environment with(Storage other) {
         return new Environment(clock, random, other, transport, worker);
     }
+
+    /** Returns the same environment with another view of the network, for example one with TLS. */
+    public Environment with(Transport view) {
+        return new Environment(clock, random, storage, view, worker);
+    }
 }

@@ -21,9 +21,11 @@ import java.nio.channels.ReadableByteChannel;
 final class FrameReader {
     private static final int PREFIX_BYTES = 4;
     private static final int SMALL_FRAME_BYTES = 32 << 10;
+    private static final int TLS_HANDSHAKE = 0x1603;       // the first two bytes that a TLS client sends
 
     private final BufferPool buffers;
-    private final int maxFrameBytes;
+    private final int listenersMaxBytes;
+    private int maxFrameBytes;
     private ByteBuffer buffer;             // null while nothing is unread; its position is `end`
     private int start;
     private int frameBytes;                // of the frame that next() returned, with its prefix; 0 after done()
@@ -32,6 +34,12 @@ final class FrameReader {
     FrameReader(BufferPool buffers, int maxFrameBytes) {
         this.buffers = buffers;
         this.maxFrameBytes = (int) Math.min(maxFrameBytes, Math.min(buffers.limitBytes(), Integer.MAX_VALUE) - PREFIX_BYTES);
+        this.listenersMaxBytes = this.maxFrameBytes;
+    }
+
+    /** See {@link Connection#limitFrames}. */
+    void limit(int bytes) {
+        maxFrameBytes = Math.min(bytes, listenersMaxBytes);
     }
 
     /**
@@ -99,7 +107,9 @@ final class FrameReader {
         }
         var length = length();
         if (length < 0 || length > maxFrameBytes) {
-            throw new StreamCorruptedException("a frame announces " + length + " bytes; 0 to " + maxFrameBytes + " are allowed");
+            throw new StreamCorruptedException(length >>> 16 == TLS_HANDSHAKE
+                    ? "the peer uses TLS, but this listener does not; it needs security.protocol=PLAINTEXT or SASL_PLAINTEXT"
+                    : "a frame announces " + length + " bytes; 0 to " + maxFrameBytes + " are allowed");
         }
         if (unreadBytes() - PREFIX_BYTES < length) {
             return null;

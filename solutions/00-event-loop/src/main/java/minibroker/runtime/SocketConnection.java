@@ -5,11 +5,16 @@ import java.io.StreamCorruptedException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.channels.GatheringByteChannel;
+import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import static java.nio.channels.SelectionKey.OP_CONNECT;
 import static java.nio.channels.SelectionKey.OP_READ;
 import static java.nio.channels.SelectionKey.OP_WRITE;
@@ -28,13 +33,16 @@ final class SocketConnection implements Connection, ReadyHandler {
     private final SocketTransport transport;
     private InetSocketAddress remoteAddress;
     private final FrameReader reader;
+    private final TlsKeys keys;        // null without TLS, like the next two
+    private TlsHandshake handshake;
+    private TlsChannel tls;
     private final boolean sharesBuffers;   // with other connections that may have to wait
     private final ArrayDeque<OutgoingFrame> outgoing = new ArrayDeque<>();
     private FrameHandler handler = (connection, frame) -> {};
     private String id;
     private SocketChannel channel;     // null, like key, until attached
     private SelectionKey key;
-    private boolean connecting;
+    private boolean connecting;        // until the end of the handshake, if there is one
     private boolean untried;           // the address comes from a host name, and no frame has come from it yet
     private boolean handling;          // a frame was delivered, and resume() was not called yet
     private boolean released;          // the bytes of that frame are no longer needed
@@ -45,7 +53,9 @@ final class SocketConnection implements Connection, ReadyHandler {
     private long lastActiveNanos;
     private long lastFrameNanos;       // when the last frame was finished, or when the buffer was taken, if that was later
 
-    SocketConnection(SocketTransport transport, InetSocketAddress remoteAddress, BufferPool buffers, int maxFrameBytes) {
+    SocketConnection(SocketTransport transport, InetSocketAddress remoteAddress, BufferPool buffers, int maxFrameBytes,
+            TlsKeys keys) {
+        this.keys = keys;
         this.transport = transport;
         this.sharesBuffers = buffers == transport.buffers();
         this.remoteAddress = remoteAddress;
@@ -55,7 +65,7 @@ final class SocketConnection implements Connection, ReadyHandler {
 
     /** Takes over a socket that the peer opened. */
     void accepted(SocketChannel channel, Transport.Acceptor acceptor) throws IOException {
-        attach(channel);
+        attach(channel, null);
         guarded(() -> handler = acceptor.accept(this));
     }
 
@@ -83,21 +93,42 @@ final class SocketConnection implements Connection, ReadyHandler {
             }
             channel = SocketChannel.open();                // assigned first, so that close() finds it whatever fails now
             channel.configureBlocking(false);
-            connecting = !channel.connect(address);
-            attach(channel);
-            if (!connecting && !outgoing.isEmpty()) {
-                flush();
-            }
+            connecting = true;
+            channel.connect(address);
+            attach(channel, address);
+            establish();
         });
     }
 
-    private void attach(SocketChannel channel) throws IOException {
+    /** @param server null if the peer has opened the socket */
+    private void attach(SocketChannel channel, InetSocketAddress server) throws IOException {
         this.channel = channel;
         channel.configureBlocking(false);
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);     // a response must not wait for the next one
         channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
         id = transport.newId((InetSocketAddress) channel.getLocalAddress(), remoteAddress);
         key = transport.register(channel, connecting ? OP_CONNECT : OP_READ, this);
+        if (keys != null) {
+            connecting = true;
+            handshake = new TlsHandshake(channel, keys, server, transport, () -> guarded(this::establish));
+            tls = handshake.channel();
+        }
+    }
+
+    /** Continues to connect. When that is done, sends the frames that have waited. */
+    private void establish() throws IOException {
+        if (!isOpen() || !channel.finishConnect()) {
+            return;
+        }
+        var awaited = tls == null ? TlsHandshake.DONE : handshake.advance();
+        connecting = awaited != TlsHandshake.DONE;
+        key.interestOps(connecting ? awaited : OP_READ);
+        if (!connecting) {
+            flush();
+            if (hasUnread()) {
+                transport.continueLater(this);
+            }
+        }
     }
 
     // ---- called by the handler ----
@@ -110,6 +141,21 @@ final class SocketConnection implements Connection, ReadyHandler {
     @Override
     public InetSocketAddress remoteAddress() {
         return remoteAddress;
+    }
+
+    @Override
+    public boolean isEstablished() {
+        return !connecting;
+    }
+
+    @Override
+    public Optional<String> certificateName() {
+        return tls == null || connecting ? Optional.empty() : handshake.certificateName();
+    }
+
+    @Override
+    public void limitFrames(int maxFrameBytes) {
+        reader.limit(maxFrameBytes);
     }
 
     @Override
@@ -162,8 +208,8 @@ final class SocketConnection implements Connection, ReadyHandler {
         }
     }
 
-    /** Closes without a line in the log, because the peer has left or was idle, or because the broker stops. */
-    void end(String why) {
+    @Override
+    public void end(String why) {
         if (!isOpen()) {
             return;
         }
@@ -171,7 +217,7 @@ final class SocketConnection implements Connection, ReadyHandler {
         if (untried) {
             transport.hostAddresses().failed(remoteAddress);
         }
-        try (var socket = channel) {       // closing it cancels the key, too
+        try (var socket = output()) {      // closing it cancels the key, too
             writeCoalesced();              // responses to earlier requests are still sent
         } catch (IOException e) {
             LOG.debug("{}: closing the socket failed", id, e);
@@ -198,7 +244,7 @@ final class SocketConnection implements Connection, ReadyHandler {
     void goOn() {
         if (isOpen() && !handling) {
             want(OP_READ, true);
-            guarded(() -> deliverAndRead(false));
+            guarded(() -> deliverAndRead(hasUnread()));
         }
     }
 
@@ -237,7 +283,7 @@ final class SocketConnection implements Connection, ReadyHandler {
 
     /** True if the peer has not read all that was sent to it. */
     boolean hasUnsent() {
-        return !outgoing.isEmpty();
+        return !outgoing.isEmpty() || tls != null && tls.hasUnsent();
     }
 
     /** True if this connection has held a large buffer for {@code nanos} without finishing a frame. */
@@ -247,12 +293,23 @@ final class SocketConnection implements Connection, ReadyHandler {
 
     // ---- inside ----
 
+    private ReadableByteChannel input() {
+        return tls == null ? channel : tls;
+    }
+
+    private GatheringByteChannel output() {
+        return tls == null ? channel : tls;
+    }
+
+    /** True if there are bytes to read for which the selector will not call. */
+    private boolean hasUnread() throws IOException {
+        return tls != null && tls.hasUnread();
+    }
+
     private void react(int readyOps) throws IOException {
-        if ((readyOps & OP_CONNECT) != 0) {
-            channel.finishConnect();
-            connecting = false;
-            key.interestOps(OP_READ);
-            flush();
+        if (connecting) {
+            establish();
+            return;
         }
         if ((readyOps & OP_WRITE) != 0) {
             flush();
@@ -284,6 +341,9 @@ final class SocketConnection implements Connection, ReadyHandler {
             }
         }
         writeCoalesced();
+        if (tls != null && tls.hasUnsent()) {
+            want(OP_WRITE, true);
+        }
     }
 
     private void deliver(ByteBuffer frame) throws IOException {
@@ -317,7 +377,7 @@ final class SocketConnection implements Connection, ReadyHandler {
     private void writeCoalesced() throws IOException {
         if (coalescing) {
             coalescing = false;
-            var rest = transport.coalescer().drainTo(channel);
+            var rest = transport.coalescer().drainTo(output());
             if (rest != null) {
                 outgoing.addFirst(socket -> {
                     socket.write(rest);
@@ -339,16 +399,16 @@ final class SocketConnection implements Connection, ReadyHandler {
             transport.waitForBuffer(this);
             return false;
         }
-        if (!reader.read(channel)) {
+        if (!reader.read(input())) {
             end("the peer closed the connection");
         }
-        return reader.isFull();
+        return reader.isFull() || hasUnread();
     }
 
     /** Reads while a frame is being handled, as far as there is room: this is how we notice that the peer has gone. */
     private void readAhead() throws IOException {
-        var open = released || reader.isFull() || reader.read(channel);
-        if (!open && outgoing.isEmpty()) {
+        var open = released || reader.isFull() || reader.read(input());
+        if (!open && !hasUnsent()) {
             end("the peer closed the connection");
         } else if (!open || released || reader.isFull()) {
             want(OP_READ, false);          // until resume(); the peer may still read the response that is being sent
@@ -356,11 +416,14 @@ final class SocketConnection implements Connection, ReadyHandler {
     }
 
     private void flush() throws IOException {
-        while (!outgoing.isEmpty() && outgoing.peek().writeTo(channel)) {
+        if (tls != null) {
+            tls.flush();
+        }
+        while (!outgoing.isEmpty() && outgoing.peek().writeTo(output())) {
             releaseFirst();
         }
-        want(OP_WRITE, !outgoing.isEmpty());
-        if (!outgoing.isEmpty()) {
+        want(OP_WRITE, hasUnsent());
+        if (hasUnsent()) {
             transport.limitUnsentBytes(this);
         }
     }
@@ -372,7 +435,7 @@ final class SocketConnection implements Connection, ReadyHandler {
     }
 
     private void want(int operation, boolean wanted) {
-        if (isOpen() && !connecting) {     // while it connects, the key waits for OP_CONNECT alone
+        if (isOpen() && !connecting) {     // while it connects, establish() decides what the key waits for
             key.interestOps(wanted ? key.interestOps() | operation : key.interestOps() & ~operation);
         }
     }
@@ -388,7 +451,7 @@ final class SocketConnection implements Connection, ReadyHandler {
     private void guarded(Step step) {
         try {
             step.run();
-        } catch (StreamCorruptedException e) {
+        } catch (StreamCorruptedException | SSLException e) {
             close(e.getMessage());
         } catch (IOException e) {
             end(e.getMessage() != null ? e.getMessage() : e.toString());

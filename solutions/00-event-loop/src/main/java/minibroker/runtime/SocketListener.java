@@ -20,15 +20,17 @@ final class SocketListener implements Transport.Listening, ReadyHandler {
     private final ServerSocketChannel server;
     private final int maxFrameBytes;
     private final Transport.Acceptor acceptor;
+    private final TlsKeys keys;            // null without TLS
     private final InetSocketAddress address;
     private final SelectionKey key;
 
     SocketListener(SocketTransport transport, ServerSocketChannel server, InetSocketAddress wanted, int maxFrameBytes,
-            Transport.Acceptor acceptor) throws IOException {
+            Transport.Acceptor acceptor, TlsKeys keys) throws IOException {
         this.transport = transport;
         this.server = server;
         this.maxFrameBytes = maxFrameBytes;
         this.acceptor = acceptor;
+        this.keys = keys;
         server.bind(wanted, BACKLOG);
         this.address = (InetSocketAddress) server.getLocalAddress();
         this.key = transport.register(server, OP_ACCEPT, this);
@@ -57,7 +59,7 @@ final class SocketListener implements Transport.Listening, ReadyHandler {
     private void open(SocketChannel channel) throws IOException {
         try {
             var remoteAddress = (InetSocketAddress) channel.getRemoteAddress();
-            new SocketConnection(transport, remoteAddress, transport.buffers(), maxFrameBytes).accepted(channel, acceptor);
+            new SocketConnection(transport, remoteAddress, transport.buffers(), maxFrameBytes, keys).accepted(channel, acceptor);
         } catch (IOException e) {
             channel.close();               // the peer has closed the connection already
         }

@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -51,6 +52,7 @@ public final class SocketTransport implements Transport {
     private final BufferPool buffersForResponses = new BufferPool(Long.MAX_VALUE);
     private final WriteCoalescer coalescer = new WriteCoalescer();
     private final ClosingLog log;
+    private final RefusalLog refusals = new RefusalLog(LOG::warn);
     private final long maxUnsentBytes;
     private final long maxIdleNanos;
     private final ArrayDeque<SelectionKey> ready = new ArrayDeque<>();
@@ -58,9 +60,11 @@ public final class SocketTransport implements Transport {
     private final ArrayDeque<SocketConnection> waitingForBuffer = new ArrayDeque<>();
     private final ArrayDeque<SocketConnection> closed = new ArrayDeque<>();
     private final List<SocketListener> pausedListeners = new ArrayList<>();
-    private final ExecutorService resolver = Executors.newCachedThreadPool(SocketTransport::resolverThread);
-    private final ConcurrentLinkedQueue<Runnable> resolved = new ConcurrentLinkedQueue<>();
+    private final ExecutorService resolver = Executors.newCachedThreadPool(work -> daemon(work, "minibroker-resolver"));
+    private final ExecutorService handshakes = Executors.newSingleThreadExecutor(work -> daemon(work, "minibroker-tls"));
+    private final ConcurrentLinkedQueue<Runnable> results = new ConcurrentLinkedQueue<>();     // of these two
     private final HostAddresses hostAddresses = new HostAddresses();
+    private TlsChannel.Buffers tlsBuffers;     // null until a connection uses TLS
     private long unsentBytes;          // of all connections
     private long connectionsOpened;    // makes ids unique
     private long nowNanos;             // read once in each poll, which is precise enough here
@@ -93,8 +97,8 @@ public final class SocketTransport implements Transport {
         this.log = new ClosingLog(nowNanos, LOG::warn);
     }
 
-    private static Thread resolverThread(Runnable work) {
-        var thread = new Thread(work, "minibroker-resolver");
+    private static Thread daemon(Runnable work, String name) {
+        var thread = new Thread(work, name);
         thread.setDaemon(true);
         return thread;
     }
@@ -103,9 +107,14 @@ public final class SocketTransport implements Transport {
 
     @Override
     public Listening listen(InetSocketAddress address, int maxFrameBytes, Acceptor acceptor) throws IOException {
+        return listen(address, maxFrameBytes, acceptor, null);
+    }
+
+    /** @param keys null without TLS */
+    Listening listen(InetSocketAddress address, int maxFrameBytes, Acceptor acceptor, TlsKeys keys) throws IOException {
         var server = ServerSocketChannel.open();
         try {
-            return new SocketListener(this, server, address, maxFrameBytes, acceptor);
+            return new SocketListener(this, server, address, maxFrameBytes, acceptor, keys);
         } catch (IOException | UnresolvedAddressException e) {
             server.close();
             var why = address.isUnresolved() ? "unknown host" : e.getMessage();
@@ -115,16 +124,38 @@ public final class SocketTransport implements Transport {
 
     @Override
     public Connection connect(InetSocketAddress address, int maxFrameBytes, FrameHandler handler) {
-        var connection = new SocketConnection(this, address, buffersForResponses, maxFrameBytes);
+        return connect(address, maxFrameBytes, handler, null);
+    }
+
+    /** @param keys null without TLS */
+    Connection connect(InetSocketAddress address, int maxFrameBytes, FrameHandler handler, TlsKeys keys) {
+        var connection = new SocketConnection(this, address, buffersForResponses, maxFrameBytes, keys);
         connection.connect(handler);
         return connection;
+    }
+
+    @Override
+    public Transport withTls(Map<String, String> settings) throws IOException {
+        return new TlsTransport(this, new TlsKeys(settings, clock));
+    }
+
+    /** Runs a step of a handshake on another thread, then {@code then} on the loop. No {@code force} must wait for it. */
+    void computeForTls(Runnable step, Runnable then) {
+        handshakes.execute(() -> {
+            try {
+                step.run();
+            } finally {
+                results.add(then);
+                wakeup();
+            }
+        });
     }
 
     /** Resolves a host name on another thread, because DNS may take many seconds. Then calls {@code then} on the loop. */
     void resolve(InetSocketAddress address, Consumer<InetSocketAddress> then) {
         resolver.execute(() -> {
             var found = lookUp(address);
-            resolved.add(() -> then.accept(hostAddresses.choose(found)));
+            results.add(() -> then.accept(hostAddresses.choose(found)));
             wakeup();
         });
     }
@@ -169,7 +200,7 @@ public final class SocketTransport implements Transport {
         var waited = select(nothingPaused ? Math.min(timeoutNanos, nextChoresNanos - clock.nanos()) : 0);
         nowNanos = clock.nanos();
         waitedNanos += waited;
-        for (var next = resolved.poll(); next != null; next = resolved.poll()) {
+        for (var next = results.poll(); next != null; next = results.poll()) {
             next.run();
         }
         for (var key = ready.poll(); key != null; key = ready.poll()) {
@@ -270,6 +301,18 @@ public final class SocketTransport implements Transport {
         return coalescer;
     }
 
+    /** For the connection that has its turn. */
+    TlsChannel.Buffers tlsBuffers() {
+        if (tlsBuffers == null) {
+            tlsBuffers = new TlsChannel.Buffers();
+        }
+        return tlsBuffers;
+    }
+
+    RefusalLog refusals() {
+        return refusals;
+    }
+
     long nowNanos() {
         return nowNanos;
     }
@@ -342,6 +385,7 @@ public final class SocketTransport implements Transport {
         }
         openConnections().forEach(connection -> connection.end("the broker closes its network"));
         resolver.shutdownNow();
+        handshakes.shutdownNow();
         while (!closed.isEmpty()) {
             tellClosed();
         }

@@ -3,6 +3,7 @@ package minibroker.runtime;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Map;
 
 /**
  * Access to the network: receives and sends frames, each with its length before it. Belongs to one {@link EventLoop}: all methods
@@ -36,6 +37,16 @@ public interface Transport extends Closeable {
      * the handler's {@code closed} is called in a later turn.
      */
     Connection connect(InetSocketAddress address, int maxFrameBytes, FrameHandler handler);
+
+    /**
+     * Returns a view of this network whose {@link #listen} and {@link #connect} use TLS. Frames are the same as without it.
+     *
+     * @param settings Kafka's {@code ssl.*}
+     * @throws IOException if the keys cannot be read, or if this network is a simulated one
+     */
+    default Transport withTls(Map<String, String> settings) throws IOException {
+        throw new IOException("only the real network has TLS");
+    }
 
     /**
      * Waits until a frame, a connection or a {@link #wakeup} comes, at most {@code timeoutNanos} (0: does not wait), and delivers

@@ -22,13 +22,14 @@ final class House {
             "minibroker.metadata", "minibroker.topics", "minibroker.produce", "minibroker.fetch", "minibroker.group",
             "minibroker.assignment", "minibroker.offset", "minibroker.compaction", "minibroker.replication", "minibroker.epoch",
             "minibroker.controller", "minibroker.zookeeper", "minibroker.election", "minibroker.quorum", "minibroker.idempotence",
-            "minibroker.transaction", "minibroker.isolation", "minibroker.reassignment", "minibroker.directories",
-            "minibroker.metrics", "minibroker.reconciliation");
+            "minibroker.transaction", "minibroker.isolation", "minibroker.reassignment",
+            "minibroker.directories", "minibroker.metrics", "minibroker.reconciliation");
 
     /** What the doors lead to: the only classes that touch the world. */
     private static final Set<String> DOORS = Set.of(
             "BackgroundWorker", "ChannelFile", "DirectoryLock", "DirectoryStorage", "EventLoop", "Mailbox", "ReadyHandler",
-            "SocketConnection", "SocketListener", "SocketTransport", "SystemClock");
+            "SecretBytes", "SocketConnection", "SocketListener", "SocketTransport", "SystemClock", "TlsChannel", "TlsHandshake",
+            "TlsKeys");
 
     /** What opens the doors: the process around a broker. */
     private static final Set<String> PROCESS = Set.of("BrokerConfig", "BrokerMain", "BrokerRunner", "ContainerConfig",

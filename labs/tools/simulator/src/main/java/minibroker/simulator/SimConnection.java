@@ -120,7 +120,7 @@ final class SimConnection implements Connection {
     @Override
     public void close(String why) {
         if (isOpen() && process.isAlive()) {
-            end(why);
+            markClosed(why);
             if (peer != null) {
                 network.ship(this, new Packet.End("the peer closed the connection"));
             }
@@ -139,7 +139,7 @@ final class SimConnection implements Connection {
     void abort(String why) {
         if (isOpen() && process.isAlive()) {
             inbox.clear();
-            end(why);
+            markClosed(why);
         }
     }
 
@@ -158,7 +158,7 @@ final class SimConnection implements Connection {
             if (packet instanceof Packet.Frame frame) {
                 deliver(frame);
             } else if (packet instanceof Packet.End end) {
-                end(end.why());
+                markClosed(end.why());
             } else {
                 established();
             }
@@ -190,7 +190,7 @@ final class SimConnection implements Connection {
         }
     }
 
-    private void end(String why) {
+    private void markClosed(String why) {
         closedBecause = why;
         process.trace("closed", id + " " + why, 0, 0);
         outgoing.forEach(OutgoingFrame::release);

@@ -1,0 +1,32 @@
+package minibroker.runtime;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+
+/** A view of the real network in which each new connection uses TLS. */
+record TlsTransport(SocketTransport network, TlsKeys keys) implements Transport {
+    @Override
+    public Listening listen(InetSocketAddress address, int maxFrameBytes, Acceptor acceptor) throws IOException {
+        return network.listen(address, maxFrameBytes, acceptor, keys);
+    }
+
+    @Override
+    public Connection connect(InetSocketAddress address, int maxFrameBytes, FrameHandler handler) {
+        return network.connect(address, maxFrameBytes, handler, keys);
+    }
+
+    @Override
+    public long poll(long timeoutNanos) throws IOException {
+        return network.poll(timeoutNanos);
+    }
+
+    @Override
+    public void wakeup() {
+        network.wakeup();
+    }
+
+    @Override
+    public void close() {
+        network.close();
+    }
+}
