@@ -1,5 +1,6 @@
 package minibroker.wire;
 
+import java.util.Collection;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -10,4 +11,14 @@ public interface Access {
     Access ALLOW_ALL = (who, operation, type, name) -> true;
 
     boolean allows(KafkaPrincipal who, AclOperation operation, ResourceType type, String name);
+
+    /** Returns true if there is any name for which {@link #allows} is true. This default tries only the names that exist. */
+    default boolean allowsAny(KafkaPrincipal who, AclOperation operation, ResourceType type, Collection<String> existing) {
+        return existing.stream().anyMatch(name -> allows(who, operation, type, name));
+    }
+
+    /** Returns the user of the connection. */
+    default KafkaPrincipal principal() {
+        return KafkaPrincipal.ANONYMOUS;
+    }
 }

@@ -1,5 +1,6 @@
 package minibroker.wire;
 
+import java.util.Collection;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.ResourceType;
@@ -22,5 +23,10 @@ public record ApiContext(RequestContext request, Access access) {
 
     public boolean allows(AclOperation operation, ResourceType type, String name) {
         return access.allows(request.principal, operation, type, name);
+    }
+
+    /** See {@link Access#allowsAny}. */
+    public boolean allowsAny(AclOperation operation, ResourceType type, Collection<String> existing) {
+        return access.allowsAny(request.principal, operation, type, existing);
     }
 }

@@ -13,7 +13,6 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.RequestContext;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,7 +89,7 @@ final class ClientConnection implements FrameHandler {
 
     private RequestContext contextOf(RequestHead head) {
         var clientPort = Optional.of(connection.remoteAddress().getPort());
-        return new RequestContext(head.forKafka(), connection.id(), clientAddress(), clientPort, KafkaPrincipal.ANONYMOUS,
+        return new RequestContext(head.forKafka(), connection.id(), clientAddress(), clientPort, access.get().principal(),
                 listener.name(), listener.protocol(), client, false);
     }
 

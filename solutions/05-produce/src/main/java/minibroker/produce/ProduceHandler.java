@@ -63,7 +63,7 @@ public final class ProduceHandler implements ApiHandler {
         var results = new ProduceResults(batches.size(), request.acks(), responder);
         batches.forEach((partition, batch) -> {
             var topic = ProduceResponder.topic(partition, now);
-            var error = errorBeforeAppend(context, topic, batch);
+            var error = errorBeforeAppend(context, partition.topic(), topic, batch);
             if (error.isPresent()) {
                 results.add(partition, error.get());
             } else {
@@ -105,15 +105,15 @@ public final class ProduceHandler implements ApiHandler {
         return batches;
     }
 
-    private static Optional<AppendOutcome> errorBeforeAppend(ApiContext context, Optional<MetadataImage.Topic> topic,
-            PartitionProduceData batch) {
-        if (topic.isEmpty()) {
-            return refuse(context.apiVersion() >= 13 ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION);
+    private static Optional<AppendOutcome> errorBeforeAppend(ApiContext context, String askedName,
+            Optional<MetadataImage.Topic> topic, PartitionProduceData batch) {
+        if (topic.isEmpty() && context.apiVersion() >= 13) {
+            return refuse(Errors.UNKNOWN_TOPIC_ID);
         }
-        if (!context.allows(AclOperation.WRITE, ResourceType.TOPIC, topic.get().name())) {
-            return refuse(Errors.TOPIC_AUTHORIZATION_FAILED);
+        if (!context.allows(AclOperation.WRITE, ResourceType.TOPIC, topic.isEmpty() ? askedName : topic.get().name())) {
+            return refuse(Errors.TOPIC_AUTHORIZATION_FAILED);           // whether the topic exists or not
         }
-        if (topic.get().partition(batch.index()).isEmpty()) {
+        if (topic.isEmpty() || topic.get().partition(batch.index()).isEmpty()) {
             return refuse(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         }
         if (Topic.isInternal(topic.get().name()) && !ADMIN_CLIENT_ID.equals(context.request().clientId())) {

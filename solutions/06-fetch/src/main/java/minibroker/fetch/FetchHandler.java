@@ -156,7 +156,7 @@ public final class FetchHandler implements ApiHandler, PartitionListener {
         var byId = request.version() >= 13;
         var known = byId ? image.get().topic(topic.topicId()) : image.get().topic(topic.topic());
         for (var wanted : topic.partitions()) {
-            var error = error(context, request, known, wanted, byId);
+            var error = error(context, request, topic.topic(), known, wanted, byId);
             var partition = known.filter(t -> error == Errors.NONE)
                     .map(t -> new TopicIdPartition(t.id(), wanted.partition(), t.name()));
             asked.put(new TopicIdPartition(topic.topicId(), wanted.partition(), topic.topic()),
@@ -164,14 +164,14 @@ public final class FetchHandler implements ApiHandler, PartitionListener {
         }
     }
 
-    private static Errors error(ApiContext context, FetchRequest request, Optional<MetadataImage.Topic> known,
+    private static Errors error(ApiContext context, FetchRequest request, String askedName, Optional<MetadataImage.Topic> known,
             FetchPartition wanted, boolean byId) {
         if (known.isEmpty() && byId) {
             return Errors.UNKNOWN_TOPIC_ID;
         }
         var allowed = request.isFromFollower()
                 ? context.allows(AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, Resource.CLUSTER_NAME)
-                : known.isEmpty() || context.allows(AclOperation.READ, ResourceType.TOPIC, known.get().name());
+                : context.allows(AclOperation.READ, ResourceType.TOPIC, known.isEmpty() ? askedName : known.get().name());
         if (!allowed) {
             return Errors.TOPIC_AUTHORIZATION_FAILED;
         }

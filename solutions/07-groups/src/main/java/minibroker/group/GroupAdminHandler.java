@@ -21,6 +21,7 @@ import org.apache.kafka.common.requests.DescribeGroupsRequest;
 import org.apache.kafka.common.requests.DescribeGroupsResponse;
 import org.apache.kafka.common.requests.ListGroupsRequest;
 import org.apache.kafka.common.requests.ListGroupsResponse;
+import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Answers the requests of tools: ListGroups, DescribeGroups and DeleteGroups. Each public method is an {@code ApiHandler}. */
@@ -43,8 +44,9 @@ public final class GroupAdminHandler {
         if (groups.isLoading()) {
             response.setErrorCode(Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
         }
+        var seesAll = context.allows(AclOperation.DESCRIBE, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
         response.setGroups(groups.groupIds().stream()
-                .filter(groupId -> context.allows(AclOperation.DESCRIBE, ResourceType.GROUP, groupId))
+                .filter(groupId -> seesAll || context.allows(AclOperation.DESCRIBE, ResourceType.GROUP, groupId))
                 .map(this::listed)
                 .filter(group -> contains(request.statesFilter(), group.groupState()))
                 .filter(group -> contains(request.typesFilter(), group.groupType()))

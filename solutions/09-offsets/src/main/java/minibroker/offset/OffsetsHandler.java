@@ -79,7 +79,7 @@ public final class OffsetsHandler {
             var id = topic.map(Topic::id).orElse(asked.topicId());
             var name = topic.map(Topic::name).orElse(asked.name());
             for (var partition : asked.partitions()) {
-                var error = commitError(context, topic, partition.partitionIndex(), partition.committedMetadata(), byId);
+                var error = commitError(context, name, topic, partition.partitionIndex(), partition.committedMetadata(), byId);
                 if (error == Errors.NONE) {
                     accepted.put(new TopicIdPartition(id, partition.partitionIndex(), name), committed(partition));
                 } else {
@@ -94,14 +94,15 @@ public final class OffsetsHandler {
     }
 
     /** Returns {@code NONE} if the client may commit an offset with this metadata for the partition. */
-    public Errors commitError(ApiContext context, Optional<Topic> topic, int partition, String metadata, boolean byId) {
-        if (topic.isEmpty()) {
-            return byId ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION;
+    public Errors commitError(ApiContext context, String name, Optional<Topic> topic, int partition, String metadata,
+            boolean byId) {
+        if (topic.isEmpty() && byId) {
+            return Errors.UNKNOWN_TOPIC_ID;
         }
-        if (!context.allows(AclOperation.READ, ResourceType.TOPIC, topic.get().name())) {
+        if (!context.allows(AclOperation.READ, ResourceType.TOPIC, name)) {
             return Errors.TOPIC_AUTHORIZATION_FAILED;
         }
-        if (topic.get().partition(partition).isEmpty()) {
+        if (topic.isEmpty() || topic.get().partition(partition).isEmpty()) {
             return Errors.UNKNOWN_TOPIC_OR_PARTITION;
         }
         return metadata != null && metadata.length() > metadataMaxBytes ? Errors.OFFSET_METADATA_TOO_LARGE : Errors.NONE;

@@ -67,12 +67,11 @@ public final class InitProducerIdHandler implements ApiHandler {
 
     /**
      * Returns true if the client may write to any topic (KIP-679). Kafka used to require IDEMPOTENT_WRITE on the cluster,
-     * which still suffices. Kafka searches for any rule that allows a write; this method checks each existing topic instead.
+     * which still suffices.
      */
     private boolean mayWriteIdempotently(ApiContext context) {
         return context.allows(AclOperation.IDEMPOTENT_WRITE, ResourceType.CLUSTER, Resource.CLUSTER_NAME)
-                || image.get().topics().keySet().stream()
-                        .anyMatch(topic -> context.allows(AclOperation.WRITE, ResourceType.TOPIC, topic));
+                || context.allowsAny(AclOperation.WRITE, ResourceType.TOPIC, image.get().topics().keySet());
     }
 
     private static InitProducerIdResponse answer(Errors error, long producerId, short producerEpoch) {

@@ -7,9 +7,11 @@ import minibroker.metadata.MetadataImage;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.Responder;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Answers an OffsetFetch with {@code requireStable} only if this broker is still the coordinator. One that was cut off and
@@ -23,7 +25,7 @@ public record StableOffsetsHandler(Supplier<MetadataImage> image, GroupCoordinat
 
     @Override
     public void handle(ApiContext context, AbstractRequest body, Responder reply) {
-        Answers.<String, Errors>collect(inDoubt((OffsetFetchRequest) body), offsets::confirmCoordinator, errors -> {
+        Answers.<String, Errors>collect(inDoubt(context, (OffsetFetchRequest) body), offsets::confirmCoordinator, errors -> {
             if (errors.values().stream().allMatch(Errors.NONE::equals)) {
                 next.handle(context, body, reply);
             } else {
@@ -32,12 +34,13 @@ public record StableOffsetsHandler(Supplier<MetadataImage> image, GroupCoordinat
         });
     }
 
-    private List<String> inDoubt(OffsetFetchRequest request) {
+    private List<String> inDoubt(ApiContext context, OffsetFetchRequest request) {
         if (!request.requireStable() || image.get().brokers().size() == 1
                 || image.get().topic(TransactionSettings.TOPIC).isEmpty()) {
             return List.of();
         }
         return request.groups().stream().map(group -> group.groupId()).filter(id -> groups.availability(id) == Errors.NONE)
+                .filter(id -> context.allows(AclOperation.DESCRIBE, ResourceType.GROUP, id))
                 .filter(id -> !groups.hasMembers(id)).toList();
     }
 }

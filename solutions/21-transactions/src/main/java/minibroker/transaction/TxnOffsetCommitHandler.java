@@ -61,7 +61,7 @@ public final class TxnOffsetCommitHandler implements ApiHandler {
             var name = topic.map(Topic::name).orElse(asked.name());
             for (var each : asked.partitions()) {
                 var partition = new TopicIdPartition(asked.topicId(), each.partitionIndex(), name);
-                var error = plainCommits.commitError(context, topic, each.partitionIndex(), each.committedMetadata(), byId);
+                var error = plainCommits.commitError(context, name, topic, each.partitionIndex(), each.committedMetadata(), byId);
                 if (error == Errors.NONE) {
                     accepted.put(partition, new OffsetCommit(request.groupId(), partition.topicPartition(), offsetOf(each)));
                 } else {
