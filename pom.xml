@@ -41,6 +41,7 @@
     <module>solutions/24-stream-engine</module>
     <module>solutions/25-exactly-once</module>
     <module>solutions/26-kubernetes</module>
+    <module>solutions/27-security</module>
     <module>solutions/28-operations</module>
     <module>solutions/30-next-generation-groups</module>
     <module>mini-broker</module>
@@ -221,6 +222,11 @@
       <dependency>
         <groupId>brokerfromscratch</groupId>
         <artifactId>solution-26-kubernetes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>solution-27-security</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -47,6 +47,10 @@
     </dependency>
     <dependency>
       <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-27-security</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
       <artifactId>solution-28-operations</artifactId>
     </dependency>
     <dependency>

@@ -69,10 +69,12 @@ public final class Broker {
             Consumer<Broker> whenReady) throws IOException {
         config.warning().ifPresent(log::warn);
         var states = LogStates.of(env.clock(), config.settings());
+        var security = new Security(env, loop, config);         // reads the keys of TLS
         var directories = BrokerLogs.lock(env, storages, loop, config, states);
         try {
             var inMain = env.with(directories.main().storage());
-            var broker = new Broker(new BrokerContext(inMain, loop, config, directories, new Metrics(env.clock())), states);
+            var context = new BrokerContext(inMain, loop, config, directories, new Metrics(env.clock()), security);
+            var broker = new Broker(context, states);
             var coordination = broker.coordination;             // alone, by Raft or by ZooKeeper
             new Steps(loop)
                     .run(broker.logs::startCleaners)            // they compact each log once that is open
@@ -109,7 +111,7 @@ public final class Broker {
         var settings = context.settings();
         this.context = context;
         this.states = states;
-        this.listeners = new Listeners(env.transport(), context.config());
+        this.listeners = new Listeners(context.security(), context.config());
 
         // metadata: what all brokers know about the cluster
         this.coordination = Coordination.open(context, listeners);
@@ -125,8 +127,8 @@ public final class Broker {
         metadata.addPartitionListener(partitions);
         metadata.addPartitionListener(replication);
         states.listeners().forEach(metadata::addPartitionListener);
-        var fetchers = new ReplicaFetchers(env, loop, metadata, partitions, new EpochTruncation(states.epochs()), settings,
-                context.config().interBrokerListener());
+        var fetchers = new ReplicaFetchers(context.towardsBrokers(), loop, metadata, partitions,
+                new EpochTruncation(states.epochs()), settings, context.config().interBrokerListener());
         fetchers.throttleWith(new ReplicaMoves(context, metadata).newFollowerThrottle());
         metadata.addPartitionListener(fetchers);
         metadata.addConfigListener(new LogsFollowConfig());
@@ -140,6 +142,7 @@ public final class Broker {
     private void listenForClients() throws IOException {
         var requests = new ClientRequests(context, metadata, partitions, replication, states).table();
         coordination.addRequests(requests);
+        context.security().addRequests(requests, metadata);
         MeasuredHandler.wrapAll(requests, context.metrics(), context.env(), metadata::image, states.traffic());
         listeners.openForClients(requests);
     }
@@ -210,7 +213,7 @@ public final class Broker {
 
     /** Returns the codec for all kinds of metadata records. Later layers register theirs here. */
     static MetadataRecordCodec metadataRecords() {
-        return new MetadataRecordCodec().with(15, ProducerIdsRecord.class)
+        return Security.withRecords(new MetadataRecordCodec()).with(15, ProducerIdsRecord.class)
                 .with(30, ReassignmentRecord.class).with(31, ReassignmentRecord.Ended.class);
     }
 

@@ -45,6 +45,7 @@ public final class BrokerConfig {
     private final Optional<QuorumConfig> quorum;
     private final CoordinationConfig coordination;
     private final ListenerConfig listeners;
+    private final SecurityConfig security;
     private final Configuration configuration;
     private final Settings settings;
     private final UnusedProperties unused;
@@ -55,13 +56,15 @@ public final class BrokerConfig {
         this.nodeId = nodeIdOf(properties);
         this.configuration = SettingsCatalogue.configuration(nodeId, properties);
         this.coordination = CoordinationConfig.of(properties);
-        this.unused = UnusedProperties.among(Settings.unknownNames(configuration.brokerSettings(), coordination.others()));
         this.settings = configuration.broker(MetadataImage.EMPTY);
         requireBrokerRole();
         ConsumerGroupSettings.validate(settings);
         this.logDirs = checkedLogDirs();
         this.quorum = QuorumSettings.quorum(settings, nodeId);
         this.listeners = new ListenerConfig(settings, quorum.isPresent(), containerName);
+        this.security = new SecurityConfig(properties, settings, listeners, quorum.isPresent() || zooKeeper().isPresent());
+        this.unused = UnusedProperties.among(Settings.unknownNames(configuration.brokerSettings(), coordination.others()).stream()
+                .filter(name -> !security.uses(name)).toList());
     }
 
     /**
@@ -186,6 +189,10 @@ public final class BrokerConfig {
         return listeners.interBroker(settings);
     }
 
+    SecurityConfig security() {
+        return security;
+    }
+
     /** Returns the configuration while the broker runs: this file and all later changes. */
     public Configuration configuration() {
         return configuration;
@@ -222,6 +229,7 @@ public final class BrokerConfig {
         }
         sentences.addAll(coordination.notes());
         sentences.addAll(listeners.notes());
+        sentences.addAll(security.notes());
         return sentences.isEmpty() ? Optional.empty() : Optional.of("in " + source + ": " + String.join("; ", sentences));
     }
 

@@ -37,6 +37,7 @@ import minibroker.replication.ReplicationLeader;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Settings;
+import minibroker.runtime.Transport;
 import minibroker.topics.AlterConfigsHandler;
 import minibroker.topics.AutoTopicCreation;
 import minibroker.topics.CreatePartitionsHandler;
@@ -63,17 +64,13 @@ import minibroker.transaction.TransactionSettings;
 import minibroker.transaction.TransactionalProduce;
 import minibroker.transaction.TxnOffsetCommitHandler;
 import minibroker.transaction.Verification;
-import minibroker.wire.ApiContext;
 import minibroker.wire.ApiVersionsHandler;
 import minibroker.wire.ApiVersionsHandler.FinalizedFeatures;
 import minibroker.wire.MisroutedConnections;
 import minibroker.wire.RequestTable;
-import minibroker.wire.Responder;
-import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.feature.Features;
 import org.apache.kafka.common.feature.SupportedVersionRange;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 
 /**
@@ -85,6 +82,7 @@ final class ClientRequests {
     private static final short METADATA_VERSION = 33;
 
     private final Environment env;
+    private final Transport toBrokers;
     private final EventLoop loop;
     private final BrokerConfig config;
     private final Settings settings;
@@ -99,6 +97,7 @@ final class ClientRequests {
     ClientRequests(BrokerContext context, ClusterMetadata metadata, Partitions partitions, ReplicationLeader replication,
             LogStates states) {
         this.env = context.env();
+        this.toBrokers = context.towardsBrokers().transport();
         this.loop = context.loop();
         this.config = context.config();
         this.settings = context.settings();
@@ -127,7 +126,6 @@ final class ClientRequests {
         putTopics(creation);
         putSettings();
         moves.putRequests(table);
-        putAcls();
         var groups = putGroups(leader, autoCreation);
         putTransactions(leader, transactional, groups);
         return table;
@@ -183,17 +181,6 @@ final class ClientRequests {
                 .put(ApiKeys.LIST_CONFIG_RESOURCES, new ListConfigResourcesHandler(metadata))
                 .put(ApiKeys.INCREMENTAL_ALTER_CONFIGS, alter)
                 .put(ApiKeys.ALTER_CONFIGS, new AlterConfigsHandler(loop, metadata, alter));
-    }
-
-    private void putAcls() {
-        table.put(ApiKeys.DESCRIBE_ACLS, ClientRequests::withoutAuthorizer)
-                .put(ApiKeys.CREATE_ACLS, ClientRequests::withoutAuthorizer)
-                .put(ApiKeys.DELETE_ACLS, ClientRequests::withoutAuthorizer);
-    }
-
-    /** Rejects requests about ACLs as Kafka does without an authorizer. Clients such as MirrorMaker know this error. */
-    private static void withoutAuthorizer(ApiContext context, AbstractRequest request, Responder responder) {
-        responder.reply(request.getErrorResponse(0, new SecurityDisabledException("No Authorizer is configured on the broker")));
     }
 
     // ---- consumer groups and their offsets ----
@@ -266,7 +253,7 @@ final class ClientRequests {
     }
 
     private Leaders newLeaders() {
-        return new Leaders(loop, env.transport(), metadata, config.interBrokerListener());
+        return new Leaders(loop, toBrokers, metadata, config.interBrokerListener());
     }
 
     /** Returns {@code listener}, which is notified from now on when partitions change. */

@@ -7,9 +7,11 @@ import minibroker.produce.Partitions;
 import minibroker.quorum.QuorumConfig;
 import minibroker.quorum.QuorumJournal;
 import minibroker.quorum.QuorumSettings;
+import minibroker.security.ClusterOnlyHandler;
 import minibroker.wire.ApiVersionsHandler;
 import minibroker.wire.ApiVersionsHandler.FinalizedFeatures;
 import minibroker.wire.RequestTable;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.feature.Features;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.slf4j.Logger;
@@ -29,7 +31,8 @@ final class CoordinationByRaft implements Coordination {
         this.context = context;
         this.quorum = quorum;
         this.listeners = listeners;
-        this.journal = QuorumJournal.open(context.logs(), Broker.metadataRecords(), quorum, context.env(), context.loop());
+        this.journal = QuorumJournal.open(context.logs(), Broker.metadataRecords(), quorum, context.towardsQuorum(),
+                context.loop());
         this.membership = new Membership(context, listeners, journal);
     }
 
@@ -51,7 +54,7 @@ final class CoordinationByRaft implements Coordination {
             then.run();                                         // the listener cannot be opened if another process has it
             return;
         }
-        membership.probe().ask(voter, null, answers -> {
+        membership.probe(context.towardsQuorum()).ask(voter, null, answers -> {
             if (answers) {
                 throw IdConflictException.inUse(quorum.nodeId(), "another process answers at %s:%d, the address of this id in %s"
                         .formatted(voter.getHostString(), voter.getPort(), QuorumSettings.VOTERS.name()));
@@ -86,7 +89,7 @@ final class CoordinationByRaft implements Coordination {
 
     @Override
     public void addRequests(RequestTable table) {
-        table.put(ApiKeys.DESCRIBE_QUORUM, journal.describeQuorum());
+        table.put(ApiKeys.DESCRIBE_QUORUM, new ClusterOnlyHandler(AclOperation.DESCRIBE, journal.describeQuorum()));
     }
 
     @Override

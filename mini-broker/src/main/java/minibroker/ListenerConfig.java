@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import minibroker.metadata.Endpoint;
 import minibroker.runtime.Settings;
+import minibroker.security.SecuritySettings;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
@@ -25,6 +26,7 @@ final class ListenerConfig {
     private final String containerName;
     private final Map<String, ListenerAddress> bound = new LinkedHashMap<>();
     private final Map<String, Endpoint> advertised = new LinkedHashMap<>();
+    private final Map<String, SecurityProtocol> protocolsInUse = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
     private ListenerAddress controller;                 // null if there is none
 
@@ -40,13 +42,13 @@ final class ListenerConfig {
         for (var text : settings.get(NodeSettings.LISTENERS)) {
             var listener = ListenerAddress.parse("listeners", text);
             if (forControllers.contains(listener.name()) && hasQuorum) {
-                requirePlaintext(listener, protocols, text);
+                noteProtocol(listener, protocols, text);
                 controller = listener.orHost(defaultHost());
             } else if (forControllers.contains(listener.name())) {
                 notes.add("the controller listener %s is not opened, because a single broker is its own controller"
                         .formatted(listener));
             } else {
-                requirePlaintext(listener, protocols, text);
+                noteProtocol(listener, protocols, text);
                 bind(listener, text);
             }
         }
@@ -62,6 +64,12 @@ final class ListenerConfig {
         }
         advertise(settings, forControllers);
         checkInterBroker(settings.get(NodeSettings.INTER_BROKER_LISTENER_NAME));
+        checkInterBrokerProtocol(settings);
+    }
+
+    /** Returns the protocol of a listener that is opened. */
+    SecurityProtocol protocolOf(String listener) {
+        return protocolsInUse.get(listener);
     }
 
     /** Returns the address for the other nodes of the quorum, or null if this broker works alone. */
@@ -86,13 +94,14 @@ final class ListenerConfig {
         return endpoints;
     }
 
-    /** Returns the name of the listener that brokers use among themselves: by default PLAINTEXT, or the first one. */
+    /** Returns the name of the listener that brokers use among themselves: by default that of their protocol, or the first. */
     String interBroker(Settings settings) {
         var name = settings.get(NodeSettings.INTER_BROKER_LISTENER_NAME);
         if (name != null) {
             return name.toUpperCase(Locale.ROOT);
         }
-        return bound.containsKey("PLAINTEXT") ? "PLAINTEXT" : bound.keySet().iterator().next();
+        var protocol = settings.get(SecuritySettings.INTER_BROKER_PROTOCOL).toUpperCase(Locale.ROOT);
+        return bound.containsKey(protocol) ? protocol : bound.keySet().iterator().next();
     }
 
     /** Returns remarks about settings that may have an unexpected effect. */
@@ -117,7 +126,7 @@ final class ListenerConfig {
         return protocols;
     }
 
-    private static void requirePlaintext(ListenerAddress listener, Map<String, String> protocols, String text) {
+    private void noteProtocol(ListenerAddress listener, Map<String, String> protocols, String text) {
         var protocol = protocols.get(listener.name());
         if (protocol == null) {
             throw new ConfigException("listeners", text, "The listener " + listener.name() + " has no security protocol; add "
@@ -127,10 +136,7 @@ final class ListenerConfig {
             throw new ConfigException("listener.security.protocol.map", listener.name() + ":" + protocol,
                     "There is no such security protocol; valid names are " + SecurityProtocol.names());
         }
-        if (!protocol.equals("PLAINTEXT")) {
-            throw new ConfigException("listeners", text, "The listener uses " + protocol
-                    + ", which is not supported before lab 27; use PLAINTEXT");
-        }
+        protocolsInUse.put(listener.name(), SecurityProtocol.forName(protocol));
     }
 
     /** Returns the host on which to listen if none is given. */
@@ -188,6 +194,15 @@ final class ListenerConfig {
                     + "; set advertised.listeners to the address under which they reach this machine");
         }
         advertised.put(listener.name(), listener.endpoint());
+    }
+
+    private void checkInterBrokerProtocol(Settings settings) {
+        var wanted = settings.get(SecuritySettings.INTER_BROKER_PROTOCOL);
+        var name = interBroker(settings);
+        if (!wanted.equalsIgnoreCase("PLAINTEXT") && !wanted.equalsIgnoreCase(protocolOf(name).name)) {
+            throw new ConfigException(SecuritySettings.INTER_BROKER_PROTOCOL.name(), wanted, "The brokers would use the listener "
+                    + name + ", which has " + protocolOf(name) + "; name another one in inter.broker.listener.name");
+        }
     }
 
     private void checkInterBroker(String name) {

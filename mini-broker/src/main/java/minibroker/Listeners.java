@@ -6,37 +6,29 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import minibroker.metadata.Endpoint;
 import minibroker.runtime.Transport;
-import minibroker.wire.Access;
-import minibroker.wire.ListenerInfo;
-import minibroker.wire.RequestServer;
 import minibroker.wire.RequestTable;
 
 /** The ports on which a broker accepts connections. {@link ListenerConfig} determines them. Loop thread only. */
 final class Listeners {
-    private final Transport transport;
+    private final Security security;
     private final BrokerConfig config;
     private final Map<String, Transport.Listening> forClients = new LinkedHashMap<>();      // by name
 
-    Listeners(Transport transport, BrokerConfig config) {
-        this.transport = transport;
+    Listeners(Security security, BrokerConfig config) {
+        this.security = security;
         this.config = config;
     }
 
     /** Opens the listeners for clients and followers. */
     void openForClients(RequestTable requests) throws IOException {
         for (var listener : config.listeners()) {
-            forClients.put(listener.name(), open(listener, requests));
+            forClients.put(listener.name(), security.listen(listener, requests));
         }
     }
 
     /** Opens the listener for the other nodes of the quorum. It is never closed, because they may need a vote to the end. */
     void openForQuorum(RequestTable requests) throws IOException {
-        open(config.controllerListener(), requests);
-    }
-
-    private Transport.Listening open(ListenerAddress listener, RequestTable requests) throws IOException {
-        var server = new RequestServer(ListenerInfo.plaintext(listener.name()), requests, () -> Access.ALLOW_ALL);
-        return transport.listen(new InetSocketAddress(listener.host(), listener.port()), config.socketRequestMaxBytes(), server);
+        security.listen(config.controllerListener(), security.forQuorum(requests));
     }
 
     /** Returns the address of the first listener for clients. */

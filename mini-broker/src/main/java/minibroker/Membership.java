@@ -15,6 +15,7 @@ import minibroker.metadata.MetadataJournal;
 import minibroker.metadata.MetadataRecord;
 import minibroker.metadata.MetadataRecord.ClusterIdRecord;
 import minibroker.produce.Partitions;
+import minibroker.runtime.Environment;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,7 +73,8 @@ final class Membership {
             then.run();
             return;
         }
-        probe().ask(InetSocketAddress.createUnresolved(registered.host(), registered.port()), clusterId, answers -> {
+        var address = InetSocketAddress.createUnresolved(registered.host(), registered.port());
+        probe(context.towardsBrokers()).ask(address, clusterId, answers -> {
             if (answers) {
                 throw IdConflictException.inUse(metadata.nodeId(), "a running broker has it at " + registered);
             }
@@ -80,8 +82,8 @@ final class Membership {
         });
     }
 
-    BrokerProbe probe() {
-        return new BrokerProbe(context.loop(), context.env().transport(), metadata.nodeId());
+    BrokerProbe probe(Environment env) {
+        return new BrokerProbe(context.loop(), env.transport(), metadata.nodeId());
     }
 
     private void claim(Consumer<Errors> then) {

@@ -32,7 +32,7 @@ final class NodeSettings {
 
     static final Setting<String> LISTENER_SECURITY_PROTOCOL_MAP = Setting.of("listener.security.protocol.map", Type.STRING,
             "PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT,SASL_SSL:SASL_SSL", null,
-            "The security protocol of each listener. Only PLAINTEXT is supported yet.");
+            "The security protocol of each listener: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL.");
 
     static final Setting<List<String>> LOG_DIRS = Setting.of("log.dirs", Type.LIST, null, null,
             "The directories for the data of this broker, separated by commas. There is no default.");

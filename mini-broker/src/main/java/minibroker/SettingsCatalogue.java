@@ -18,6 +18,7 @@ import minibroker.reassignment.ThrottleSettings;
 import minibroker.reconciliation.ConsumerGroupSettings;
 import minibroker.replication.ReplicationSettings;
 import minibroker.runtime.Setting;
+import minibroker.security.SecuritySettings;
 import minibroker.topics.Configuration;
 import minibroker.topics.SettingAlias;
 import minibroker.topics.TopicDefaults;
@@ -47,6 +48,7 @@ final class SettingsCatalogue {
             ControllerSettings.ALL,
             QuorumSettings.ALL,
             IdempotenceSettings.ALL,
+            SecuritySettings.ALL,
             TransactionSettings.ALL);
 
     /** The settings of brokers that can change while they run, besides the defaults for topics. */

@@ -118,7 +118,6 @@ class BrokerConfigTest {
             listeners                      | PLAINTEXT://::1:9092    | NAME://host:port
             listeners                      | PLAINTEXT://h:70000     | A port must be a number from 0 to 65535
             listeners                      | INSIDE://h:9092         | add INSIDE:PLAINTEXT to listener.security.protocol.map
-            listeners                      | SSL://h:9092            | The listener uses SSL, which is not supported before lab 27
             listeners                      | PLAINTEXT://a:1,PLAINTEXT://a:2 | two listeners with this name
             listeners                      | PLAINTEXT://0.0.0.0:9092 | set advertised.listeners
             listener.security.protocol.map | PLAINTEXT:PLAIN         | There is no such security protocol

@@ -20,7 +20,9 @@ class SettingsCatalogueTest {
         try (var in = SettingsCatalogue.class.getResourceAsStream("kafka-broker-settings.txt")) {
             kafkas = new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         }
-        assertThat(SettingsCatalogue.configuration(1, Map.of()).brokerSettings()).extracting(Setting::name).isSubsetOf(kafkas);
+        var ofAuthorizer = List.of("super.users", "allow.everyone.if.no.acl.found");       // StandardAuthorizer reads them itself
+        assertThat(SettingsCatalogue.configuration(1, Map.of()).brokerSettings()).extracting(Setting::name)
+                .filteredOn(name -> !ofAuthorizer.contains(name)).isSubsetOf(kafkas);
     }
 
     @Test

@@ -3,6 +3,7 @@ package brokerfromscratch.checks;
 import static brokerfromscratch.testkit.ClusterKind.IN_JVM;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.checks.security.SecuredBrokerCheck;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterTest;
@@ -87,12 +88,13 @@ class EveryVersionCheck {
 
     @Test
     @MiniBrokerOnly("Kafka has more APIs than we")
-    @DisplayName("is one that this check asks, or those for groups and transactions")
+    @DisplayName("is one that this check asks, or those for groups, transactions and security")
     void isAskedHere() throws Exception {
         var asked = new ArrayList<>(new RequestsOfEveryVersion(NOBODYS_ID).apis());
         asked.addAll(GroupVersionsCheck.APIS);
         asked.addAll(NextGenerationGroupCheck.APIS);
         asked.addAll(TransactionVersionsCheck.APIS);
+        asked.addAll(SecuredBrokerCheck.APIS);
 
         assertThat(advertised()).extracting(range -> ApiKeys.forId(range.apiKey())).containsExactlyInAnyOrderElementsOf(asked);
     }

@@ -22,7 +22,7 @@ final class House {
             "minibroker.metadata", "minibroker.topics", "minibroker.produce", "minibroker.fetch", "minibroker.group",
             "minibroker.assignment", "minibroker.offset", "minibroker.compaction", "minibroker.replication", "minibroker.epoch",
             "minibroker.controller", "minibroker.zookeeper", "minibroker.election", "minibroker.quorum", "minibroker.idempotence",
-            "minibroker.transaction", "minibroker.isolation", "minibroker.reassignment",
+            "minibroker.transaction", "minibroker.isolation", "minibroker.security", "minibroker.reassignment",
             "minibroker.directories", "minibroker.metrics", "minibroker.reconciliation");
 
     /** What the doors lead to: the only classes that touch the world. */

@@ -20,7 +20,13 @@ class LayersCheck {
     /** Names and error codes: they mean the same in a request, in a file and in a state machine. */
     private static final Set<String> NAMES = Set.of(
             "org.apache.kafka.common.protocol.Errors", "org.apache.kafka.common.Uuid", "org.apache.kafka.common.TopicPartition",
-            "org.apache.kafka.common.TopicIdPartition");
+            "org.apache.kafka.common.TopicIdPartition", "org.apache.kafka.common.acl.AclOperation",
+            "org.apache.kafka.common.acl.AclPermissionType", "org.apache.kafka.common.resource.PatternType",
+            "org.apache.kafka.common.resource.ResourceType");
+
+    /** They hand certificates, passwords and address ranges to the classes of kafka-clients that understand them. */
+    private static final Set<String> PARTS_OF_SECURITY = Set.of("Acl", "Caller", "ClientAcceptor", "ListenerSecurity",
+            "LoginConnection", "NodeLogin", "Passwords", "SaslMechanism", "ScramHashes", "WatchedResponder");
 
     /** Layers whose very subject is Kafka's bytes, and classes that run in Kafka's consumer. */
     private static final Set<String> PROTOCOL_LAYERS = Set.of("minibroker.record", "minibroker.wire",
@@ -80,12 +86,13 @@ class LayersCheck {
     private static ArchRule noKafkaBeyondNames() {
         return noClasses().should().dependOnClassesThat(describe("are Kafka's, beyond names, error codes and settings", type ->
                 type.getName().startsWith(KAFKA) && !NAMES.contains(type.getName())
-                        && !type.getPackageName().equals("org.apache.kafka.common.config")));
+                        && !isIn(type, "org.apache.kafka.common.config")));
     }
 
     private static boolean mayKnowRequests(JavaClass type) {
         var name = House.topLevelName(type);
-        return PROTOCOL_LAYERS.contains(type.getPackageName()) || name.endsWith("Handler") || PARTS_OF_HANDLERS.contains(name);
+        return PROTOCOL_LAYERS.contains(type.getPackageName()) || name.endsWith("Handler") || PARTS_OF_HANDLERS.contains(name)
+                || PARTS_OF_SECURITY.contains(name);
     }
 
     private static boolean isIn(JavaClass type, String layer) {

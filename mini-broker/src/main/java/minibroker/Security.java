@@ -1,0 +1,117 @@
+package minibroker;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import minibroker.metadata.ClusterMetadata;
+import minibroker.metadata.MetadataImage;
+import minibroker.metadata.MetadataRecordCodec;
+import minibroker.runtime.Environment;
+import minibroker.runtime.EventLoop;
+import minibroker.runtime.Transport;
+import minibroker.security.Acls;
+import minibroker.security.AclsHandler;
+import minibroker.security.ClientAcceptor;
+import minibroker.security.ClusterOnlyHandler;
+import minibroker.security.DenialHandler;
+import minibroker.security.LoginHandler;
+import minibroker.security.LoginTransport;
+import minibroker.security.Permissions;
+import minibroker.security.Quotas;
+import minibroker.security.QuotasHandler;
+import minibroker.security.ScramUsers;
+import minibroker.security.ScramUsersHandler;
+import minibroker.security.SecuritySettings;
+import minibroker.security.ThrottleHandler;
+import minibroker.wire.ApiHandler;
+import minibroker.wire.RequestTable;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/** Connects layer 27 to one broker: its listeners, its connections to other nodes, and its requests. Loop thread only. */
+final class Security {
+    private final Environment env;
+    private final EventLoop loop;
+    private final BrokerConfig config;
+    private final Permissions permissions;                      // null without an authorizer
+    private final Map<String, Transport> transports = new LinkedHashMap<>();         // by listener
+    private Supplier<MetadataImage> image = () -> MetadataImage.EMPTY;
+
+    /** @throws IOException if the key of a listener cannot be read */
+    Security(Environment env, EventLoop loop, BrokerConfig config) throws IOException {
+        this.env = env;
+        this.loop = loop;
+        this.config = config;
+        this.permissions = !config.security().hasAuthorizer() ? null
+                : new Permissions(config.security().superUsers(), config.settings().get(SecuritySettings.ALLOW_IF_NO_ACL));
+        for (var listener : config.security().listeners()) {
+            try {
+                transports.put(listener.name(), listener.usesTls() ? env.transport().withTls(listener.tls()) : env.transport());
+            } catch (IOException e) {
+                throw new IOException("the listener %s cannot use its ssl.* settings: %s".formatted(listener, e.getMessage()), e);
+            }
+        }
+    }
+
+    /** Adds the records of users, ACLs and quotas to a codec. */
+    static MetadataRecordCodec withRecords(MetadataRecordCodec codec) {
+        return codec.with(40, Acls.AclRecord.class).with(41, ScramUsers.Credential.class).with(42, ScramUsers.RemovalRecord.class)
+                .with(43, ScramUsers.SecretRecord.class).with(44, Quotas.QuotaRecord.class);
+    }
+
+    /** Returns the environment for connections to this listener of other nodes. They use its TLS, and log in. */
+    Environment towards(String listener) {
+        var transport = transports.get(listener);
+        return env.with(config.security().of(listener).nodeLogin()
+                .<Transport>map(login -> new LoginTransport(transport, env.clock(), login)).orElse(transport));
+    }
+
+    /** Opens a listener. */
+    Transport.Listening listen(ListenerAddress listener, RequestTable requests) throws IOException {
+        var shared = new ClientAcceptor.Shared(loop, env.clock(), () -> image.get(), permissions, Broker.heapShareBytes());
+        return transports.get(listener.name()).listen(new InetSocketAddress(listener.host(), listener.port()),
+                config.socketRequestMaxBytes(), new ClientAcceptor(shared, config.security().of(listener.name()), requests));
+    }
+
+    /** Completes the table of the controller listener. All its requests are for nodes only, whatever they are. */
+    RequestTable forQuorum(RequestTable table) {
+        wrapAll(table, handler -> new DenialHandler(new ClusterOnlyHandler(AclOperation.CLUSTER_ACTION, handler)));
+        return LoginHandler.addTo(table);
+    }
+
+    /** Completes the table for clients. The metadata must be up to date, because users and ACLs apply from now on. */
+    void addRequests(RequestTable table, ClusterMetadata metadata) {
+        image = metadata::image;
+        new ScramUsersHandler(loop, metadata, config.zooKeeper().isPresent()).addTo(table);
+        new QuotasHandler(loop, metadata).addTo(table);
+        var burstMs = 1000L * config.settings().get(SecuritySettings.QUOTA_WINDOW_SECONDS)
+                * Math.max(1, config.settings().get(SecuritySettings.QUOTA_WINDOWS) - 1);
+        for (var api : List.of(ApiKeys.PRODUCE, ApiKeys.FETCH)) {
+            table.wrap(api, handler -> new ThrottleHandler(env.clock(), image, burstMs, handler));
+        }
+        if (permissions == null) {
+            AclsHandler.addRefusalsTo(table);
+        } else {
+            permissions.begin(image);
+            new AclsHandler(loop, metadata).addTo(table);
+            wrapAll(table, DenialHandler::new);
+        }
+        LoginHandler.addTo(table);
+    }
+
+    /** Wraps all handlers but that of ApiVersions. It does not ask {@code table.advertised()}, which is an exercise. */
+    private static void wrapAll(RequestTable table, UnaryOperator<ApiHandler> around) {
+        for (var api : EnumSet.complementOf(EnumSet.of(ApiKeys.API_VERSIONS))) {
+            try {
+                table.wrap(api, around);
+            } catch (IllegalStateException noHandler) {
+                // then this request closes its connection
+            }
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package minibroker.security;
+
+import minibroker.runtime.Connection;
+import minibroker.runtime.EventLoop;
+
+/** A connection whose next request can be made to wait. It waits in the socket, so it takes no memory of the broker. */
+final class PausingConnection extends ForwardingConnection {
+    private final EventLoop loop;
+    private final Connection next;
+    private long pauseMs;
+
+    PausingConnection(EventLoop loop, Connection next) {
+        this.loop = loop;
+        this.next = next;
+    }
+
+    @Override
+    Connection next() {
+        return next;
+    }
+
+    /** Makes the connection pause for this long when the current request is answered. */
+    void pauseAfterRequest(long delayMs) {
+        pauseMs = delayMs;
+    }
+
+    @Override
+    public void resume() {
+        if (pauseMs == 0) {
+            next.resume();
+        } else {
+            next.release();
+            loop.schedule(pauseMs, next::resume);
+            pauseMs = 0;
+        }
+    }
+}
