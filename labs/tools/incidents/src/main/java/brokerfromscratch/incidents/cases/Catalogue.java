@@ -15,6 +15,7 @@ public final class Catalogue {
             new LargeRecord(),
             new SlowConsumer(),
             new HotKey(),
+            new MissingVolume(),
             new HangingTransaction());
     }
 

@@ -3,6 +3,7 @@ package brokerfromscratch.incidents.scene;
 import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.Exporter;
 import brokerfromscratch.brokers.Samples;
+import brokerfromscratch.lab.LabException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,9 @@ public final class BrokerService implements Service {
     public BrokerService(Broker broker, Map<String, String> settings, BooleanSupplier canBecomeReady) throws IOException {
         this.broker = broker;
         this.canBecomeReady = canBecomeReady;
+        if (broker.data().toString().contains(",")) {
+            throw new LabException("log.dirs separates directories with commas, so the data cannot be in " + broker.data());
+        }
         broker.keepProperties();
         settings().add("# The broker reads this file when it starts.").set("log.dirs", broker.data());
         for (var setting : new TreeMap<>(settings).entrySet()) {
