@@ -164,6 +164,11 @@ public final class BrokerConfig {
         return coordination.replacementDirectoryId();
     }
 
+    /** Returns the ids of the data directories that an administrator has given up. */
+    List<String> lostDirectoryIds() {
+        return coordination.lostDirectoryIds();
+    }
+
     /** Returns how many brokers the cluster can have. With ZooKeeper, any number of them can join. */
     int mostBrokers() {
         return zooKeeper().isPresent() ? Integer.MAX_VALUE : quorum.map(nodes -> nodes.voters().size()).orElse(1);

@@ -36,7 +36,7 @@ final class BrokerLogs {
     static DataDirectories lock(Environment env, List<Storage> storages, EventLoop loop, BrokerConfig config, LogStates states)
             throws IOException {
         var isInCluster = config.mostBrokers() > 1;
-        var survey = new DirectorySurvey(storages, config.settings(), isInCluster);
+        var survey = new DirectorySurvey(storages, config.lostDirectoryIds(), isInCluster);
         var ofMain = LogDirectorySettings.from(config.settings(), config.nodeId(), isInCluster ? NOT_KNOWN_YET : null);
         var ofOthers = LogDirectorySettings.from(config.settings(), config.nodeId(), NOT_KNOWN_YET);
         var main = env.with(survey.main());

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import minibroker.controller.IdOwnership;
+import minibroker.directories.DirectorySurvey;
 import minibroker.quorum.QuorumSettings;
 import minibroker.runtime.Setting;
 import minibroker.runtime.Settings;
@@ -18,23 +19,27 @@ import org.apache.kafka.common.config.ConfigException;
  * many old files have a {@code zookeeper.connect} that nobody needs any more.
  *
  * @param replacementDirectoryId the data directory that may take the id of a lost one; "" if there is none
+ * @param lostDirectoryIds       the data directories that the broker does not wait for
  * @param others                 the properties that have nothing to do with this choice
  * @param notes                  remarks about settings without effect
  */
-record CoordinationConfig(Optional<ZooKeeperConfig> zooKeeper, String replacementDirectoryId, Map<String, String> others,
-        List<String> notes) {
+record CoordinationConfig(Optional<ZooKeeperConfig> zooKeeper, String replacementDirectoryId, List<String> lostDirectoryIds,
+        Map<String, String> others, List<String> notes) {
     private static final Setting<String> COORDINATION = Setting.of("coordination", Type.STRING, "raft",
             ValidString.in("raft", "zookeeper"), "Where the metadata is. Kafka does not have this setting.");
     private static final Setting<String> REPLACEMENT = Setting.of(IdOwnership.REPLACEMENT, Type.STRING, "", null,
             "The directory.id of a new disk that replaces the lost one of this broker. Kafka does not have this setting.");
 
+    private static final Setting<List<String>> LOST = DirectorySurvey.LOST;
+
     static CoordinationConfig of(Map<String, String> properties) {
         var others = new TreeMap<>(properties);
         var choice = Settings.of(List.of(COORDINATION), take(List.of(COORDINATION), others)).get(COORDINATION);
         var replacement = Settings.of(List.of(REPLACEMENT), take(List.of(REPLACEMENT), others)).get(REPLACEMENT);
+        var lost = Settings.of(List.of(LOST), take(List.of(LOST), others)).get(LOST);
         var texts = take(ZooKeeperConfig.ALL, others);
         if (choice.equals("raft")) {
-            return new CoordinationConfig(Optional.empty(), replacement, others, texts.isEmpty() ? List.of()
+            return new CoordinationConfig(Optional.empty(), replacement, lost, others, texts.isEmpty() ? List.of()
                     : List.of("without effect unless coordination=zookeeper: " + String.join(", ", texts.keySet())));
         }
         var voters = others.getOrDefault(QuorumSettings.VOTERS.name(), "");
@@ -44,7 +49,7 @@ record CoordinationConfig(Optional<ZooKeeperConfig> zooKeeper, String replacemen
         }
         var settings = Settings.of(ZooKeeperConfig.ALL, texts);
         var servers = ZooKeeperConfig.of(settings.get(ZooKeeperConfig.CONNECT), settings.get(ZooKeeperConfig.SESSION_TIMEOUT_MS));
-        return new CoordinationConfig(Optional.of(servers), replacement, others, List.of());
+        return new CoordinationConfig(Optional.of(servers), replacement, lost, others, List.of());
     }
 
     /** Removes these settings from the properties, and returns them. */

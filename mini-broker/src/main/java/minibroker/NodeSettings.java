@@ -1,7 +1,6 @@
 package minibroker;
 
 import java.util.List;
-import minibroker.directories.DirectorySurvey;
 import minibroker.runtime.Setting;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.config.ConfigDef.ValidList;
@@ -45,7 +44,7 @@ final class NodeSettings {
 
     static final List<Setting<?>> ALL = List.of(NODE_ID, BROKER_ID, PROCESS_ROLES, LISTENERS, ADVERTISED_LISTENERS,
             CONTROLLER_LISTENER_NAMES, INTER_BROKER_LISTENER_NAME, LISTENER_SECURITY_PROTOCOL_MAP, LOG_DIRS, LOG_DIR,
-            DirectorySurvey.LOST, BROKER_RACK);
+            BROKER_RACK);
 
     private NodeSettings() {}
 }

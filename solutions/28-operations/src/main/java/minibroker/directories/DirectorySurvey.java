@@ -10,7 +10,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import minibroker.log.DirectoryContents;
 import minibroker.runtime.Setting;
-import minibroker.runtime.Settings;
 import minibroker.runtime.Storage;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigDef.Type;
@@ -64,12 +63,13 @@ public final class DirectorySurvey {
     /**
      * Looks at the directories.
      *
+     * @param lostIds     the value of {@link #LOST}
      * @param isInCluster whether other nodes have the metadata, too
      * @throws IOException if the main directory is missing, or a directory belongs to another broker; the message says what to do
      */
-    public DirectorySurvey(List<Storage> storages, Settings settings, boolean isInCluster) throws IOException {
+    public DirectorySurvey(List<Storage> storages, List<String> lostIds, boolean isInCluster) throws IOException {
         this.all = storages.stream().map(Found::at).toList();
-        this.lostIds = settings.get(LOST);
+        this.lostIds = lostIds;
         this.isInCluster = isInCluster;
         this.list = first(Found::isMain).or(() -> first(found -> found.list() != null)).map(Found::list).orElse(null);
         this.main = list == null ? firstMain() : listedMain();
