@@ -2,11 +2,10 @@ package brokerfromscratch.brokers;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.Proxy;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +27,7 @@ public final class Exporter {
     /** The port that most installations give to this exporter. */
     public static final int USUAL_PORT = 9404;
     private static final String JAR = "jmx_prometheus_javaagent-1.0.1.jar";
-    private static final int TIMEOUT_MS = 10_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final Path jar;
     private final Path rules;
@@ -80,12 +79,7 @@ public final class Exporter {
      * @throws IOException if the broker does not run, or does not answer within ten seconds
      */
     public Samples read(Broker broker) throws IOException {
-        var connection = address(broker.properties()).toURL().openConnection(Proxy.NO_PROXY);
-        connection.setConnectTimeout(TIMEOUT_MS);
-        connection.setReadTimeout(TIMEOUT_MS);
-        try (var page = connection.getInputStream()) {
-            return Samples.parse(new String(page.readAllBytes(), StandardCharsets.UTF_8));
-        }
+        return Samples.read(address(broker.properties()), TIMEOUT);
     }
 
     private synchronized int port(Path properties) {

@@ -1,5 +1,10 @@
 package brokerfromscratch.brokers;
 
+import java.io.IOException;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
@@ -21,6 +26,16 @@ public record Samples(List<Sample> all) {
         /** @param label such as {@code topic=readings} */
         public boolean has(String label) {
             return ("," + labels.replace("\"", "") + ",").contains("," + label + ",");
+        }
+    }
+
+    /** Reads the page of an exporter. */
+    public static Samples read(URI address, Duration timeout) throws IOException {
+        var connection = address.toURL().openConnection(Proxy.NO_PROXY);
+        connection.setConnectTimeout((int) timeout.toMillis());
+        connection.setReadTimeout((int) timeout.toMillis());
+        try (var page = connection.getInputStream()) {
+            return parse(new String(page.readAllBytes(), StandardCharsets.UTF_8));
         }
     }
 
