@@ -69,6 +69,7 @@ function render() {
   show($('description'), views.description(view, topic));
   $('existing').hidden = !topic;
   $('create').elements.replicas.defaultValue ||= Math.min(3, view.nodes.length);
+  show($('alerts'), views.alerts(view));
   const list = $('events');
   const before = list.textContent;
   show(list, views.events(view));

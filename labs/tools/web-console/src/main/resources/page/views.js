@@ -147,6 +147,13 @@ export function settings(settings) {
     own ? h('button', {'data-action': 'reset', 'data-setting': name}, 'Reset') : h('span.soft', 'default')]));
 }
 
+/** An alert is pending until its condition has held for long enough. Without metrics, the list stays empty. */
+export function alerts({alerts}) {
+  return alerts?.length === 0 ? h('li.soft', 'No alert fires.')
+    : alerts?.map(alert => h(`li.${alert.isFiring ? 'firing' : 'soft'}`, {title: alert.summary},
+      h('b', alert.name), alert.isFiring ? ' fires' : ' is pending', alert.brokers.length > 0 && `: ${alert.brokers.join(', ')}`));
+}
+
 export function events({events}) {
   return events.map(event => h(`li.${event.click ? 'click' : ''}`,
     event.click || event.sinceClickMs == null ? h('time.soft', clock(event.timeMs))

@@ -1,6 +1,8 @@
 package brokerfromscratch.console;
 
+import brokerfromscratch.brokers.Alerts;
 import brokerfromscratch.brokers.BrokerCluster;
+import brokerfromscratch.brokers.Exporter;
 import brokerfromscratch.brokers.Pause;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,7 +30,7 @@ final class Console implements AutoCloseable {
     /** What a page shows. It has the partitions of one topic, and the number of partitions of all. */
     record View(List<Cluster.Node> nodes, Map<Integer, BrokerProcess.Status> processes, ControllerWatch.Controller controller,
         Map<String, Integer> topics, List<Cluster.Partition> partitions, Traffic.Status traffic, List<GroupWatch.Group> groups,
-        Monitors.Status monitors, List<Events.Event> events) {}
+        Monitors.Status monitors, List<Alerts.Alert> alerts, List<Events.Event> events) {}
 
     private interface Watch {
         void look() throws InterruptedException;
@@ -36,7 +38,7 @@ final class Console implements AutoCloseable {
 
     private final Events events = new Events();
     private final Map<Integer, BrokerProcess> processes = new TreeMap<>();
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(3);
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(4);
     private final Deque<AutoCloseable> parts = new ConcurrentLinkedDeque<>();
     private volatile Traffic traffic;
 
@@ -47,10 +49,13 @@ final class Console implements AutoCloseable {
     private Clients clients;
     private Topics topics;
     private Monitors monitors;
+    private AlertWatch alerts;                                       // null for a cluster that the console has not started
 
     /** Starts three brokers with two topics: one for a steady producer, and a quiet one for the user's lines. */
-    void start(Path folder, Function<Path, List<String>> command) throws IOException, ExecutionException, InterruptedException {
-        var three = BrokerCluster.ofThree(folder, 0, Pause.allowedIn(command),
+    void start(Path folder, Function<Path, List<String>> command, Path brokerJar)
+            throws IOException, ExecutionException, InterruptedException {
+        var exporter = Exporter.onFreePorts(brokerJar);
+        var three = BrokerCluster.ofThree(folder, 0, Pause.allowedIn(exporter.addedTo(command)),
             Map.of("offsets.topic.num.partitions", "3", "group.initial.rebalance.delay.ms", "0"));
         for (int id = 1; id <= BrokerCluster.THREE; id++) {
             processes.put(id, own(new BrokerProcess(id, three.broker(id), events)));
@@ -63,6 +68,9 @@ final class Console implements AutoCloseable {
         topics.create(new NewTopic("readings", Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2))),
             new NewTopic("greetings", 3, (short) 3));
         setTraffic("readings", "all");
+        alerts = new AlertWatch(Alerts.of(brokerJar), processes.keySet().stream()
+            .collect(Collectors.toMap(id -> "broker " + id, id -> exporter.address(three.broker(id).properties()))), events);
+        repeat(alerts::look, 2_000);
     }
 
     /** Watches a running cluster. Nothing is written to it until the user asks for that. */
@@ -87,7 +95,7 @@ final class Console implements AutoCloseable {
         var now = cluster.latest();
         return new View(now.nodes(), mapped(processes, BrokerProcess::status), controller.latest(),
             mapped(now.topics(), List::size), now.partitions(topic), trafficStatus().orElse(null), groups.latest(),
-            monitors.status(), events.latest());
+            monitors.status(), alerts == null ? null : alerts.latest(), events.latest());
     }
 
     RecordFeed feed(String topic) {

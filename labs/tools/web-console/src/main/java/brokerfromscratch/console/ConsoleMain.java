@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutionException;
  * The process of the console. {@code lab console} starts it in one of two ways; PORT is a number or {@code default}.
  *
  * <pre>
- *   PORT start FOLDER CLASS-PATH-OF-A-BROKER
+ *   PORT start FOLDER CLASS-PATH-OF-A-BROKER mini-broker.jar
  *   PORT connect BOOTSTRAP-SERVERS
  * </pre>
  */
@@ -29,7 +29,7 @@ public final class ConsoleMain {
             if (arguments[1].equals("connect")) {
                 console.connect(arguments[2]);
             } else {
-                console.start(Path.of(arguments[2]), BrokerJar.of(arguments[3]));
+                console.start(Path.of(arguments[2]), BrokerJar.of(arguments[3]), Path.of(arguments[4]));
             }
             var server = serve(console, arguments[0]);
             System.out.println("For your own clients: " + console.bootstrapServers());

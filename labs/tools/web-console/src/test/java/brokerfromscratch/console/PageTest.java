@@ -39,7 +39,8 @@ class PageTest {
     static void start() throws Exception {
         browser = new Browser();
         console = new Console();
-        console.start(folder, BrokerJar.of(Path.of(System.getProperty("mini-broker.jar"))));
+        var jar = Path.of(System.getProperty("mini-broker.jar"));
+        console.start(folder, BrokerJar.of(jar), jar);
         server = new WebServer(console, 0);
         // a few readings are enough, and drawing the growing bars would keep a processor busy
         Browser.eventually(() -> assertThat(console.view("readings").partitions()).hasSize(3).allMatch(PageTest::hasRecords));
@@ -107,6 +108,7 @@ class PageTest {
             "#partition-" + partition.index() + " .leader .name");
 
         assertThat(waited).isLessThan(Duration.ofSeconds(5));
+        Browser.eventually(() -> assertThat(browser.texts("#alerts b")).contains("BrokerDown", "UnderReplicatedPartitions"));
         browser.awaitText("#events li", "Broker " + partition.leader() + " leaves the in-sync replicas");
         open("records", "greetings");
         Browser.eventually(() -> assertThat(browser.texts("#records [data-title=Value]"))

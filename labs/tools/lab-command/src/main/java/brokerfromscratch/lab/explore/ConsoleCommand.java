@@ -57,6 +57,6 @@ public final class ConsoleCommand implements Callable<Integer> {
         var classPath = mine ? LearnerCode.classPath(repository, System.err::println) : List.of(repository.brokerJar());
         var folder = DemoFolder.fresh(repository.root().resolve("target/console"), ProcessHandle.current().pid()).resolve("data");
         System.out.println("Starting three brokers. Their data and their logs are in " + repository.show(folder) + ".");
-        return List.of("start", folder.toString(), ChildProcess.joined(classPath));
+        return List.of("start", folder.toString(), ChildProcess.joined(classPath), repository.brokerJar().toString());
     }
 }
