@@ -10,6 +10,7 @@ import minibroker.segment.*
 import minibroker.simulator.*
 import org.apache.kafka.clients.consumer.*
 import org.apache.kafka.clients.producer.*
+import static brokerfromscratch.testkit.shell.MetricCommands.*
 import static brokerfromscratch.testkit.shell.ShellCommands.*
 import static brokerfromscratch.testkit.shell.SiteCommands.*
 

@@ -3,6 +3,7 @@ package brokerfromscratch.testkit;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The brokers of one test. Clients connect to {@link #bootstrapServers}, and the test can stop, kill and restart brokers.
@@ -44,6 +45,11 @@ public interface Cluster extends AutoCloseable {
 
     /** Ends every {@link #cut}. */
     default void heal() {}
+
+    /** Returns the attributes of each metric of a broker in this JVM, by its name in JMX; none while the broker does not run. */
+    default Map<String, Map<String, Number>> metrics(int brokerId) {
+        return Map.of();
+    }
 
     /** Returns the last lines of the brokers' output, for the report of a failed test. */
     default String lastWords() {

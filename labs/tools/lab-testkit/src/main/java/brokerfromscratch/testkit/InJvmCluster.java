@@ -86,6 +86,11 @@ public final class InJvmCluster implements Cluster {
     }
 
     @Override
+    public Map<String, Map<String, Number>> metrics(int brokerId) {
+        return broker == null ? Map.of() : broker.metrics();
+    }
+
+    @Override
     public void close() {
         kill(BROKER_ID);
         folder.delete();

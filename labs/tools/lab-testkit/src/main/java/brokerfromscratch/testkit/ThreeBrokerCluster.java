@@ -141,6 +141,11 @@ public final class ThreeBrokerCluster implements Cluster {
     }
 
     @Override
+    public Map<String, Map<String, Number>> metrics(int brokerId) {
+        return brokers.get(brokerId) instanceof InThisJvm here && here.isAlive() ? here.broker.join().metrics() : Map.of();
+    }
+
+    @Override
     public String lastWords() {
         return brokers.entrySet().stream().filter(broker -> !broker.getValue().lastWords().isEmpty())
                 .map(broker -> "broker " + broker.getKey() + ":\n" + broker.getValue().lastWords())

@@ -45,6 +45,7 @@ public final class ShellCommands {
         hexdump(segment("readings"))            prints the bytes of its newest log file
         kill()   restart()                      ends the broker as SIGKILL does, and starts it again on the same data
         kill(2)   restart(2)                    the same with broker 2 of three; the others continue
+        metrics()   metrics("Produce", "Time")  returns each broker's main metrics, or those with these words in their names
         clients().producer()                    Kafka's own producer; there are also .consumer() and .admin()
         sites()   site("west")                  starts the sites east and west with MirrorMaker; chooses one for the commands
         awaitRecords("east.readings", 3)        waits until three records have arrived, and prints them
