@@ -8,7 +8,9 @@ ARG JDK_IMAGE=eclipse-temurin:25
 ARG BASE_IMAGE=debian:bookworm-slim
 
 FROM ${JDK_IMAGE} AS java
-RUN jlink --add-modules java.base,java.logging,java.management,java.security.jgss,java.security.sasl,jdk.unsupported \
+ARG FOR_BROKER=java.base,java.logging,java.management,java.security.jgss,java.security.sasl,jdk.unsupported
+ARG FOR_EXPORTER=java.instrument,jdk.httpserver,jdk.management
+RUN jlink --add-modules $FOR_BROKER,$FOR_EXPORTER \
         --no-header-files --no-man-pages --output /opt/java
 
 FROM ${BASE_IMAGE}
@@ -16,6 +18,9 @@ COPY --from=java /opt/java /opt/java
 ENV PATH=/opt/java/bin:$PATH
 WORKDIR /opt/mini-broker
 COPY target/mini-broker.jar config/jvm.options deploy/image/broker deploy/image/probe ./
+# Prometheus' exporter runs only if the command has @metrics
+COPY target/jmx_prometheus_javaagent-*.jar jmx-exporter.jar
+COPY config/jmx-exporter.yaml deploy/image/metrics ./
 # Kafka's image expects its properties file in the same place
 COPY deploy/image/server.properties /mnt/shared/config/
 

@@ -26,6 +26,10 @@ outside:
 # More lines for server.properties, for example log.retention.hours: 24
 settings: {}
 
+# Prometheus' JMX exporter at port 9404 of each pod, without a password. Pods get the annotations prometheus.io/scrape and /port.
+metrics:
+  enabled: false
+
 # Options for the JVM, for example -Xmx2g. Without -Xmx, the heap is half of the memory limit.
 javaOptions: ""
 

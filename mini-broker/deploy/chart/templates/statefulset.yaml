@@ -17,6 +17,7 @@
 {{- fail (printf "storage.more: the nodes have the volumes %v, and a StatefulSet cannot change them. First run \"kubectl delete statefulset %s --namespace %s --cascade=orphan\", which keeps all pods and their data, and upgrade again. Then delete the pods one at a time, beginning with %s-0" $before $name .Release.Namespace $name) -}}
 {{- end -}}
 {{- end -}}
+{{- $metrics := dig "metrics" "enabled" false .Values.AsMap -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -36,6 +37,10 @@ spec:
       annotations:
         # a changed configuration restarts the nodes, one by one
         checksum/config: {{ (include (print $.Template.BasePath "/configmap.yaml") . | fromYaml).data | toYaml | sha256sum }}
+        {{- if $metrics }}
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "9404"
+        {{- end }}
     spec:
       serviceAccountName: {{ $name }}
       automountServiceAccountToken: false
@@ -85,6 +90,9 @@ spec:
         - name: broker
           image: {{ .Values.image | quote }}
           imagePullPolicy: {{ .Values.imagePullPolicy }}
+          {{- if $metrics }}
+          command: [java, "@jvm.options", "@metrics", "@broker"]
+          {{- end }}
           env:
             - name: KAFKA_NODE_ID
               valueFrom:
@@ -118,6 +126,10 @@ spec:
               containerPort: 9092
             - name: quorum
               containerPort: 9093
+            {{- if $metrics }}
+            - name: metrics
+              containerPort: 9404
+            {{- end }}
             {{- if $outside }}
             - name: outside
               containerPort: 9094

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * <p>Nobody should wait for a build to read the help. So for {@code --help}, it prints the text from COMMANDS.md instead.
  */
 final class Build {
-    private static final int DOWNLOAD_MB = 40;         // measured with an empty local repository
+    private static final int DOWNLOAD_MB = 43;         // measured with an empty local repository: 40, and 2.9 for the exporter
     private static final int LABS_MB = 14;             // what the labs need besides, measured so: 13.0
     private static final int CONSOLE_MB = 8;           // the jars of the web server have 7 MB
     private static final int SHOWN_ERRORS = 12;

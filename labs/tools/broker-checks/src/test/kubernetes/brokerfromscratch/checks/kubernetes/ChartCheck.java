@@ -57,6 +57,7 @@ class ChartCheck {
         "--namespace team-a",
         "--set replicas=1",
         "--set replicas=5",
+        "--set metrics.enabled=true",
         "--set replicas=1,outside.type=NodePort",
         "--set storage.className=fast,storage.size=1Ti",
         "--set storage.more[0].name=b,storage.more[1].name=c",
