@@ -9,7 +9,8 @@ ARG BASE_IMAGE=debian:bookworm-slim
 
 FROM ${JDK_IMAGE} AS java
 ARG FOR_BROKER=java.base,java.logging,java.management,java.security.jgss,java.security.sasl,jdk.unsupported
-ARG FOR_EXPORTER=java.instrument,jdk.httpserver,jdk.management
+# java.desktop has java.beans, without which the exporter cannot read its rules
+ARG FOR_EXPORTER=java.desktop,java.instrument,jdk.httpserver,jdk.management
 RUN jlink --add-modules $FOR_BROKER,$FOR_EXPORTER \
         --no-header-files --no-man-pages --output /opt/java
 

@@ -68,7 +68,8 @@ class MetricsCheck {
         });
         var metrics = cluster.metrics(1);
         var parts = Stream.of("RequestQueue", "Local", "Remote", "ResponseSend")
-                .mapToDouble(part -> metrics.get(REQUESTS + part + "TimeMs,request=FetchConsumer").get("Mean").doubleValue()).sum();
+                .mapToDouble(part -> metrics.get(REQUESTS + part + "TimeMs,request=FetchConsumer").get("Mean").doubleValue())
+                .sum();
         assertThat(metrics.get(REQUESTS + "TotalTimeMs,request=FetchConsumer").get("Mean").doubleValue())
                 .as("the sum of the parts").isCloseTo(parts, within(0.005));
     }

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Evaluates the rules of {@code deploy/prometheus/alerts.yaml} for one cluster, so that tools can show alerts without a Prometheus.
- * It knows only the forms that the file uses, and rejects others:
+ * Evaluates the rules of {@code deploy/prometheus/alerts.yaml} for one cluster, so that tools can show alerts without a
+ * Prometheus. It knows only the forms that the file uses, and rejects others:
  *
  * <pre>
  *   metric{label="a",other=~"b|c"} &gt; 0        for each broker; also &lt;, == and !=
