@@ -39,6 +39,7 @@
     <module>24-stream-engine</module>
     <module>25-exactly-once</module>
     <module>26-kubernetes</module>
+    <module>28-operations</module>
   </modules>
 
   <dependencies>

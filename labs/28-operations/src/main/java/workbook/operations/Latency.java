@@ -1,0 +1,38 @@
+package workbook.operations;
+
+import static minibroker.runtime.TodoError.todo;
+
+import java.util.List;
+
+/** Turns measurements into figures that do not flatter the system. All times are in milliseconds. */
+public final class Latency {
+    /**
+     * The way of one record from a producer to a consumer.
+     *
+     * @param dueMs      when the sensor had the reading
+     * @param sentMs     when the program called {@code send}; later than {@code dueMs} if the call before it has blocked
+     * @param receivedMs when {@code poll} returned it; null if it never did
+     */
+    public record Trip(double dueMs, double sentMs, Double receivedMs) {}
+
+    /** The attributes {@code Count} and {@code Mean} of a broker's metric. Both cover the time since the broker's start. */
+    public record Timer(long count, double meanMs) {}
+
+    private Latency() {}
+
+    /**
+     * Returns the shortest time within which at least {@code percent} of the readings have reached the consumer, or
+     * {@code Double.POSITIVE_INFINITY} if fewer have arrived.
+     *
+     * @param trips   at least one, in any order
+     * @param percent from 1 to 100
+     */
+    public static double percentileMs(List<Trip> trips, int percent) {
+        throw todo("Lab 28, step 2: how long did each reading take, and which of them is the answer?");
+    }
+
+    /** Returns the mean of the requests between two looks at a broker that has kept running, or 0 if there were none. */
+    public static double meanMsBetween(Timer before, Timer after) {
+        throw todo("Lab 28, step 2: means cannot be subtracted; what can?");
+    }
+}
