@@ -45,6 +45,7 @@
     <module>solutions/28-operations</module>
     <module>solutions/30-next-generation-groups</module>
     <module>mini-broker</module>
+    <module>solutions/31-38-own-broker</module>
     <module>labs/tools/broker-processes</module>
     <module>labs/tools/zookeeper-server</module>
     <module>labs/tools/lab-testkit</module>
