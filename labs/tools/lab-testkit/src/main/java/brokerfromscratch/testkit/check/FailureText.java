@@ -4,6 +4,7 @@ import java.util.ConcurrentModificationException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.opentest4j.AssertionFailedError;
+import org.opentest4j.TestAbortedException;
 
 /** Describes a failed check as a map of texts: kind, message, expected, got, suspicion. */
 public final class FailureText {
@@ -12,8 +13,8 @@ public final class FailureText {
     private FailureText() {}
 
     /**
-     * Returns the texts, some of which may be missing. The kind is {@code todo}, {@code check}, {@code assertion} or
-     * {@code error}.
+     * Returns the texts, some of which may be missing. The kind is {@code todo}, {@code skipped}, {@code check},
+     * {@code assertion} or {@code error}.
      */
     public static Map<String, String> of(Throwable failure) {
         var text = new LinkedHashMap<String, String>();
@@ -21,6 +22,9 @@ public final class FailureText {
         if (todo != null) {
             text.put("kind", "todo");
             text.put("message", todo);
+        } else if (failure instanceof TestAbortedException) {
+            text.put("kind", "skipped");
+            text.put("message", failure.getMessage().replaceFirst("^Assumption failed: ", ""));
         } else if (failure instanceof CheckFailure check) {
             text.put("kind", "check");
             text.put("message", check.what());

@@ -1,0 +1,197 @@
+package brokerfromscratch.testkit.outside;
+
+import brokerfromscratch.testkit.check.CheckFailure;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Sends single requests, where a stock client would hide the cause of a failure. */
+public final class Caller {
+    /** The highest version of each request that a program must serve. The chapters have the same table. */
+    private static final Map<ApiKeys, Integer> VERSIONS = Map.ofEntries(Map.entry(ApiKeys.API_VERSIONS, 3),
+        Map.entry(ApiKeys.METADATA, 8), Map.entry(ApiKeys.CREATE_TOPICS, 4), Map.entry(ApiKeys.INIT_PRODUCER_ID, 1),
+        Map.entry(ApiKeys.PRODUCE, 8), Map.entry(ApiKeys.LIST_OFFSETS, 3), Map.entry(ApiKeys.FETCH, 11),
+        Map.entry(ApiKeys.FIND_COORDINATOR, 2), Map.entry(ApiKeys.JOIN_GROUP, 3), Map.entry(ApiKeys.SYNC_GROUP, 2),
+        Map.entry(ApiKeys.HEARTBEAT, 2), Map.entry(ApiKeys.LEAVE_GROUP, 2), Map.entry(ApiKeys.OFFSET_COMMIT, 6),
+        Map.entry(ApiKeys.OFFSET_FETCH, 5), Map.entry(ApiKeys.DESCRIBE_QUORUM, 0));
+    /** The errors after which a client asks again, or asks another node. */
+    private static final Set<Errors> NOT_HERE_OR_NOT_YET = EnumSet.of(Errors.NOT_LEADER_OR_FOLLOWER, Errors.NOT_CONTROLLER,
+        Errors.LEADER_NOT_AVAILABLE, Errors.NOT_COORDINATOR, Errors.COORDINATOR_NOT_AVAILABLE, Errors.OFFSET_NOT_AVAILABLE,
+        Errors.COORDINATOR_LOAD_IN_PROGRESS, Errors.NOT_ENOUGH_REPLICAS, Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+        Errors.REQUEST_TIMED_OUT);
+    private static final Duration BETWEEN_TRIES = Duration.ofMillis(50);
+    private static final int IN_ONE_PIECE = Integer.MAX_VALUE;
+    private static final String MUST_ANSWER = "Was the response written and flushed? Or does your code wait for something?";
+
+    private final Brokers brokers;
+    private final Wire wire;
+    private Exchange last;
+    private int refusals;
+
+    Caller(Brokers brokers) {
+        this.brokers = brokers;
+        this.wire = new Wire(brokers);
+    }
+
+    public static short version(ApiKeys api) {
+        return VERSIONS.get(api).shortValue();
+    }
+
+    private static short version(ApiMessage request) {
+        return version(ApiKeys.forId(request.apiKey()));
+    }
+
+    // ---- requests that any node may answer ----
+
+    /** Returns the answer to a request. Like a client, it tries the nodes in turn as long as they say that it should. */
+    public Exchange ask(ApiMessage request) {
+        return ask(request, version(request));
+    }
+
+    public Exchange ask(ApiMessage request, int version) {
+        return until(() -> tryNext(request, version), Caller::isFinal, "a node that carries the request out",
+            "Each node has said again and again that the client must ask later, or elsewhere.");
+    }
+
+    /** Asks again and again, until the answer is the wanted one. */
+    public Exchange askUntil(ApiMessage request, Predicate<Exchange> isWanted, String expected, String why) {
+        return until(() -> tryNext(request, version(request)), isWanted, expected, why);
+    }
+
+    private Exchange tryNext(ApiMessage request, int version) {
+        var nodes = brokers.awake();
+        var answer = finish(wire.send(nodes.get(refusals % nodes.size()), version, IN_ONE_PIECE, List.of(request)).get(0),
+            MUST_ANSWER);
+        refusals += answer.isAnswered() && isFinal(answer) ? 0 : 1;
+        return answer;
+    }
+
+    private static boolean isFinal(Exchange answer) {
+        return Collections.disjoint(answer.errors(), NOT_HERE_OR_NOT_YET);
+    }
+
+    private Exchange until(Supplier<Exchange> oneTry, Predicate<Exchange> isWanted, String expected, String why) {
+        blaming(() -> brokers.await("the answer", expected, () -> {
+            last = oneTry.get();
+            var isDone = last.isAnswered() && isWanted.test(last);
+            brokers.observeFor(isDone ? Duration.ZERO : BETWEEN_TRIES);
+            return isDone;
+        }, () -> last.api().name + ": " + last.responseInWords(), why));
+        return last;
+    }
+
+    // ---- requests to one node ----
+
+    /** Returns the answer of this node, whatever it is. */
+    public Exchange askNode(int node, ApiMessage request) {
+        return answerTo(send(node, request), MUST_ANSWER);
+    }
+
+    public Exchange askUntil(int node, ApiMessage request, Predicate<Exchange> isWanted, String expected, String why) {
+        return until(() -> finish(send(node, request), MUST_ANSWER), isWanted, expected, why);
+    }
+
+    /** Returns the answer of this node, if it comes within this time. */
+    public Optional<Exchange> tryNode(int node, ApiMessage request, Duration time) {
+        var exchange = send(node, request);
+        brokers.happensWithin(time, () -> exchange.isAnswered() || exchange.isClosed);
+        wire.hangUp(exchange);
+        last = exchange;
+        return Optional.of(exchange).filter(Exchange::isAnswered);
+    }
+
+    /** Sends a request, and does not wait for the response. */
+    public Exchange send(int node, ApiMessage request) {
+        return sendTogether(node, request).get(0);
+    }
+
+    /** Sends several requests of one kind on one connection, without waiting between them. */
+    public List<Exchange> sendTogether(int node, ApiMessage... requests) {
+        return wire.send(node, version(requests[0]), IN_ONE_PIECE, List.of(requests));
+    }
+
+    /** Sends a request in small pieces, as a network may deliver it. */
+    public Exchange sendInPieces(int node, ApiMessage request, int pieceBytes) {
+        return wire.send(node, version(request), pieceBytes, List.of(request)).get(0);
+    }
+
+    /** Waits for the response to a request that was sent. {@code why} says what a broker must do for it. */
+    public Exchange answerTo(Exchange exchange, String why) {
+        finish(exchange, why);
+        expect("the answer to " + exchange.api().name, exchange.instead, exchange.isAnswered(), "a response", why);
+        return exchange;
+    }
+
+    private Exchange finish(Exchange exchange, String why) {
+        last = exchange;
+        blaming(() -> brokers.await("the answer to " + exchange.api().name, "a response",
+            () -> exchange.isAnswered() || exchange.isClosed, () -> exchange.instead, why));
+        wire.hangUp(exchange);
+        return exchange;
+    }
+
+    // ---- what a response must say ----
+
+    /** Fails, and marks the last response as the wrong one, unless a value from it is the expected one. */
+    public void expect(String what, Object got, Object expected, String why) {
+        expect(what, got, Objects.equals(expected, got), expected, why);
+    }
+
+    /** The same for a condition, which {@code expected} describes. */
+    public void expect(String what, Object got, boolean holds, Object expected, String why) {
+        if (!holds) {
+            throw blame(new CheckFailure(what, "" + expected, "" + got, why));
+        }
+    }
+
+    /** Fails unless the request was answered with this error, which may be NONE. */
+    public Exchange expectError(String what, Exchange exchange, Errors expected, String why) {
+        last = exchange;
+        expect(what, exchange.error(), expected, why);
+        return exchange;
+    }
+
+    /** Returns the fields of the response to a request that must succeed. */
+    public <T extends ApiMessage> T succeed(ApiMessage request, Class<T> response) {
+        var answer = ask(request);
+        return expectError("the error in the response to " + answer.api().name, answer, Errors.NONE,
+            "Nothing is wrong with this request. The requests before it show what the broker should know.").response(response);
+    }
+
+    /** Fails if a request that has to wait is answered within this time. */
+    public void expectSilence(String what, Exchange exchange, Duration time, String why) {
+        last = exchange;
+        var isAnswered = brokers.happensWithin(time, exchange::isAnswered);
+        expect(what, exchange.responseInWords(), !isAnswered, "no response yet", why);
+    }
+
+    /** Fails if a request that cannot succeed is answered without an error within this time. */
+    public void expectNoSuccess(String what, Exchange exchange, Duration time, String why) {
+        last = exchange;
+        var isAnswered = brokers.happensWithin(time, exchange::isAnswered);
+        expect(what, exchange.responseInWords(), !isAnswered || exchange.error() != Errors.NONE, "no response, or an error", why);
+    }
+
+    private void blaming(Runnable wait) {
+        try {
+            wait.run();
+        } catch (CheckFailure failure) {
+            throw blame(failure);
+        }
+    }
+
+    private CheckFailure blame(CheckFailure failure) {
+        brokers.transcript().wrong(last, failure);
+        return failure;
+    }
+}

@@ -1,0 +1,76 @@
+package brokerfromscratch.testkit.outside;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * Gives each check of a class new nodes of the program that is judged. A check can ask for {@link Brokers} and for a
+ * {@link Caller} as parameters. If it fails, the last requests and the end of the program's output are printed.
+ */
+@Documented
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@ExtendWith(OnBrokers.Lifecycle.class)
+public @interface OnBrokers {
+    /** The number of nodes: 1 or 3. */
+    int value();
+
+    /** Starts the nodes before a check, and kills them after it. */
+    final class Lifecycle implements BeforeEachCallback, ParameterResolver, TestExecutionExceptionHandler, AfterEachCallback {
+        private static final Namespace OURS = Namespace.create(OnBrokers.class);
+
+        @Override
+        public void beforeEach(ExtensionContext context) {
+            var brokers = new Brokers(context.getRequiredTestClass().getAnnotation(OnBrokers.class).value());
+            context.getStore(OURS).put(Brokers.class, brokers);
+            brokers.startAll();
+        }
+
+        @Override
+        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+            return parameter.getParameter().getType() == Brokers.class || parameter.getParameter().getType() == Caller.class;
+        }
+
+        @Override
+        public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            return parameter.getParameter().getType() == Brokers.class ? brokers(context) : new Caller(brokers(context));
+        }
+
+        /** A wrong response or the end of a program is the cause of whatever a client has thrown after it. */
+        @Override
+        public void handleTestExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
+            brokers(context).watch();
+            throw thrown;
+        }
+
+        @Override
+        public void afterEach(ExtensionContext context) {
+            var brokers = brokers(context);
+            var hasFailed = true;
+            try {
+                if (context.getExecutionException().isEmpty()) {
+                    brokers.watch();
+                }
+                hasFailed = context.getExecutionException().filter(e -> !(e instanceof TestAbortedException)).isPresent();
+            } finally {
+                brokers.end(hasFailed);
+            }
+        }
+
+        private static Brokers brokers(ExtensionContext context) {
+            return context.getStore(OURS).get(Brokers.class, Brokers.class);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package brokerfromscratch.testkit.outside;
+
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Waits for a condition. On a busy computer, time counts only as much as a thread gets of a core, because all else is late, too.
+ */
+final class Patience {
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private Patience() {
+    }
+
+    /** Returns false if the condition has not become true in what would be this time on an idle computer. */
+    static boolean atMost(Duration time, BooleanSupplier condition) {
+        var counted = 0L;
+        var since = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            var passed = System.nanoTime() - since;
+            if (passed >= Math.min(PERIOD_NANOS, time.toNanos())) {
+                counted += (long) (passed * shareOfCore());
+                since = System.nanoTime();
+                if (counted >= time.toNanos() * 0.9) {
+                    return condition.getAsBoolean();
+                }
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        return true;
+    }
+
+    /** Returns false if the condition has not become true in this time by the clock. */
+    static boolean byTheClock(Duration time, BooleanSupplier condition) {
+        var deadline = System.nanoTime() + time.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - deadline > 0) {
+                return false;
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        return true;
+    }
+
+    private static double shareOfCore() {
+        var threads = ManagementFactory.getThreadMXBean();
+        var began = System.nanoTime();
+        var cpuBefore = threads.getCurrentThreadCpuTime();
+        var cpu = 0L;
+        while (cpu < SAMPLE_NANOS) {
+            cpu = threads.getCurrentThreadCpuTime() - cpuBefore;
+        }
+        return Math.min(1, (double) cpu / (System.nanoTime() - began));
+    }
+}

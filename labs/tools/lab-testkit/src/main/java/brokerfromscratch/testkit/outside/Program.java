@@ -1,0 +1,151 @@
+package brokerfromscratch.testkit.outside;
+
+import brokerfromscratch.brokers.Pause;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Assumptions;
+
+/** One node of the program that is judged. Its command line gets one more word: the file with its settings. */
+final class Program {
+    /** The words of the command, one in each line. Without it, the class {@code ownbroker.Main} on this class path is judged. */
+    static final String COMMAND = "own.command";
+    private static final long MAX_PRINTED_BYTES = 20_000_000;
+    private static final int KEPT_CHARACTERS = 8_000;
+    private static final int CONNECT_TIMEOUT_MS = 200;
+
+    private final Path settings;
+    private final int port;
+    private final StringBuffer printed = new StringBuffer();
+    private volatile long printedBytes;
+    private volatile Process process;               // null while it is meant to be down
+    private Thread reader;
+    private Pause pause;
+
+    Program(Path settings, int port) {
+        this.settings = settings;
+        this.port = port;
+    }
+
+    void launch() {
+        var command = command();
+        try {
+            var builder = new ProcessBuilder(command).redirectErrorStream(true);
+            var started = builder.directory(new File(System.getProperty("own.directory", "."))).start();
+            printedBytes = 0;
+            process = started;
+            reader = new Thread(() -> read(started), "output");
+            reader.setDaemon(true);
+            reader.start();
+        } catch (IOException e) {
+            throw new AssertionError("The command cannot be started: " + e.getMessage());
+        }
+    }
+
+    private List<String> command() {
+        if (System.getProperty(COMMAND) != null) {
+            var words = new ArrayList<>(System.getProperty(COMMAND).lines().toList());
+            words.add(settings.toString());
+            return words;
+        }
+        return Pause.allowedIn(file -> List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
+            "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
+            "-cp", System.getProperty("own.classpath", System.getProperty("java.class.path")), "ownbroker.Main",
+            file.toString())).apply(settings);
+    }
+
+    private void read(Process from) {
+        try (var output = from.getInputStream()) {
+            var buffer = new byte[KEPT_CHARACTERS];
+            for (int count = output.read(buffer); count >= 0; count = output.read(buffer)) {
+                printedBytes += count;
+                printed.append(new String(buffer, 0, count, StandardCharsets.UTF_8));
+                printed.delete(0, Math.max(0, printed.length() - KEPT_CHARACTERS));
+            }
+        } catch (IOException killed) {
+            // the rest of its output is lost with it
+        }
+    }
+
+    boolean isListening() {
+        try (var probe = new Socket()) {
+            probe.connect(new InetSocketAddress("127.0.0.1", port), CONNECT_TIMEOUT_MS);
+            return probe.getLocalPort() != port;    // a socket can get this very port, and then connects to itself
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    /** Returns the process that is meant to run, or null. Any thread may call it. */
+    Process process() {
+        return process;
+    }
+
+    boolean isAwake() {
+        return process != null && pause == null;
+    }
+
+    /** Fails if the program has ended by itself, or does not stop printing. */
+    void watch() {
+        if (process != null && !process.isAlive()) {
+            throw new AssertionError("Your program has ended with exit code %d, but a broker runs until it is stopped."
+                .formatted(process.exitValue()));
+        }
+        if (printedBytes > MAX_PRINTED_BYTES) {
+            throw new AssertionError("Your program prints without end: it was stopped after 20 MB of output.");
+        }
+    }
+
+    Duration cpuTime() {
+        return process.info().totalCpuDuration().orElse(Duration.ZERO);
+    }
+
+    /** Skips the check if this program cannot be paused here. */
+    void pause() {
+        Assumptions.assumeTrue(File.separatorChar == '/' || Pause.isPossible() && System.getProperty(COMMAND) == null,
+            "on Windows, only a Java program that this command has built can be paused");
+        Assumptions.assumeTrue(File.separatorChar != '/' || process.children().findAny().isEmpty(),
+            "the command has started another process, and only the first one can be paused. In a script, use exec");
+        try {
+            pause = Pause.of(process);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    void resume() {
+        pause.end();
+        pause = null;
+    }
+
+    /** Kills the process and all that it has started, and waits until they have ended. */
+    synchronized void kill() {
+        var running = process;
+        process = null;
+        if (running != null) {
+            var descendants = running.descendants().toList();
+            running.toHandle().destroyForcibly();           // this way, its last output can still be read
+            descendants.forEach(ProcessHandle::destroyForcibly);
+            running.onExit().join();
+            Patience.atMost(Duration.ofSeconds(2), () -> !reader.isAlive() && !(descendants.size() > 0 && isListening()));
+        }
+        if (pause != null) {
+            pause.kill();
+            pause = null;
+        }
+    }
+
+    /** Returns the end of its output. Of a stack trace, only the first lines outside of the JDK and Kafka are kept. */
+    List<String> lastLines(int most) {
+        var lines = printed.toString().lines().filter(line -> !line.isBlank())
+            .filter(line -> !line.matches("\\s+(at (java\\.base/|org\\.apache\\.).*|\\.\\.\\. \\d+ more)")).toList();
+        return lines.subList(Math.max(0, lines.size() - most), lines.size());
+    }
+}

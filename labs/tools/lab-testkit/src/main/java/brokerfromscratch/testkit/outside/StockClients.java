@@ -1,0 +1,87 @@
+package brokerfromscratch.testkit.outside;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** Unmodified clients that notice a failure within seconds, and try again soon. They are closed after the check. */
+public record StockClients(Brokers brokers) {
+    /** Returns the settings that all clients have. The name is shown in the transcript. */
+    public Map<String, Object> settings(String name) {
+        return new HashMap<>(Map.of("bootstrap.servers", brokers.bootstrapServers(), "client.id", Wiretap.CLIENT + "-" + name,
+            "request.timeout.ms", 3_000, "retry.backoff.ms", 50, "retry.backoff.max.ms", 200, "reconnect.backoff.max.ms", 200,
+            "enable.metrics.push", false, "metric.reporters", ""));
+    }
+
+    public Admin admin() {
+        var admin = Admin.create(settings("admin"));
+        brokers.atTheEnd(() -> admin.close(Duration.ZERO));
+        return admin;
+    }
+
+    public KafkaProducer<String, String> producer(Map<String, Object> more) {
+        var settings = settings("producer");
+        settings.putAll(Map.of("delivery.timeout.ms", 600_000, "max.block.ms", 600_000));       // the check ends the wait
+        settings.putAll(more);
+        var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+        brokers.atTheEnd(() -> producer.close(Duration.ZERO));
+        return producer;
+    }
+
+    /** Returns a consumer that reads from the beginning. Use it only in the thread of the check. */
+    public KafkaConsumer<String, String> consumer(String name, Map<String, Object> more) {
+        return consumer(name, more, new StringDeserializer());
+    }
+
+    /** The same for values that are not text. */
+    public <V> KafkaConsumer<String, V> consumer(String name, Map<String, Object> more, Deserializer<V> values) {
+        var settings = settings(name);
+        settings.putAll(Map.of("auto.offset.reset", "earliest", "enable.auto.commit", false, "session.timeout.ms", 4_000,
+            "heartbeat.interval.ms", 300, "max.poll.interval.ms", 20_000, "metadata.max.age.ms", 2_000));
+        settings.putAll(more);
+        var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), values);
+        brokers.atTheEnd(() -> crash(consumer));
+        return consumer;
+    }
+
+    /** Closes a consumer so that the broker sees what it would see after a crash: it does not leave its group. */
+    public static void crash(KafkaConsumer<?, ?> consumer) {
+        consumer.close(CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP)
+            .withTimeout(Duration.ZERO));
+    }
+
+    /** Returns the result of a call that blocks. It runs in another thread, so that a wrong response ends the wait. */
+    public <T> T call(String what, Callable<T> call) {
+        var result = new CompletableFuture<T>();
+        var thread = new Thread(() -> {
+            try {
+                result.complete(call.call());
+            } catch (Exception e) {
+                result.completeExceptionally(e);
+            }
+        }, "client");
+        thread.setDaemon(true);
+        thread.start();
+        brokers.await(what, "done", result::isDone, () -> "the client still waits",
+            "Below, look for a request without a response, or for one that the client repeats.");
+        try {
+            return result.join();
+        } catch (CompletionException e) {
+            throw new AssertionError(what + ": the client has failed with " + rootOf(e));
+        }
+    }
+
+    static Throwable rootOf(Throwable failure) {
+        return failure.getCause() == null ? failure : rootOf(failure.getCause());
+    }
+}

@@ -1,0 +1,124 @@
+package brokerfromscratch.testkit.outside;
+
+import brokerfromscratch.testkit.check.CheckFailure;
+import java.util.ArrayList;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.AbstractResponse;
+
+/** The last exchanges of all clients, what was done to the brokers between them, and the first wrong response. Thread-safe. */
+final class Transcript {
+    private static final int KEPT = 2_000;
+    private static final int SHOWN = 9;
+    private static final int WIDTH = 92;
+
+    /** An exchange, or else a note. */
+    private record Line(Exchange exchange, String note) {
+        List<String> inWords() {
+            if (exchange == null) {
+                return List.of("-- " + note);
+            }
+            var client = exchange.header.clientId().replaceFirst(Wiretap.CLIENT + "-", "").replaceFirst("-.*", "");
+            return List.of("%-10s > %d  %s".formatted(client, exchange.node, cut(exchange.requestInWords())),
+                "%-10s < %d  %s".formatted("", exchange.node, cut(exchange.responseInWords())));
+        }
+    }
+
+    private final Referee referee;
+    private final LinkedList<Line> lines = new LinkedList<>();
+    private Exchange blamed;
+    private CheckFailure failure;
+
+    Transcript(Referee referee) {
+        this.referee = referee;
+    }
+
+    synchronized void add(Exchange exchange) {
+        add(new Line(exchange, null));
+    }
+
+    synchronized void note(String what) {
+        add(new Line(null, what));
+    }
+
+    /** What comes after a wrong response is only its consequence. */
+    private void add(Line line) {
+        if (failure == null) {
+            lines.add(line);
+        }
+        if (lines.size() > KEPT) {
+            lines.removeFirst();
+        }
+    }
+
+    synchronized void answered(Exchange exchange, AbstractResponse response) {
+        try {
+            referee.judge(exchange, response);
+        } catch (CheckFailure wrong) {
+            wrong(exchange, wrong);
+        }
+        exchange.response = response;
+    }
+
+    /** Notes a wrong response, unless an earlier one was wrong. The exchange is null if no request belongs to it. */
+    synchronized void wrong(Exchange exchange, CheckFailure why) {
+        if (failure == null) {
+            blamed = exchange;
+            failure = why;
+        }
+    }
+
+    /** Throws what is known about the first wrong response, if there is one. */
+    synchronized void watch() {
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    synchronized Optional<Exchange> find(int correlationId) {
+        for (var older = lines.descendingIterator(); older.hasNext();) {
+            var exchange = older.next().exchange;
+            if (exchange != null && exchange.header.correlationId() == correlationId) {
+                return Optional.of(exchange);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the last exchanges, two lines for each. Of those that are equal, only the last one is shown. */
+    synchronized List<String> inWords() {
+        var shown = new ArrayList<List<String>>();
+        for (var line : lines) {
+            var words = new ArrayList<>(line.inWords());
+            var isBlamed = blamed != null && line.exchange == blamed;
+            if (isBlamed) {
+                words.set(1, "WRONG" + words.get(1).substring("WRONG".length()));
+            }
+            if (isBlamed || !isGreeting(line)) {
+                shown.removeIf(earlier -> line.exchange != null && earlier.equals(words));
+                shown.add(words);
+            }
+        }
+        var first = Math.max(0, shown.size() - SHOWN);
+        var older = shown.subList(0, first).stream().filter(words -> words.get(words.size() - 1).startsWith("WRONG"));
+        var all = new ArrayList<>(older.flatMap(List::stream).toList());
+        if (first > 0) {
+            all.add("...");
+        }
+        shown.subList(first, shown.size()).forEach(all::addAll);
+        return all;
+    }
+
+    /** Each connection of a stock client begins with it. */
+    private static boolean isGreeting(Line line) {
+        return line.exchange != null && line.exchange.api() == ApiKeys.API_VERSIONS && line.exchange.isAnswered()
+            && !line.exchange.header.clientId().equals(Wiretap.CLIENT);
+    }
+
+    private static String cut(String words) {
+        var printable = words.replaceAll("\\p{Cntrl}", "?");
+        return printable.length() <= WIDTH ? printable : printable.substring(0, WIDTH - " ...".length()) + " ...";
+    }
+}

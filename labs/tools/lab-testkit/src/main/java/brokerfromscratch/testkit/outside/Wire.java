@@ -1,0 +1,91 @@
+package brokerfromscratch.testkit.outside;
+
+import brokerfromscratch.testkit.RawConnection;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.requests.RequestHeader;
+
+/** Writes the requests of a {@link Caller}, each time on a new connection. It never reads: the transcript has the responses. */
+final class Wire {
+    /** These ids are larger than those of stock clients, and larger than any length of a frame. */
+    private static final AtomicInteger IDS = new AtomicInteger(1_000_000_000);
+    private static final Duration BETWEEN_PIECES = Duration.ofMillis(20);
+
+    private final Brokers brokers;
+    private final Map<Exchange, RawConnection> byLastRequest = new HashMap<>();
+
+    Wire(Brokers brokers) {
+        this.brokers = brokers;
+        brokers.atTheEnd(() -> List.copyOf(byLastRequest.keySet()).forEach(this::hangUp));
+    }
+
+    /** Sends requests of one kind on one connection, in pieces of at most this size. */
+    List<Exchange> send(int node, int version, int pieceBytes, List<ApiMessage> requests) {
+        var headers = requests.stream().map(request ->
+            new RequestHeader(ApiKeys.forId(request.apiKey()), (short) version, Wiretap.CLIENT, IDS.incrementAndGet())).toList();
+        var bytes = framesOf(headers, requests);
+        RawConnection connection = null;
+        try {
+            connection = RawConnection.to(brokers.port(node));
+            for (int sent = 0; sent < bytes.length; sent += pieceBytes) {
+                brokers.observeFor(sent == 0 ? Duration.ZERO : BETWEEN_PIECES);
+                connection.sendBytes(Arrays.copyOfRange(bytes, sent, (int) Math.min(bytes.length, (long) sent + pieceBytes)));
+            }
+        } catch (IOException closedByBroker) {
+            brokers.watch();
+        }
+        var exchanges = IntStream.range(0, requests.size()).mapToObj(i -> inTranscript(node, headers.get(i), requests.get(i)))
+            .toList();
+        byLastRequest.put(exchanges.get(exchanges.size() - 1), connection);
+        return exchanges;
+    }
+
+    /** Closes the connection, if this was its last request. */
+    void hangUp(Exchange exchange) {
+        var connection = byLastRequest.remove(exchange);
+        try {
+            if (connection != null) {
+                connection.close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static byte[] framesOf(List<RequestHeader> headers, List<ApiMessage> requests) {
+        var frames = new ArrayList<ByteBuffer>();
+        for (int i = 0; i < requests.size(); i++) {
+            frames.add(RawConnection.frame(headers.get(i), requests.get(i)));
+        }
+        var bytes = ByteBuffer.allocate(frames.stream().mapToInt(frame -> Integer.BYTES + frame.remaining()).sum());
+        frames.forEach(frame -> bytes.putInt(frame.remaining()).put(frame));
+        return bytes.array();
+    }
+
+    /** A request does not get into the transcript if the node has refused or closed the connection before its end. */
+    private Exchange inTranscript(int node, RequestHeader header, ApiMessage request) {
+        var transcript = brokers.transcript();
+        Patience.atMost(Duration.ofSeconds(2), () -> {
+            brokers.watch();
+            return transcript.find(header.correlationId()).isPresent();
+        });
+        return transcript.find(header.correlationId()).orElseGet(() -> {
+            var lost = new Exchange(node, header, request);
+            lost.instead = "the connection was closed before the request was complete";
+            lost.isClosed = true;
+            transcript.add(lost);
+            return lost;
+        });
+    }
+}

@@ -1,0 +1,15 @@
+/**
+ * Judges a broker from outside, for labs 31 to 38. Nothing here knows a class of the program that it judges.
+ *
+ * <pre>
+ *   StockClients, Ledger ─┐                     ┌─▶ Program 1
+ *                         ├─▶ a Link for each ──┼─▶ Program 2        Brokers starts, kills and pauses them
+ *   Caller ───────────────┘        │            └─▶ Program 3
+ *                                  ▼
+ *                    Wiretap ─▶ Transcript ─▶ Referee                finds the first wrong response
+ * </pre>
+ *
+ * The programs advertise the ports of the links, so each request and response is seen. A client that gets a wrong response often
+ * just hangs. Therefore each wait of a check ends as soon as the referee has found one, or a program has ended.
+ */
+package brokerfromscratch.testkit.outside;
