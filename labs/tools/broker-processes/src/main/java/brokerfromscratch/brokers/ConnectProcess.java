@@ -35,8 +35,14 @@ public final class ConnectProcess implements AutoCloseable {
         this.mainAndArguments = List.of(mainAndArguments);
     }
 
-    /** Starts the process, unless it is running. */
-    synchronized void launch(String classPath) throws IOException {
+    /** Returns the MirrorMaker that writes to the cluster {@code target} of these settings. */
+    public static ConnectProcess mirrorMaker(String target, Path settings, Path log) {
+        return new ConnectProcess("the MirrorMaker of " + target, log, "org.apache.kafka.connect.mirror.MirrorMaker",
+            settings.toString(), "--clusters", target);
+    }
+
+    /** Starts the process, unless it is running. {@code classPath} is from {@link ConnectJars}. */
+    public synchronized void launch(String classPath) throws IOException {
         if (closed) {
             throw new BrokerFailure(name + " was stopped while it was starting");
         }
@@ -78,12 +84,12 @@ public final class ConnectProcess implements AutoCloseable {
     }
 
     /** Asks the process to stop, and kills it if that takes too long. On Windows, only Ctrl-C can ask. */
-    synchronized void stop() {
+    public synchronized void stop() {
         if (process != null) {
             process.destroy();
             process.onExit().completeOnTimeout(process, STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
         }
-        close();
+        kill();
     }
 
     public boolean isRunning() {

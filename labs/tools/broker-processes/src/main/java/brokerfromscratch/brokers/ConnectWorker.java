@@ -93,5 +93,6 @@ public final class ConnectWorker implements AutoCloseable {
     @Override
     public void close() {
         process.stop();
+        process.close();
     }
 }

@@ -51,8 +51,7 @@ public final class Site {
             links.add(new Link(port(id, Port.LINK), port(id, Port.REMOTE), () -> Link.Tap.NONE));
             brokers.add(new Broker(folder.resolve("broker-" + id), command, settings(id)));
         }
-        this.mirrorMaker = new ConnectProcess("the MirrorMaker of " + name, folder.resolve("mirror-maker.log"),
-            "org.apache.kafka.connect.mirror.MirrorMaker", mirrorMakerSettings().toString(), "--clusters", name);
+        this.mirrorMaker = ConnectProcess.mirrorMaker(name, mirrorMakerSettings(), folder.resolve("mirror-maker.log"));
     }
 
     public String name() {
