@@ -16,6 +16,7 @@ public final class Catalogue {
             new SlowConsumer(),
             new HotKey(),
             new MissingVolume(),
+            new SlowMirror(),
             new HangingTransaction());
     }
 

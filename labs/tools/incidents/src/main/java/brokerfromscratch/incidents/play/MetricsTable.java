@@ -3,6 +3,7 @@ package brokerfromscratch.incidents.play;
 import brokerfromscratch.brokers.Samples;
 import brokerfromscratch.brokers.Samples.Sample;
 import brokerfromscratch.incidents.scene.Measurements;
+import brokerfromscratch.incidents.scene.SecondSite;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Terminal;
 import java.util.Collection;
@@ -26,6 +27,7 @@ record MetricsTable(Measurements now, Terminal terminal) {
         "kafka_server_replicamanager_underminisrpartitioncount",
         "kafka_server_replicamanager_underreplicatedpartitions",
         Measurements.LAG,
+        SecondSite.LAG,
         "kafka_consumer_time_between_poll_max",
         "kafka_producer_record_error_total",
         "kafka_producer_record_send_total");

@@ -106,7 +106,12 @@ public final class BrokerService implements Service {
 
     private void launch() throws IOException {
         broker.launch();
-        Files.writeString(folder().resolve(PROCESS_FILE), ProcessHandle.of(broker.pid()).map(BrokerService::identity).orElse(""));
+        noteProcess(folder(), broker.pid());
+    }
+
+    /** Leaves a note in the folder of a service, for {@link #killLeftOvers}. */
+    static void noteProcess(Path folder, long pid) throws IOException {
+        Files.writeString(folder.resolve(PROCESS_FILE), ProcessHandle.of(pid).map(BrokerService::identity).orElse(""));
     }
 
     @Override

@@ -28,6 +28,8 @@ public record Measurements(SortedMap<String, Samples> brokers, Samples applicati
                 brokers.put(broker.name(), broker.metrics(scene.exporter()));
             } else if (service instanceof Application application) {
                 applications.addAll(application.metrics());
+            } else if (service instanceof SecondSite site) {
+                applications.addAll(site.lag());
             }
         }
         return new Measurements(brokers, new Samples(applications));

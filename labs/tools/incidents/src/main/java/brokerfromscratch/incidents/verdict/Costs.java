@@ -18,7 +18,7 @@ final class Costs {
     private Costs(Scene scene) {
         this.scene = scene;
         this.acknowledged = scene.fleet().acknowledged();       // first, so that all of them are written before we read
-        this.stored = Stored.all(scene);
+        this.stored = Stored.all(scene.clientSettings());
     }
 
     static List<String> of(Scene scene, Verdict.Rules rules) throws InterruptedException, ExecutionException {
