@@ -147,6 +147,7 @@ final class TlsHandshake {
         if (failure instanceof SSLException && !REJECTION.matcher(message).find()) {
             return message;
         }
-        return "the peer seems to reject our certificate, which %s (%s)".formatted(keys.describe(), message);
+        var guess = failure instanceof SSLException ? "the peer seems to" : "the peer has left, after a timeout or to";
+        return "%s reject our certificate, which %s (%s)".formatted(guess, keys.describe(), message);
     }
 }
