@@ -67,6 +67,9 @@ public final class RunCommand implements Callable<Integer> {
     private MetricsOption metrics = new MetricsOption();
 
     @Mixin
+    private SecureOption secure = new SecureOption();
+
+    @Mixin
     private SiteOptions sites = new SiteOptions();
 
     @Override
@@ -81,12 +84,16 @@ public final class RunCommand implements Callable<Integer> {
         var repository = Repository.ofThisCommand();
         repository.requireBrokerJar();
         sites.check(coordination);
+        if (secure.isOn() && (sites.areTwo() || coordination.isZooKeeper())) {
+            throw new ParameterException(spec.commandLine(), "--secure is for one site, without ZooKeeper");
+        }
         for (var needed : ports()) {
             requireFreePort(needed);
         }
         var command = mine ? BrokerJar.of(LearnerCode.classPath(repository, System.err::println))
             : BrokerJar.of(repository.brokerJar());
         command = metrics.addedTo(command, repository, sites.areTwo() ? 2 * brokers : brokers);
+        command = secure.addedTo(command, repository);
         if (sites.areTwo()) {
             var run = new SitesRun(repository, directory(data != null ? data : SitesRun.usualFolder(repository)),
                 Terminal.ofThisProcess());
