@@ -70,13 +70,13 @@ public final class ReassignmentHandler {
         if (target == null) {
             return cancel(move, settings.get(TopicSettings.UNCLEAN_LEADER_ELECTION_ENABLE));
         }
+        ManualAssignment.checked(image, target, target.size());
         var factor = move.plan().target().size();
         if (!mayChangeFactor && target.size() != factor) {
             throw Errors.INVALID_REPLICATION_FACTOR.exception(
                     "The replication factor would change from " + factor + " to " + target.size() + ".");
         }
-        return move.start(ManualAssignment.checked(image, target, target.size()),
-                settings.get(TopicSettings.MIN_INSYNC_REPLICAS));
+        return move.start(target, settings.get(TopicSettings.MIN_INSYNC_REPLICAS));
     }
 
     private static List<MetadataRecord> cancel(PartitionMove move, boolean mayLoseRecords) {

@@ -34,7 +34,7 @@
 - {apis: [ALTER_PARTITION_REASSIGNMENTS], path: 'body.responses[*].partitions[*].errorMessage', kafka: '".*"', ours: '".*"|null', reason: 'Messages are in our own words; programs go by the code.'}
 - {apis: [DESCRIBE_QUORUM], path: 'body.topics[*].partitions[*].highWatermark', kafka: '\d+', ours: '\d+', reason: 'The two metadata logs have different records.'}
 - {apis: [DESCRIBE_QUORUM], path: 'body.topics[*].partitions[*].currentVoters[*].logEndOffset', kafka: '\d+', ours: '\d+', reason: 'The two metadata logs have different records.'}
-- {apis: [DESCRIBE_QUORUM], path: 'body.topics[*].partitions[*].leaderEpoch', kafka: '1', ours: '0', reason: 'A single broker of ours holds no election.'}
+- {apis: [DESCRIBE_QUORUM], path: 'body.topics[*].partitions[*].leaderEpoch', kafka: '\d+', ours: '0', reason: 'A single broker of ours holds no election.'}
 - {apis: [DESCRIBE_QUORUM], path: 'body.nodes[*].listeners[CONTROLLER]', kafka: '\{.*', ours: absent, reason: 'A single broker of ours has no listener for other voters, and names the one for clients.'}
 - {apis: [DESCRIBE_QUORUM], path: 'body.nodes[*].listeners[PLAINTEXT]', kafka: absent, ours: '\{.*', reason: 'A single broker of ours has no listener for other voters, and names the one for clients.'}
 - {apis: [LIST_CONFIG_RESOURCES], path: 'body.configResources[8*|16*|32*]', kafka: '\{.*', ours: absent, reason: 'Loggers, client metrics and groups have no settings here.'}
@@ -207,7 +207,7 @@
 - {apis: [CREATE_TOPICS], path: 'body.topics[*]', kafka: absent, ours: '.*"errorCode":44,.*', when: '"numPartitions":\d{5}', reason: 'Of two mistakes, we name first that more than 10,000 partitions are asked for, once for every topic.', rare: true}
 - {apis: [CREATE_TOPICS], path: 'body.topics[*].configs[internal.segment.bytes]', kafka: '\{.*', ours: absent, reason: 'A setting for tests: it can be set here, and is not told.', rare: true}
 - {apis: [DESCRIBE_CONFIGS], path: 'body.results[*].configs[internal.segment.bytes]', kafka: '\{.*', ours: absent, reason: 'A setting for tests: it can be set here, and is not told.', rare: true}
-- {apis: [DESCRIBE_CONFIGS], path: 'body.results[16*|32*].configs[interval.ms|match|metrics|consumer.*|share.*|streams.*]', kafka: '\{.*', ours: absent, reason: 'Loggers, client metrics and groups have no settings here.'}
+- {apis: [DESCRIBE_CONFIGS], path: 'body.results[16*|32*].configs[interval.ms|match|metrics|consumer.*|share.*|streams.*|errors.*]', kafka: '\{.*', ours: absent, reason: 'Loggers, client metrics and groups have no settings here.'}
 
 - {apis: [INCREMENTAL_ALTER_CONFIGS], path: 'body.responses[*].errorCode', kafka: '42|40', ours: '40|42', when: '"configOperation":(-1|2|3|4)', reason: 'An operation that cannot be, and a setting that does not exist: of two mistakes, each side names one.', rare: true}
 - {apis: [DESCRIBE_LOG_DIRS], path: 'body.results[*].topics[*].partitions[*].partitionSize', kafka: '\d+', ours: '\d+', reason: 'What DeleteRecords has freed is given back at once here; Kafka keeps the segment until it looks at retention the next time.', rare: true}
