@@ -43,6 +43,7 @@
     <module>solutions/26-kubernetes</module>
     <module>solutions/27-security</module>
     <module>solutions/28-operations</module>
+    <module>solutions/29-two-sites</module>
     <module>solutions/30-next-generation-groups</module>
     <module>mini-broker</module>
     <module>solutions/31-38-own-broker</module>
@@ -233,6 +234,11 @@
       <dependency>
         <groupId>brokerfromscratch</groupId>
         <artifactId>solution-28-operations</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>solution-29-two-sites</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -40,6 +40,7 @@
     <module>25-exactly-once</module>
     <module>26-kubernetes</module>
     <module>28-operations</module>
+    <module>29-two-sites</module>
   </modules>
 
   <dependencies>

@@ -99,6 +99,7 @@
                 <source>../../25-exactly-once/src/test/java</source>
                 <source>../../26-kubernetes/src/test/java</source>
                 <source>../../28-operations/src/test/java</source>
+                <source>../../29-two-sites/src/test/java</source>
               </sources>
             </configuration>
           </execution>

@@ -97,6 +97,11 @@
       <groupId>brokerfromscratch</groupId>
       <artifactId>solution-26-kubernetes</artifactId>
     </dependency>
+    <!-- for lab 29: the clients for two sites -->
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-29-two-sites</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.learner;
 
+import brokerfromscratch.brokers.ConnectJars;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.CheckEngine;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Parameters;
 public final class MomentCommand extends LearnerCommand {
     private static final int CLUSTER_SECONDS = 1_800;
     private static final String COMPLETED = "target/lab/completed";
+    private static final String WITH_MIRROR_MAKER = "WithMirrorMaker";
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
         description = "The lab (default: the current one).")
@@ -36,12 +38,18 @@ public final class MomentCommand extends LearnerCommand {
     @Option(names = "--cluster", description = "Lab 26: use the cluster that kubectl points to, in a namespace of its own.")
     private boolean cluster;
 
+    @Option(names = "--mirror-maker", description = "Lab 29: use Apache's MirrorMaker 2, which is downloaded at its first use.")
+    private boolean mirrorMaker;
+
     @Option(names = "--finished", description = "Use the finished code of the lab, not yours. Your progress does not change.")
     private boolean finished;
 
     @Override
     int at(LearnerContext context) throws IOException, InterruptedException {
         var lab = context.existingLab(typed);
+        if (mirrorMaker && !Files.exists(lab.program(WITH_MIRROR_MAKER))) {
+            throw new WrongUse("only lab 29 has a moment with --mirror-maker");
+        }
         if (finished) {
             return withFinishedCode(lab, context);
         }
@@ -52,12 +60,19 @@ public final class MomentCommand extends LearnerCommand {
         if (cluster) {
             return onCluster(lab, mine, context);
         }
+        if (mirrorMaker) {
+            return withMirrorMaker(LabProgram.withLayer(mine.writeTo(lab.home().resolve(COMPLETED)), context.repository(),
+                "moment-" + lab.lab(), lab.programs()), lab, context);
+        }
         return tell(run(lab, mine.writeTo(lab.home().resolve(COMPLETED)), context), lab, context);
     }
 
-    private int withFinishedCode(CourseLab lab, LearnerContext context) throws IOException {
+    private int withFinishedCode(CourseLab lab, LearnerContext context) throws IOException, InterruptedException {
         if (cluster) {
             throw new WrongUse("--cluster runs your manifests, and --finished does not: choose one of them");
+        }
+        if (mirrorMaker) {
+            return withMirrorMaker(LabProgram.compile(context.repository(), "moment-" + lab.lab(), lab.programs()), lab, context);
         }
         var report = run(lab, lab.solution().resolve("src/main/java"), context);
         if (report.problem() != null) {
@@ -81,6 +96,14 @@ public final class MomentCommand extends LearnerCommand {
         }
         return LabProgram.withLayer(mine.writeTo(lab.home().resolve(COMPLETED)), context.repository(), "break-" + lab.lab(),
             lab.programs()).run("kubernetes.OnCluster", CLUSTER_SECONDS);
+    }
+
+    /** The download comes first, so that its failure is a message of this command. */
+    private static int withMirrorMaker(LabProgram program, CourseLab lab, LearnerContext context)
+            throws IOException, InterruptedException {
+        ConnectJars.require();
+        return program.with("-Dlab.root=" + context.repository().root())
+            .run(lab.packageName() + "." + WITH_MIRROR_MAKER, CLUSTER_SECONDS);
     }
 
     private static Set<String> momentClasses(CourseLab lab) {

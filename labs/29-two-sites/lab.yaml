@@ -1,0 +1,93 @@
+lab: "29"
+name: two-sites
+title: Two sites
+packageName: workbook.twosites
+minutes: 120
+learn: change to another site without losing a reading, translate offsets, and count what arrives twice only once
+moment: Two ships send, and one of two sites is lost and comes back. No reading is missing, and your monitor counts each one once.
+
+steps:
+  - number: 1
+    title: Change the site, and send again
+    kind: core
+    minutes: 35
+    file: Gateway.java
+    yours: true
+    member: upload
+    hints:
+      - level: question
+        text: |
+          East has acknowledged a1, and west does not have it. What must the next upload do with a1 while east works? And after
+          a change to west? What do you have to remember about a1 to tell the two cases apart?
+      - level: idea
+        text: |
+          Remember for each reading which sites are known to have it. You learn that from a send that returns, and from has. An
+          upload asks the other site, sends what the site in use lacks, and forgets what both have. Give has and send a try
+          block each. For the change, remember when the present row of failures began.
+      - level: code
+        text: |
+          private final Map<Reading, Set<Uplink>> kept = new LinkedHashMap<>();
+
+          var missing = kept.keySet().stream().filter(reading -> !kept.get(reading).contains(current)).toList();
+          try {
+              current.send(missing);
+              // note that current has them, and that it does not fail
+          } catch (IOException e) {
+              // note the time if this is the first failure. After patienceMs, exchange current and other, and count anew
+          }
+
+  - number: 2
+    title: Translate the offsets
+    kind: core
+    minutes: 25
+    file: Failover.java
+    member: translate
+    hints:
+      - level: question
+        text: |
+          The consumer's offset is 490, and you know 350→100 and 500→200. Of which record in the copy are you sure that it has
+          read it? And under which name did it read, at east, the records that west has in its own topic readings?
+      - level: idea
+        text: |
+          translate: take the last sync that is not after the offset. If the consumer has read the record of this sync, continue
+          after it, and otherwise at it. resume: FROM.readings was called readings, and its syncs have the site FROM. readings
+          was called TO.readings, and its syncs have the site TO and must be reversed. Never seek before the beginning.
+      - level: code
+        text: |
+          var isCopy = !partition.topic().equals(Reading.TOPIC);
+          var before = new TopicPartition(isCopy ? Reading.TOPIC : Reading.copyFrom(to), partition.partition());
+          var itsSyncs = syncs.stream()
+              .filter(sync -> sync.site().equals(isCopy ? from : to) && sync.partition() == partition.partition())
+              .map(sync -> isCopy ? sync : sync.reversed()).toList();
+          // offsets.get(before) can be null
+
+  - number: 3
+    title: Count each reading once
+    kind: core
+    minutes: 30
+    file: Monitor.java
+    yours: true
+    member: add
+    hints:
+      - level: question
+        text: |
+          The numbers 1 to 6 and 8 to 200,000 have arrived. This sentence says so with four numbers. How can your fields do the
+          same, and what changes when 7 arrives?
+      - level: idea
+        text: |
+          For each container, keep ranges of numbers in a TreeMap, from the first number to the last. A new number can extend the
+          range below it, the one above it, or join both. Or keep the lowest number, the highest one, and those that are missing
+          in between.
+      - level: code
+        text: |
+          var below = ranges.floorEntry(number);                  // null if there is none
+          if (below != null && number <= below.getValue()) {
+              return false;
+          }
+          // Does below end at number - 1? Does a range begin at number + 1?
+
+          The pattern: "(.+\\.)?readings"
+
+breaks:
+  main: workbook.twosites.ItBreaks
+  mistake: null

@@ -1,0 +1,140 @@
+package workbook.twosites;
+
+import static brokerfromscratch.testkit.check.Expect.expect;
+
+import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.story.Stories;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.MockConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@Step(2)
+@DisplayName("Translate the offsets")
+class FailoverCheck {
+    private static final long LARGE = 5_000_000_000L;
+    private static final List<OffsetSync> THREE = List.of(new OffsetSync("north", 0, 200, 0),
+        new OffsetSync("north", 0, 350, 100), new OffsetSync("north", 0, 500, 200));
+    /** The monitor moves from north to south. */
+    private static final List<OffsetSync> MIXED = List.of(new OffsetSync("north", 0, 350, 100),
+        new OffsetSync("north", 1, 360, 170), new OffsetSync("south", 0, 380, 310), new OffsetSync("south", 1, LARGE, 20),
+        new OffsetSync("south", 0, 900, 700));
+    private static final Map<TopicPartition, Long> AT_NORTH = Map.of(partition("readings", 0), 400L,
+        partition("readings", 1), 365L, partition("south.readings", 0), 330L, partition("south.readings", 1), 25L);
+    private static final long END = 2 * LARGE;
+
+    private static TopicPartition partition(String topic, int number) {
+        return new TopicPartition(topic, number);
+    }
+
+    private static String translated(long offset) {
+        var result = Failover.translate(THREE, offset);
+        return result.isPresent() ? String.valueOf(result.getAsLong()) : "empty";
+    }
+
+    /** Returns the position of a consumer at south that has only this partition. Its {@code auto.offset.reset} is latest. */
+    private static long position(TopicPartition partition, long beginning, Map<TopicPartition, Long> offsets) {
+        var consumer = new MockConsumer<String, Reading>("latest");
+        consumer.assign(List.of(partition));
+        consumer.updateBeginningOffsets(Map.of(partition, beginning));
+        consumer.updateEndOffsets(Map.of(partition, END));
+        new Failover("north", "south", offsets, MIXED).resume(consumer, List.of(partition));
+        return consumer.position(partition);
+    }
+
+    @Test
+    @DisplayName("a consumer between two syncs continues after the earlier one")
+    @Must("translate")
+    void betweenSyncs() {
+        var found = translated(490);
+        expect("offset 490, with the syncs 200→0, 350→100 and 500→200", found).toBe("101", switch (found) {
+            case "240", "290" -> "You have added the distance to a sync. But 150 offsets became 100: the distance is not kept.";
+            case "200", "201" -> "The consumer has not reached this sync, so it would skip the records from 490 to 499.";
+            case "100" -> "The consumer has read the record of this sync, so it can continue after it.";
+            case "0", "1" -> "That skips nothing, but a later sync proves that the consumer has read more.";
+            default -> "Which is the last record that the consumer has read, and whose downstream offset you know?";
+        });
+    }
+
+    @Test
+    @DisplayName("a consumer after the last sync continues directly after it")
+    @Must("translate")
+    void afterLastSync() {
+        expect("offset 700, if the last sync is 500→200", translated(700)).toBe("201",
+            "Nothing is known about the records after the last sync. The mirror may not even have copied them.");
+    }
+
+    @Test
+    @DisplayName("a consumer exactly at a sync continues with the record of this sync")
+    @Must("translate")
+    void atSync() {
+        var found = translated(350);
+        expect("offset 350, with the sync 350→100", found).toBe("100", found.equals("101")
+            ? "An offset names the next record to read. The consumer has not read the one at 350 yet."
+            : "The sync names the very record that the consumer would have read next.");
+    }
+
+    @Test
+    @DisplayName("an offset before the first sync cannot be translated")
+    @Must("translate")
+    void beforeFirstSync() {
+        expect("offset 150, if the first sync is 200→0", translated(150)).toBe("empty", "No sync is at or before it.");
+        expect("whether there is a result without any sync", Failover.translate(List.of(), 150).isPresent()).toBe(false,
+            "The offset of one site means nothing at the other.");
+    }
+
+    @Test
+    @DisplayName("a consumer of the original continues in the copy")
+    @Must("copy")
+    void toCopy() {
+        var suspicion = "At north, this partition belonged to the topic readings. Take the offset from there, and only the syncs "
+            + "with the site north and the same partition.";
+        expect("the position in north.readings-0, for offset 400 and the sync 350→100",
+            position(partition("north.readings", 0), 0, AT_NORTH)).toBe(101L, suspicion);
+        expect("the position in north.readings-1, for offset 365 and the sync 360→170",
+            position(partition("north.readings", 1), 0, AT_NORTH)).toBe(171L, suspicion);
+    }
+
+    @Test
+    @DisplayName("a consumer of the copy continues in the original")
+    @Must("original")
+    void toOriginal() {
+        var suspicion = "At north, this partition belonged to south.readings. Its syncs have the site south, and your offset is "
+            + "on their downstream side.";
+        expect("the position in readings-0, for offset 330 in the copy, and the syncs 380→310 and 900→700",
+            position(partition("readings", 0), 0, AT_NORTH)).toBe(381L, suspicion);
+        expect("the position in readings-1, for offset 25 in the copy, and the sync " + LARGE + "→20",
+            position(partition("readings", 1), 0, AT_NORTH)).toBe(LARGE + 1, suspicion);
+    }
+
+    @Test
+    @DisplayName("without an offset, or without a sync that helps, a partition continues at its first record")
+    @Must("beginning")
+    void notTranslated() {
+        for (var offsets : List.of(Map.<TopicPartition, Long>of(), Map.of(partition("readings", 0), 90L))) {
+            var found = position(partition("north.readings", 0), 40, offsets);
+            expect("the position in north.readings-0, which begins at 40, for the offsets " + offsets, found).toBe(40L,
+                found == END ? "Without a seek, auto.offset.reset decides, and its default skips everything."
+                    : "The first record is not always at offset 0, and the offset of north means nothing here.");
+        }
+    }
+
+    @Test
+    @DisplayName("if the record at the translated offset is deleted, a partition continues at its first record")
+    @Must("beginning")
+    void deleted() {
+        expect("the position in north.readings-0, which begins at 130, if the translation is 101",
+            position(partition("north.readings", 0), 130, AT_NORTH)).toBe(130L,
+            "Retention has deleted offset 101. The broker rejects a fetch there, and auto.offset.reset jumps to the end.");
+    }
+
+    @Test
+    @DisplayName("after 200 random histories with markers and repeated copies, no reading is skipped")
+    @Must("beginning")
+    void randomHistories() {
+        Stories.check(200, RandomFailover.story());
+    }
+}

@@ -1,0 +1,10 @@
+seen: "the distance to the sync is the same at both sites"
+step: 2
+file: Failover.java
+replace: "(sync.upstreamOffset() < offset ? 1 : 0)"
+with: "(offset - sync.upstreamOffset())"
+caughtBy: FailoverCheck.betweenSyncs
+message: "the distance is not kept"
+breaks: "No gap. A consumer that changes the site skips no reading."
+evidence: |
+  The monitor has read a1 to a4, and continues after a5.

@@ -1,0 +1,8 @@
+seen: "the consumer always continues after the record of the sync"
+step: 2
+file: Failover.java
+replace: "(sync.upstreamOffset() < offset ? 1 : 0)"
+with: "1"
+caughtBy: FailoverCheck.atSync
+message: "An offset names the next record to read"
+breaks: "No gap. A consumer that changes the site skips no reading."

@@ -1,0 +1,8 @@
+seen: "the syncs are used in the same direction on the way from the copy to the original"
+step: 2
+file: Failover.java
+replace: "isCopy ? sync : sync.reversed()"
+with: "sync"
+caughtBy: FailoverCheck.toOriginal
+message: "your offset is on their downstream side"
+breaks: "No gap. A consumer that changes the site skips no reading."

@@ -1,0 +1,8 @@
+seen: "the syncs of all partitions are used"
+step: 2
+file: Failover.java
+replace: ".filter(sync -> sync.partition() == partition.partition())"
+with: ""
+caughtBy: FailoverCheck.randomHistories
+message: "paste them into"
+breaks: "No gap. A consumer that changes the site skips no reading."

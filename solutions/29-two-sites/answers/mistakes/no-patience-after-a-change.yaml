@@ -1,0 +1,8 @@
+seen: "the failures of the old site count for the new one"
+step: 1
+file: Gateway.java
+replace: "failingSinceMs = OptionalLong.empty();      // the new site gets the same patience"
+with: ""
+caughtBy: GatewayCheck.randomVoyages
+message: "Count anew after a success, and after a change"
+breaks: "Steady. The gateway changes the site when its patience is over, and only then."

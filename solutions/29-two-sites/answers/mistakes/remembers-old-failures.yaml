@@ -1,0 +1,8 @@
+seen: "a success does not end the row of failures"
+step: 1
+file: Gateway.java
+replace: "            failingSinceMs = OptionalLong.empty();\n        } catch"
+with: "        } catch"
+caughtBy: GatewayCheck.isPatient
+message: "A success ends the row of failures"
+breaks: "Steady. The gateway changes the site when its patience is over, and only then."

@@ -1,0 +1,10 @@
+seen: "the newest sync is used, although the consumer has not reached it"
+step: 2
+file: Failover.java
+replace: ".filter(sync -> sync.upstreamOffset() <= offset)"
+with: ""
+caughtBy: FailoverCheck.betweenSyncs
+message: "The consumer has not reached this sync"
+breaks: "No gap. A consumer that changes the site skips no reading."
+evidence: |
+  The monitor has read a1 to a4, and continues with a6.

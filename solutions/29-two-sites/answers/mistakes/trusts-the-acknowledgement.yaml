@@ -1,0 +1,8 @@
+seen: "a reading is forgotten when one site has acknowledged it"
+step: 1
+file: Gateway.java
+replace: "sites.size() == 2"
+with: "!sites.isEmpty()"
+caughtBy: GatewayCheck.keepsUntilCopied
+message: "An acknowledgement means that one site has the reading"
+breaks: "Kept. The gateway has a reading until both sites have it, and no longer."
