@@ -88,6 +88,7 @@ public final class GroupAdminHandler {
         if (group.isEmpty()) {
             return context.apiVersion() >= FIRST_VERSION_WITH_NOT_FOUND
                     ? DescribeGroupsResponse.groupError(groupId, Errors.GROUP_ID_NOT_FOUND, "Group " + groupId + " not found.")
+                            .setGroupState("Dead")
                     : new DescribedGroup().setGroupId(groupId).setGroupState("Dead");
         }
         var now = group.get().metadata();

@@ -16,8 +16,11 @@ final class Admission {
             return hasStopped ? Errors.NONE : Errors.UNRELEASED_INSTANCE_ID;
         }
         var isMember = group.members().containsKey(memberId);
+        if (!isMember && holder.isEmpty() && !heartbeat.isLeaving() && group.members().size() >= maxSize) {
+            return Errors.GROUP_MAX_SIZE_REACHED;
+        }
         if (heartbeat.isJoining()) {
-            return isMember || group.members().size() < maxSize ? Errors.NONE : Errors.GROUP_MAX_SIZE_REACHED;
+            return Errors.NONE;
         }
         if (!group.exists()) {
             return Errors.GROUP_ID_NOT_FOUND;

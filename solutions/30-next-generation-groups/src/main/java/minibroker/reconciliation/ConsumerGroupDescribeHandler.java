@@ -58,14 +58,15 @@ public record ConsumerGroupDescribeHandler(ConsumerGroupCoordinator groups) impl
         return error == Errors.NONE && groups.find(groupId).isEmpty() ? Errors.GROUP_ID_NOT_FOUND : error;
     }
 
+    /** The assignment that tools see includes the partitions that the member is still giving up. */
     private ConsumerGroupDescribeResponseData.Member describe(ConsumerGroup group, String memberId) {
         var member = group.members().get(memberId);
-        var current = group.current(memberId).assignment();
+        var current = group.current(memberId);
         return new ConsumerGroupDescribeResponseData.Member().setMemberId(memberId).setMemberType(NOT_CLASSIC)
                 .setInstanceId(member.instanceId()).setRackId(member.rackId())
                 .setClientId(member.clientId()).setClientHost(member.clientHost())
                 .setSubscribedTopicNames(List.copyOf(member.topics())).setSubscribedTopicRegex(member.regex())
-                .setMemberEpoch(current.epoch()).setAssignment(describe(current.assigned()))
+                .setMemberEpoch(current.epoch()).setAssignment(describe(current.ownedSince().keySet()))
                 .setTargetAssignment(describe(group.target(memberId).partitions()));
     }
 

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 /**
  * The {@link Assignment} of a member, with as much of its history as fencing needs.
  *
- * @param previousEpoch the member's epoch before the last change of its assignment
+ * @param previousEpoch the member's epoch before its last step
  * @param ownedSince    for each partition that it owns, the epoch in which it has received it
  * @param isWaiting     true if it has nothing to give up, but other members still own a part of its target
  */
@@ -28,7 +28,7 @@ record CurrentAssignment(Assignment assignment, int previousEpoch, Map<Partition
         var since = new TreeMap<Partition, Integer>();
         next.assigned().forEach(each -> since.put(each, assignment.assigned().contains(each) ? since(each) : next.epoch()));
         next.revoking().forEach(each -> since.put(each, since(each)));
-        return new CurrentAssignment(next, next.equals(assignment) ? previousEpoch : epoch(), since,
+        return new CurrentAssignment(next, epoch(), since,
                 next.revoking().isEmpty() && !next.assigned().containsAll(target.partitions()));
     }
 

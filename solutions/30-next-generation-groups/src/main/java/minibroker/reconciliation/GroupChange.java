@@ -59,7 +59,6 @@ final class GroupChange {
      * @param checkTopics whether topics may have changed since they were compared with this member's subscription
      * @param matching    returns the names of the topics that a regular expression selects
      */
-    // tag::heartbeat[]
     GroupChange heartbeat(Heartbeat heartbeat, boolean checkTopics, Function<String, Set<String>> matching) {
         if (heartbeat.isJoining()) {
             join(heartbeat);
@@ -77,7 +76,6 @@ final class GroupChange {
         reconcile(heartbeat.memberId(), heartbeat.reported());
         return this;
     }
-    // end::heartbeat[]
 
     private void join(Heartbeat heartbeat) {
         if (!group.exists()) {
@@ -159,10 +157,23 @@ final class GroupChange {
         }
         var target = group.target(memberId);
         var step = Reconciler.next(current.assignment(), target, reported, partition -> group.hasOtherOwner(memberId, partition));
+        if (!step.revoking().isEmpty()) {
+            step = withoutOtherTopics(step, group.members().get(memberId));
+        }
         var next = current.then(step, target);
-        if (!next.equals(current)) {
+        var isStillRevoking = !step.revoking().isEmpty() && step.equals(current.assignment());
+        if (!isStillRevoking && !next.equals(current)) {
             add(new AssignmentOf(memberId, next));
         }
+    }
+
+    /** A member that is giving up partitions gets no further step, but it must not keep topics that it has unsubscribed from. */
+    private Assignment withoutOtherTopics(Assignment assignment, Member member) {
+        var topicIds = new TreeSet<>(existing(group.topicsOf(member)).map(Topic::id).toList());
+        var assigned = new TreeSet<Partition>();
+        var revoking = new TreeSet<>(assignment.revoking());
+        assignment.assigned().forEach(each -> (topicIds.contains(each.topicId()) ? assigned : revoking).add(each));
+        return new Assignment(assignment.epoch(), assigned, revoking);
     }
 
     // ---- a member goes ----

@@ -14,7 +14,7 @@ public final class HeartbeatFencing {
     /**
      * Returns {@code NONE} or {@code FENCED_MEMBER_EPOCH}. It is not called for a member that joins or leaves.
      *
-     * @param previousEpoch the member's epoch before the last change of its assignment
+     * @param previousEpoch the member's epoch before the coordinator last moved it
      * @param epoch         the epoch in the heartbeat
      * @param reported      the partitions that the member says it owns, if the heartbeat has a report
      */
