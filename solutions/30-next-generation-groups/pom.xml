@@ -22,5 +22,10 @@
       <artifactId>simulator</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>wire-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -1,0 +1,271 @@
+package minibroker.reconciliation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import minibroker.group.GroupCoordinator;
+import minibroker.group.GroupSettings;
+import minibroker.log.DerivedStateFactory;
+import minibroker.log.LogDirectory;
+import minibroker.log.LogDirectorySettings;
+import minibroker.log.LogSettings;
+import minibroker.metadata.MetadataImage;
+import minibroker.metadata.MetadataRecord.PartitionRecord;
+import minibroker.metadata.MetadataRecord.TopicRecord;
+import minibroker.offset.CoordinatorLog;
+import minibroker.offset.OffsetAndMetadata;
+import minibroker.offset.OffsetCoordinator;
+import minibroker.offset.OffsetSettings;
+import minibroker.produce.HighWatermarkRule;
+import minibroker.produce.LeaderAppend;
+import minibroker.produce.Partitions;
+import minibroker.reconciliation.ConsumerGroupCoordinator.Below;
+import minibroker.runtime.Settings;
+import minibroker.simulator.SimNode;
+import minibroker.simulator.Simulation;
+import minibroker.wire.Access;
+import minibroker.wire.ApiHandler;
+import minibroker.wire.testkit.CapturedResponse;
+import minibroker.wire.testkit.TestApiContext;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ConsumerGroupDescribeRequest;
+import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The coordinator of groups with member epochs")
+class ConsumerGroupCoordinatorTest {
+    private static final String GROUP = "group";
+    private static final int SESSION_MS = 45_000;
+    private static final int REBALANCE_TIMEOUT_MS = 60_000;
+    private static final TopicIdPartition HOME = new TopicIdPartition(new Uuid(7, 7), 0, OffsetSettings.TOPIC);
+    private static final Uuid READINGS = new Uuid(8, 8);
+    private static final List<Integer> US = List.of(1);
+
+    private final Simulation simulation = new Simulation(1);
+    private final SimNode node = simulation.addNode("broker");
+    private final Settings settings = Settings.of(Stream.of(GroupSettings.ALL, OffsetSettings.ALL, ConsumerGroupSettings.ALL)
+            .flatMap(List::stream).toList(), Map.of("offsets.retention.minutes", "1", "group.consumer.max.size", "2",
+                    "offsets.retention.check.interval.ms", "1000"));
+    private MetadataImage image = MetadataImage.EMPTY;
+    private Access access = Access.ALLOW_ALL;
+    private Errors admitted = Errors.NONE;
+    private Errors replicated = Errors.NONE;
+    private Partitions partitions;
+    private CoordinatorLog log;
+    private OffsetCoordinator offsets;
+    private GroupCoordinator classic;
+    private ConsumerGroupCoordinator groups;
+
+    @BeforeEach
+    void boot() {
+        addTopic(HOME.topic(), HOME.topicId(), 1);
+        addTopic("readings", READINGS, 2);
+        node.boot(here -> {
+            try {
+                var logs = LogDirectory.open(here.env(), here.loop(), LogDirectorySettings.defaults(1), DerivedStateFactory.NONE);
+                partitions = new Partitions(logs, topic -> LogSettings.DEFAULT, HighWatermarkRule.ALONE);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            var clock = here.env().clock();
+            var leader = new LeaderAppend(clock, partitions, (partition, batch, origin, acks, then) -> then.accept(admitted),
+                    (partition, requiredOffset, acks, deadlineMs, then) -> then.accept(replicated));
+            log = new CoordinatorLog(OffsetSettings.TOPIC, here.loop(), () -> image, partitions, leader, 5_000);
+            offsets = new OffsetCoordinator(clock, log);
+            classic = new GroupCoordinator(here.loop(), here.env(), settings, offsets);
+            offsets.begin(classic, here.loop(), settings);
+            groups = new ConsumerGroupCoordinator(here.loop(), clock, settings, () -> image,
+                    new Below(log, offsets, classic, offsets));
+            partitions.leading(HOME, 0);
+        });
+        reload();
+    }
+
+    @Test
+    @DisplayName("writes nothing for a heartbeat that changes nothing")
+    void writesNothing() {
+        var epoch = ask(join("a")).memberEpoch();
+        admitted = Errors.NOT_ENOUGH_REPLICAS;
+
+        assertThat(error(heartbeat("a", epoch))).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    @DisplayName("does not tell a member an assignment that is written, but not committed")
+    void waitsForTheCommit() {
+        replicated = Errors.REQUEST_TIMED_OUT;
+        assertThat(error(join("a"))).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+        assertThat(error(join("a"))).as("the retry, which changes nothing").isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+
+        replicated = Errors.NONE;
+        assertThat(ask(join("a")).assignment().topicPartitions().get(0).partitions()).containsExactly(0, 1);
+    }
+
+    @Test
+    @DisplayName("has the same group after a replay, and removes a member that stays silent from then on")
+    void replays() {
+        var epoch = ask(join("a")).memberEpoch();
+        ask(join("b").setSubscribedTopicRegex("read.*"));
+        ask(heartbeat("a", epoch));
+        var before = group();
+        simulation.runFor(SESSION_MS - 1_000);
+
+        reload();
+        simulation.runFor(SESSION_MS - 1_000);
+        assertThat(group()).isEqualTo(before);
+
+        ask(heartbeat("a", epoch));
+        simulation.runFor(2_000);
+        assertThat(group().members()).containsOnlyKeys("a");
+        assertThat(group().topicsByRegex()).isEmpty();
+    }
+
+    @Test
+    @DisplayName("removes a member that sends heartbeats, but does not give up a partition in time")
+    void removesASlowMember() {
+        var slow = ask(join("a")).memberEpoch();
+        var waiting = ask(join("b")).memberEpoch();
+        for (int i = 0; i < 3; i++) {
+            assertThat(error(heartbeat("a", slow))).isEqualTo(Errors.NONE);
+            assertThat(ask(heartbeat("b", waiting)).assignment()).isNull();
+            simulation.runFor(REBALANCE_TIMEOUT_MS / 3);
+        }
+
+        assertThat(error(heartbeat("a", slow))).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+        assertThat(ask(heartbeat("b", waiting)).assignment().topicPartitions().get(0).partitions()).containsExactly(0, 1);
+    }
+
+    @Test
+    @DisplayName("tries again to remove a member, and to follow a topic, if the log rejects the records")
+    void triesAgain() {
+        var epoch = ask(join("a")).memberEpoch();
+        admitted = Errors.NOT_ENOUGH_REPLICAS;
+        image = image.with(new PartitionRecord(READINGS, 2, US, US, 1, 0, 0));
+        assertThat(error(heartbeat("a", epoch))).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+        admitted = Errors.NONE;
+        assertThat(ask(heartbeat("a", epoch)).memberEpoch()).isEqualTo(epoch + 1);
+
+        admitted = Errors.NOT_ENOUGH_REPLICAS;
+        simulation.runFor(SESSION_MS + 1_000);
+        admitted = Errors.NONE;
+        simulation.runFor(2_000);
+        assertThat(classic.hasMembers(GROUP)).isFalse();
+    }
+
+    @Test
+    @DisplayName("keeps old offsets while the group has members, and then deletes them with the group")
+    void expires() {
+        var epoch = ask(join("a")).memberEpoch();
+        var offset = new OffsetAndMetadata(5, -1, "", node.env().clock().wallMs());
+        node.loop().submit(() -> offsets.commit(GROUP, Map.of(new TopicPartition("readings", 0), offset), error -> {}));
+        for (int i = 0; i < 4; i++) {
+            simulation.runFor(SESSION_MS / 2);
+            ask(heartbeat("a", epoch));
+        }
+        assertThat(offsets.offsets(GROUP)).hasSize(1);
+
+        ask(heartbeat("a", Heartbeat.LEAVE));
+        simulation.runFor(2_000);
+        reload();
+
+        assertThat(offsets.offsets(GROUP)).isEmpty();
+        assertThat(classic.groupIds()).isEmpty();
+    }
+
+    @Test
+    @DisplayName("rejects a bad pattern, an unknown assignor and one member too many, and stores nothing of them")
+    void rejects() {
+        assertThat(error(join("a").setSubscribedTopicRegex("("))).isEqualTo(Errors.INVALID_REGULAR_EXPRESSION);
+        assertThat(error(join("a").setServerAssignor("sticky"))).isEqualTo(Errors.UNSUPPORTED_ASSIGNOR);
+        assertThat(error(heartbeat("a", 3))).isEqualTo(Errors.GROUP_ID_NOT_FOUND);
+        assertThat(classic.groupIds()).isEmpty();
+
+        ask(join("a"));
+        ask(join("b"));
+        assertThat(error(join("c"))).isEqualTo(Errors.GROUP_MAX_SIZE_REACHED);
+    }
+
+    @Test
+    @DisplayName("asks for the permissions on the group and on each topic, and a pattern skips forbidden topics")
+    void asksForPermissions() {
+        access = (who, operation, type, name) -> operation != AclOperation.READ;
+        assertThat(error(join("a"))).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);
+
+        access = (who, operation, type, name) -> List.of(GROUP, "readings").contains(name);
+        assertThat(error(join("a").setSubscribedTopicNames(List.of("missing")))).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
+        ask(join("a").setSubscribedTopicNames(null).setSubscribedTopicRegex(".*"));
+        assertThat(group().subscribedTopics()).containsExactly("readings");
+        assertThat(describeError()).isEqualTo(Errors.NONE);
+
+        access = (who, operation, type, name) -> name.equals(GROUP);
+        assertThat(describeError()).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
+        access = (who, operation, type, name) -> false;
+        assertThat(describeError()).isEqualTo(Errors.GROUP_AUTHORIZATION_FAILED);
+    }
+
+    // ---- scenario ----
+
+    private void addTopic(String name, Uuid id, int size) {
+        image = image.with(new TopicRecord(name, id));
+        IntStream.range(0, size).forEach(number -> image = image.with(new PartitionRecord(id, number, US, US, 1, 0, 0)));
+    }
+
+    private void reload() {
+        node.loop().submit(() -> {
+            log.gone(HOME);
+            log.leading(HOME, 0);
+        });
+        simulation.runFor(10);
+    }
+
+    private ConsumerGroup group() {
+        return groups.find(GROUP).orElseThrow();
+    }
+
+    private static ConsumerGroupHeartbeatRequestData heartbeat(String memberId, int epoch) {
+        return new ConsumerGroupHeartbeatRequestData().setGroupId(GROUP).setMemberId(memberId).setMemberEpoch(epoch);
+    }
+
+    private static ConsumerGroupHeartbeatRequestData join(String memberId) {
+        return heartbeat(memberId, Heartbeat.JOIN).setRebalanceTimeoutMs(REBALANCE_TIMEOUT_MS)
+                .setSubscribedTopicNames(List.of("readings")).setTopicPartitions(List.of());
+    }
+
+    private Errors error(ConsumerGroupHeartbeatRequestData request) {
+        return Errors.forCode(ask(request).errorCode());
+    }
+
+    private ConsumerGroupHeartbeatResponseData ask(ConsumerGroupHeartbeatRequestData request) {
+        return (ConsumerGroupHeartbeatResponseData) ask(new ConsumerGroupHeartbeatHandler(groups, node.env().random(), settings),
+                new ConsumerGroupHeartbeatRequest(request, (short) 1)).data();
+    }
+
+    private Errors describeError() {
+        var request = new ConsumerGroupDescribeRequestData().setGroupIds(List.of(GROUP));
+        return ask(new ConsumerGroupDescribeHandler(groups), new ConsumerGroupDescribeRequest(request, (short) 1))
+                .errorCounts().keySet().iterator().next();
+    }
+
+    private AbstractResponse ask(ApiHandler handler, AbstractRequest request) {
+        var reply = new CapturedResponse();
+        node.loop().submit(() -> handler.handle(TestApiContext.of(request.apiKey(), 1, "PLAINTEXT", access), request, reply));
+        simulation.runFor(1);
+        return reply.response();
+    }
+}
