@@ -24,6 +24,12 @@ rules:
     labels: {$4: $5, $6: $7}
     type: GAUGE
     cache: true
+  # consumer groups: the attribute is the name
+  - pattern: 'kafka\.server<type=group-coordinator-metrics(?:, (\w+)=(\w+))?><>([\w-]+)'
+    name: kafka_server_group_coordinator_metrics_$3
+    labels: {$1: $2}
+    type: GAUGE
+    cache: true
   # histograms
   - pattern: 'kafka\.([\w.]+)<type=([\w-]+), name=(\w+Ms)(?:, (\w+)=([^,>]+))?><>(\d+)thPercentile'
     name: kafka_$1_$2_$3

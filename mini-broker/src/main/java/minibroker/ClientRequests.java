@@ -16,6 +16,7 @@ import minibroker.idempotence.ProducerIds;
 import minibroker.log.LogDirectory;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.PartitionListener;
+import minibroker.metrics.Metrics;
 import minibroker.offset.CoordinatorLog;
 import minibroker.offset.OffsetCoordinator;
 import minibroker.offset.OffsetSettings;
@@ -86,6 +87,7 @@ final class ClientRequests {
     private final EventLoop loop;
     private final BrokerConfig config;
     private final Settings settings;
+    private final Metrics metrics;
     private final LogDirectory logs;
     private final ClusterMetadata metadata;
     private final Partitions partitions;
@@ -101,6 +103,7 @@ final class ClientRequests {
         this.loop = context.loop();
         this.config = context.config();
         this.settings = context.settings();
+        this.metrics = context.metrics();
         this.logs = context.logs();
         this.metadata = metadata;
         this.partitions = partitions;
@@ -200,6 +203,7 @@ final class ClientRequests {
                 new ConsumerGroupCoordinator.Below(log, pending, groups, offsets));
         metadata.addPartitionListener(log);
         metadata.addPartitionListener(offsets);
+        GroupMetrics.addTo(metrics, groups, modern);
 
         var members = new MembershipHandler(groups, settings);
         var admin = new GroupAdminHandler(groups);

@@ -33,7 +33,12 @@ public final class Metrics {
         }
 
         public void gauge(String name, Number value) {
-            values.put(name, Map.of("Value", value));
+            attribute(name, "Value", value);
+        }
+
+        /** Adds the only attribute of a name. Kafka's newer metrics have their own name there, in place of {@code Value}. */
+        public void attribute(String name, String attribute, Number value) {
+            values.put(name, Map.of(attribute, value));
         }
 
         public void meter(String name, Meter meter) {

@@ -17,6 +17,7 @@ import minibroker.offset.CoordinatorRecord.GroupState;
 import minibroker.offset.OffsetCoordinator;
 import minibroker.offset.OffsetSettings;
 import minibroker.reconciliation.CoordinatedConsumerGroup.Answer;
+import minibroker.reconciliation.GroupRecord.TargetEpoch;
 import minibroker.reconciliation.GroupRecordCodec.Stored;
 import minibroker.record.BatchHeader;
 import minibroker.record.Record;
@@ -46,6 +47,7 @@ public final class ConsumerGroupCoordinator implements CoordinatorLog.State {
     private final Supplier<MetadataImage> image;
     private final Below below;
     private final Map<String, CoordinatedConsumerGroup> groups = new TreeMap<>();
+    private long rebalances;
 
     /** Becomes the state of the log. */
     public ConsumerGroupCoordinator(EventLoop loop, Clock clock, Settings settings, Supplier<MetadataImage> image, Below below) {
@@ -65,6 +67,11 @@ public final class ConsumerGroupCoordinator implements CoordinatorLog.State {
 
     Optional<ConsumerGroup> find(String groupId) {
         return Optional.ofNullable(groups.get(groupId)).map(CoordinatedConsumerGroup::state);
+    }
+
+    /** Returns how often this broker has computed the targets of a group. */
+    public long rebalances() {
+        return rebalances;
     }
 
     MetadataImage image() {
@@ -142,7 +149,13 @@ public final class ConsumerGroupCoordinator implements CoordinatorLog.State {
 
     @Override
     public void replay(Record record) {
-        parse(record).ifPresent(stored -> change(stored.groupId(), group -> group.replay(stored.record())));
+        parse(record).ifPresent(stored -> {
+            change(stored.groupId(), group -> group.replay(stored.record()));
+            var isNew = availability(stored.groupId()) == Errors.NONE;
+            if (isNew && stored.record() instanceof TargetEpoch epoch && epoch.value() != null) {
+                rebalances++;
+            }
+        });
     }
 
     /** Returns nothing for a record that makes no sense: a tool may have written it, and the broker must start all the same. */
