@@ -42,6 +42,7 @@ class SimulatedGroupsCheck {
 
             assertThat(members).allMatch(member -> member.reading.size() == PARTITIONS / MEMBERS);
             assertThat(members.stream().flatMap(member -> member.reading.stream())).doesNotHaveDuplicates();
+            assertStableInMetrics(cluster);
             assertNoRebalanceAfterKill(cluster, members);
         });
     }
@@ -57,6 +58,12 @@ class SimulatedGroupsCheck {
         assertThat(cluster.simulation.runUntil(() -> members.stream().anyMatch(member -> member.epoch > 0), SETTLING_MS))
                 .as("a member joins while nothing fails").isTrue();
         return members;
+    }
+
+    private static void assertStableInMetrics(SimulatedCluster cluster) {
+        assertThat(cluster.nodes).as("stable groups of each broker").map(node -> node.broker().metrics()
+                .get("kafka.server:type=group-coordinator-metrics,state=Stable").get("consumer-group-count").intValue())
+                .containsExactlyInAnyOrder(0, 0, 1);
     }
 
     /** Waits for longer than a session, so that the new coordinator would remove a member that it does not hear. */
