@@ -41,6 +41,7 @@
     <module>26-kubernetes</module>
     <module>28-operations</module>
     <module>29-two-sites</module>
+    <module>30-next-generation-groups</module>
   </modules>
 
   <dependencies>

@@ -100,6 +100,7 @@
                 <source>../../26-kubernetes/src/test/java</source>
                 <source>../../28-operations/src/test/java</source>
                 <source>../../29-two-sites/src/test/java</source>
+                <source>../../30-next-generation-groups/src/test/java</source>
               </sources>
             </configuration>
           </execution>

@@ -1,0 +1,34 @@
+package minibroker.reconciliation;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+
+/** Short ways to write the values of this lab. The ids of the two topics begin with their names. */
+final class Examples {
+    static final Optional<Set<Partition>> NO_REPORT = Optional.empty();
+    static final Set<Partition> NOTHING = Set.of();
+
+    private static final Uuid READINGS = Uuid.fromString("readingsAAAAAAAAAAAAAA");
+    private static final Uuid WARNINGS = Uuid.fromString("warningsAAAAAAAAAAAAAA");
+
+    private Examples() {}
+
+    static Set<Partition> readings(int... numbers) {
+        return Partition.sorted(IntStream.of(numbers).mapToObj(number -> new Partition(READINGS, number)).toList());
+    }
+
+    static Set<Partition> warnings(int... numbers) {
+        return Partition.sorted(IntStream.of(numbers).mapToObj(number -> new Partition(WARNINGS, number)).toList());
+    }
+
+    static Set<Partition> both(Set<Partition> some, Set<Partition> others) {
+        return Partition.sorted(Stream.concat(some.stream(), others.stream()).toList());
+    }
+
+    static Optional<Set<Partition>> owns(Set<Partition> partitions) {
+        return Optional.of(partitions);
+    }
+}

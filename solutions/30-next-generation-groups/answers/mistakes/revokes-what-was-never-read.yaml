@@ -1,0 +1,8 @@
+seen: "the report is not asked before partitions are revoked"
+step: 1
+file: Reconciler.java
+replace: "if (mayOwnAny(reported, lost)) {"
+with: "if (!lost.isEmpty()) {"
+caughtBy: ReconcilerCheck.neverHad
+message: "it would never send another report"
+breaks: "Nobody waits without need. A member with nothing to give up gets each free partition of its target with its next heartbeat."
