@@ -56,7 +56,9 @@ final class Console implements AutoCloseable {
             throws IOException, ExecutionException, InterruptedException {
         var exporter = Exporter.onFreePorts(brokerJar);
         var three = BrokerCluster.ofThree(folder, 0, Pause.allowedIn(exporter.addedTo(command)),
-            Map.of("offsets.topic.num.partitions", "3", "group.initial.rebalance.delay.ms", "0"));
+            Map.of("offsets.topic.num.partitions", "3", "group.initial.rebalance.delay.ms", "0",
+                "group.consumer.session.timeout.ms", String.valueOf(Monitors.SESSION_TIMEOUT_MS),
+                "group.consumer.heartbeat.interval.ms", String.valueOf(Monitors.HEARTBEAT_INTERVAL_MS)));
         for (int id = 1; id <= BrokerCluster.THREE; id++) {
             processes.put(id, own(new BrokerProcess(id, three.broker(id), events)));
             processes.get(id).launch();
@@ -119,7 +121,8 @@ final class Console implements AutoCloseable {
             case "elect" -> elect(existingTopic(form));
             case "traffic" -> setTraffic(existingTopic(form), form.text("acks"));
             case "broker" -> process(form.number("id")).press(form.text("button"));
-            case "add-consumer" -> monitors.add(existingTopic(form));
+            case "add-consumer" -> monitors.add(existingTopic(form), false);
+            case "add-new-consumer" -> monitors.add(existingTopic(form), true);
             case "kill-consumer" -> monitors.kill(form.text("name"));
             case "stop-consumer" -> monitors.stop(form.text("name"));
             default -> throw new Refusal("There is no action '" + action + "'.");

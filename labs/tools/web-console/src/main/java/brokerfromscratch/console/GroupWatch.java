@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.MemberAssignment;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -26,7 +27,8 @@ final class GroupWatch implements AutoCloseable {
     private static final Comparator<TopicPartition> BY_NAME =
         Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
 
-    record Member(String id, String name, List<String> partitions) {}
+    /** Epoch and target are null in a classic group. */
+    record Member(String id, String name, List<String> partitions, Integer epoch, List<String> target) {}
 
     /** A partition that a group reads or has read. What it does not have is null. */
     record Position(String partition, String member, Long committed, Long lag) {}
@@ -86,12 +88,16 @@ final class GroupWatch implements AutoCloseable {
         for (var member : group.members()) {
             var partitions = member.assignment().topicPartitions();
             partitions.forEach(partition -> readers.put(partition, member.clientId()));
-            members.add(new Member(member.consumerId(), member.clientId(),
-                partitions.stream().sorted(BY_NAME).map(String::valueOf).toList()));
+            members.add(new Member(member.consumerId(), member.clientId(), names(member.assignment()),
+                member.memberEpoch().orElse(null), member.targetAssignment().map(GroupWatch::names).orElse(null)));
         }
         members.sort(Comparator.comparing(Member::id));
         return new Group(group.groupId(), group.groupState().toString(), group.coordinator().id(), members,
             readers.keySet().stream().map(each -> position(each, readers.get(each), offsets.get(each))).toList());
+    }
+
+    private static List<String> names(MemberAssignment assignment) {
+        return assignment.topicPartitions().stream().sorted(BY_NAME).map(String::valueOf).toList();
     }
 
     private Position position(TopicPartition partition, String member, OffsetAndMetadata committed) {
@@ -110,7 +116,9 @@ final class GroupWatch implements AutoCloseable {
         if (isRebalancing(after) && (before == null || !isRebalancing(before))) {
             events.add("Group " + after.name() + " rebalances.");
         }
-        after.members().stream().filter(member -> !member.partitions().isEmpty() && !old.contains(member))
+        after.members().stream().filter(member -> !member.partitions().isEmpty())
+            .filter(member -> old.stream().noneMatch(same -> same.id().equals(member.id())
+                && same.partitions().equals(member.partitions())))
             .forEach(member -> events.add(member.name() + " reads " + Events.listed(member.partitions()) + "."));
     }
 

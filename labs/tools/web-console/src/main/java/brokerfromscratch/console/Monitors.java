@@ -13,10 +13,14 @@ import org.apache.kafka.clients.consumer.CloseOptions.GroupMembershipOperation;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 
-/** The consumers that the page has added, each in a thread. Those of a topic form the group {@code console-TOPIC}. */
+/**
+ * The consumers that the page has added, each in a thread. Those of a topic form the group {@code console-TOPIC}, or
+ * {@code console-new-protocol:TOPIC}, because a group has one protocol.
+ */
 final class Monitors implements AutoCloseable {
     private static final int MOST = 12;
-    private static final int SESSION_TIMEOUT_MS = 6_000;             // the shortest that a broker accepts by default
+    static final int SESSION_TIMEOUT_MS = 6_000;                     // the shortest that a broker accepts by default
+    static final int HEARTBEAT_INTERVAL_MS = 1_000;
 
     record Status(Set<String> running, Set<String> killed) {}
 
@@ -24,6 +28,7 @@ final class Monitors implements AutoCloseable {
     private final Events events;
     private final Map<String, CompletableFuture<GroupMembershipOperation>> endings = new ConcurrentSkipListMap<>();
     private final Set<String> killed = ConcurrentHashMap.newKeySet();
+    private final Set<String> withNewProtocol = ConcurrentHashMap.newKeySet();
     private int added;
 
     Monitors(Clients clients, Events events) {
@@ -35,13 +40,18 @@ final class Monitors implements AutoCloseable {
         return new Status(Set.copyOf(endings.keySet()), Set.copyOf(killed));
     }
 
-    synchronized void add(String topic) {
+    synchronized void add(String topic, boolean newProtocol) {
         if (endings.size() >= MOST) {
             throw new Refusal("The console runs at most " + MOST + " consumers.");
         }
         var name = "monitor-" + ++added;
-        var consumer = clients.consumer(Map.of("group.id", "console-" + topic, "client.id", name,
-            "session.timeout.ms", SESSION_TIMEOUT_MS, "heartbeat.interval.ms", 1_000));
+        var consumer = clients.consumer(newProtocol
+            ? Map.of("group.id", "console-new-protocol:" + topic, "client.id", name, "group.protocol", "consumer")
+            : Map.of("group.id", "console-" + topic, "client.id", name, "session.timeout.ms", SESSION_TIMEOUT_MS,
+                "heartbeat.interval.ms", HEARTBEAT_INTERVAL_MS));
+        if (newProtocol) {
+            withNewProtocol.add(name);
+        }
         consumer.subscribe(List.of(topic));
         var ending = new CompletableFuture<GroupMembershipOperation>();
         endings.put(name, ending);
@@ -53,7 +63,8 @@ final class Monitors implements AutoCloseable {
     void kill(String name) {
         end(name, GroupMembershipOperation.REMAIN_IN_GROUP);
         killed.add(name);
-        events.click("You kill " + name + ". Its session lasts " + SESSION_TIMEOUT_MS / 1_000 + " s.");
+        events.click("You kill " + name + ". " + (withNewProtocol.contains(name)
+            ? "The broker decides how long its session lasts." : "Its session lasts " + SESSION_TIMEOUT_MS / 1_000 + " s."));
     }
 
     void stop(String name) {

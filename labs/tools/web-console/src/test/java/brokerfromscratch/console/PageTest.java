@@ -93,6 +93,20 @@ class PageTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "console.all", matches = "true", disabledReason = "runs with -Dconsole.all")
+    @DisplayName("a consumer with the new protocol shows its epoch, and is removed some time after it was killed")
+    void nextGenerationGroups() {
+        open("groups", "readings");
+
+        browser.click("[data-action=add-new-consumer]");
+        browser.awaitText(".member .epoch", "epoch 2");
+
+        browser.click("[data-action=kill-consumer]");
+        browser.awaitText(".member", "killed, still a member");
+        Browser.eventually(() -> assertThat(browser.texts(".member")).isEmpty());
+    }
+
+    @Test
     @Order(Integer.MAX_VALUE)
     @DisplayName("a killed leader is replaced within five seconds, and each acknowledged line is still there, as it was typed")
     void kill() {
