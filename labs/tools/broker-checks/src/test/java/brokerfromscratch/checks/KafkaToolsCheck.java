@@ -147,6 +147,24 @@ class KafkaToolsCheck {
     }
 
     @Test
+    @DisplayName("see the epochs and targets of a group with group.protocol=consumer, and move its offsets")
+    void nextGenerationGroups(Clients clients) throws Exception {
+        clients.createTopic("targeted", 2);
+        var member = clients.consumer(Map.of("group.id", "moderns", "client.id", "modern", "group.protocol", "consumer"));
+        member.subscribe(List.of("targeted"));
+        while (member.assignment().isEmpty()) {
+            member.poll(Duration.ofMillis(100));
+        }
+
+        assertThat(kafka("consumer-groups --list --type consumer")).contains("moderns Consumer");
+        assertThat(kafka("consumer-groups --describe --group moderns --members --verbose"))
+                .anyMatch(line -> line.matches("moderns \\S+ /127.0.0.1 modern 2 2 targeted:0,1 2 targeted:0,1"));
+        member.close();
+        assertThat(kafka("consumer-groups --reset-offsets --group moderns --topic targeted --execute --to-earliest"))
+                .contains("moderns targeted 1 0");
+    }
+
+    @Test
     @DisplayName("look up offsets, delete records, and see how much is on disk")
     void records() throws Exception {
         givenLines("counted", 1, 10);
