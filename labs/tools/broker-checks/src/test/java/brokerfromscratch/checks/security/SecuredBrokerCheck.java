@@ -258,6 +258,22 @@ public class SecuredBrokerCheck {
     }
 
     @Test
+    @DisplayName("gives a member with group.protocol=consumer its partitions only if it may read the group")
+    void nextGenerationGroups() throws Exception {
+        var topic = createTopic("alice-next-generation");
+        try (var refused = consumer(with(broker.as("nobody"), "group.protocol", "consumer"), topic);
+                var member = consumer(with(broker.as("alice"), "group.protocol", "consumer"), topic)) {
+            await().atMost(PATIENCE).pollInSameThread().untilAsserted(() ->
+                    assertThatThrownBy(() -> refused.poll(Duration.ofMillis(100)))
+                            .isInstanceOf(GroupAuthorizationException.class));
+            await().atMost(PATIENCE).pollInSameThread().until(() -> {
+                member.poll(Duration.ofMillis(100));
+                return !member.assignment().isEmpty();
+            });
+        }
+    }
+
+    @Test
     @MiniBrokerOnly(OWN_WORDS)
     @DisplayName("logs which ACL is missing, and shows no password or key in its log or in its settings")
     void noSecrets() throws Exception {
