@@ -1,0 +1,43 @@
+package ownbroker.checks;
+
+import brokerfromscratch.testkit.outside.Brokers;
+import brokerfromscratch.testkit.outside.Caller;
+import java.time.Duration;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.common.message.DescribeQuorumResponseData;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Asks the nodes who leads them. */
+public record Quorum(Brokers brokers, Caller caller) {
+    private static final Duration ONE_TRY = Duration.ofSeconds(1);
+
+    /** The leader that a node names. */
+    public record View(int leader, int term) {
+        /** The node names no leader, reports an error, or does not answer. */
+        public static final View NONE = new View(-1, -1);
+
+        @Override
+        public String toString() {
+            return equals(NONE) ? "no leader" : "leader " + leader + " in term " + term;
+        }
+    }
+
+    public View viewOf(int node) {
+        brokers.observeFor(Duration.ofMillis(30));
+        return caller.tryNode(node, Requests.describeQuorum(), ONE_TRY).filter(answer -> answer.error() == Errors.NONE).stream()
+            .flatMap(answer -> answer.response(DescribeQuorumResponseData.class).topics().stream())
+            .flatMap(topic -> topic.partitions().stream()).filter(quorum -> quorum.leaderId() >= 0)
+            .map(quorum -> new View(quorum.leaderId(), quorum.leaderEpoch())).findFirst().orElse(View.NONE);
+    }
+
+    /** Waits until all nodes that run name the same leader, which is one of them. */
+    public View awaitAgreement(String why) {
+        var views = new TreeMap<Integer, View>();
+        brokers.await("the leader that each node names in DescribeQuorum", "the same one, which runs", () -> {
+            brokers.awake().forEach(node -> views.put(node, viewOf(node)));
+            return Set.copyOf(views.values()).size() == 1 && brokers.awake().contains(views.firstEntry().getValue().leader());
+        }, () -> views, why);
+        return views.firstEntry().getValue();
+    }
+}

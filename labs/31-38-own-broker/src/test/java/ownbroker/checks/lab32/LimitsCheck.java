@@ -1,0 +1,52 @@
+package ownbroker.checks.lab32;
+
+import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.outside.Brokers;
+import brokerfromscratch.testkit.outside.Caller;
+import brokerfromscratch.testkit.outside.OnBrokers;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import ownbroker.checks.Requests;
+import ownbroker.checks.Topic;
+
+@Step(3)
+@OnBrokers(1)
+@DisplayName("A broker whose consumers have little room")
+class LimitsCheck {
+    private static final String READING = "x".repeat(1_000);
+
+    @Test
+    @DisplayName("keeps the limit of a partition and that of the response, except for the first batch")
+    void limits(Brokers brokers, Caller caller) {
+        var readings = Topic.create(brokers, caller, "readings", 2);
+        for (int batch = 0; batch < 4; batch++) {
+            readings.write(0, READING);
+            readings.write(1, READING);
+        }
+        brokers.note("each partition has four batches of 1,070 bytes");
+
+        caller.expect("the number of batches with a limit of 2,500 bytes for each of two partitions",
+            count(caller, Requests.fetch("readings", 0, 2_500, 0, 1)), 4, "Each partition has a limit: partitionMaxBytes.");
+        caller.expect("the number of batches with a limit of 2,500 bytes for the response",
+            count(caller, Requests.fetch("readings", 0, Requests.NO_LIMIT, 0, 1).setMaxBytes(2_500)), 2,
+            "All partitions together have a limit, too: maxBytes.");
+        caller.expect("the number of batches with a limit of 100 bytes for each of two partitions",
+            count(caller, Requests.fetch("readings", 0, 100, 0, 1)), 1,
+            "Only the first batch of the response may be larger than the limits, not the first one of each partition.");
+    }
+
+    @Test
+    @DisplayName("sends a large first batch also if the partitions before it have nothing")
+    void firstWithRecords(Brokers brokers, Caller caller) {
+        Topic.create(brokers, caller, "readings", 2).write(1, READING);
+
+        caller.expect("the number of batches", count(caller, Requests.fetch("readings", 0, 100, 0, 1).setMaxBytes(100)), 1,
+            "The first batch of the response can be in any of its partitions.");
+    }
+
+    private static int count(Caller caller, FetchRequestData request) {
+        return Topic.valuesIn(caller.succeed(request, FetchResponseData.class)).size();
+    }
+}

@@ -1,0 +1,79 @@
+package ownbroker.checks.lab33;
+
+import static brokerfromscratch.testkit.check.Expect.expect;
+
+import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.outside.Brokers;
+import brokerfromscratch.testkit.outside.Caller;
+import brokerfromscratch.testkit.outside.OnBrokers;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import ownbroker.checks.Topic;
+
+@Step(2)
+@OnBrokers(1)
+@DisplayName("A broker whose last write was not complete")
+class TornFileCheck {
+    private static final String LAST = "the last reading before the power fails";
+
+    /** What a power loss does to a file. */
+    private interface Damage {
+        void at(RandomAccessFile file, long position) throws IOException;
+    }
+
+    @Test
+    @DisplayName("drops the batch that is cut off, and keeps what it writes after it")
+    void cutOff(Brokers brokers, Caller caller) throws IOException {
+        survives(brokers, caller, "the file with the last batch ends in the middle of it", RandomAccessFile::setLength);
+    }
+
+    @Test
+    @DisplayName("drops the batch in which bytes are zeros")
+    void zeros(Brokers brokers, Caller caller) throws IOException {
+        survives(brokers, caller, "the file has its full length, but ten bytes of the last batch are zeros", (file, position) -> {
+            file.seek(position);
+            file.write(new byte[10]);
+        });
+    }
+
+    private static void survives(Brokers brokers, Caller caller, String inWords, Damage damage) throws IOException {
+        var readings = Topic.create(brokers, caller, "readings", 1);
+        readings.write(0, "a", "b");
+        readings.write(0, LAST + ".".repeat(500));
+        brokers.killAll();
+        damageLastBatch(brokers.data(1), damage);
+        brokers.note(inWords);
+
+        brokers.startAll();
+        caller.expect("the records after the start", readings.read(0), List.of("a", "b"),
+            "Keep all that is complete. A length or a CRC shows where that ends.");
+        caller.expect("the offset of the next batch", readings.write(0, "c"), 2L, "It takes the place of the damaged one.");
+
+        brokers.restartAll();
+        caller.expect("the records after the second start", readings.read(0), List.of("a", "b", "c"),
+            "The record c was written after the damage. If that is only skipped and not cut off, a start stops reading there.");
+    }
+
+    private static void damageLastBatch(Path folder, Damage damage) throws IOException {
+        var damaged = 0;
+        try (var all = Files.walk(folder)) {
+            for (var path : all.filter(Files::isRegularFile).toList()) {
+                var position = Files.readString(path, StandardCharsets.ISO_8859_1).lastIndexOf(LAST);
+                if (position >= 0) {
+                    try (var file = new RandomAccessFile(path.toFile(), "rw")) {
+                        damage.at(file, position);
+                    }
+                    damaged++;
+                }
+            }
+        }
+        expect("the number of files in log.dirs that contain the value of the last record", damaged).toSatisfy(damaged > 0,
+            "at least 1", "This check finds the last write by these bytes. So store a batch as it arrives, without an encoding.");
+    }
+}

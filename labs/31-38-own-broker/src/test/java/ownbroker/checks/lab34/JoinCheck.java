@@ -1,0 +1,38 @@
+package ownbroker.checks.lab34;
+
+import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.outside.Caller;
+import brokerfromscratch.testkit.outside.OnBrokers;
+import java.util.List;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import ownbroker.checks.Member;
+import ownbroker.checks.Offered;
+
+@Step(2)
+@OnBrokers(1)
+@DisplayName("A broker that a consumer joins")
+class JoinCheck {
+    @Test
+    @DisplayName("makes it the leader of its group, and gives it the assignment from its own plan")
+    void alone(Caller caller) {
+        Offered.by(caller).requires("A consumer that subscribes needs it.", ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP,
+            ApiKeys.HEARTBEAT, ApiKeys.LEAVE_GROUP);
+        var member = new Member(caller, "monitor", "first");
+
+        var joined = member.join("The first member of a group has nobody to wait for.");
+
+        caller.expect("the member id", joined.memberId(), !joined.memberId().isEmpty(), "one that the broker has chosen",
+            "A new member has no id. It uses the one from this response in all later requests.");
+        caller.expect("the leader", joined.leader(), joined.memberId(), "The only member must make the plan itself.");
+        caller.expect("the generation", joined.generationId(), joined.generationId() > 0, "1 or more", "-1 means: not a member.");
+        caller.expect("the name of the protocol", joined.protocolName(), "range",
+            "It is one of the names in the request. The leader needs it to choose its assignor.");
+        caller.expect("the members, with their subscriptions",
+            joined.members().stream().map(each -> each.memberId() + ": " + Utils.utf8(each.metadata())).toList(),
+            List.of(joined.memberId() + ": first"), "The leader gets the metadata of each member, as it was sent, also its own.");
+        member.finishSync(member.sendSync());
+    }
+}

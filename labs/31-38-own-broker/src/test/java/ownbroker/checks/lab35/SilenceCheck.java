@@ -1,0 +1,58 @@
+package ownbroker.checks.lab35;
+
+import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.outside.Brokers;
+import brokerfromscratch.testkit.outside.Caller;
+import brokerfromscratch.testkit.outside.OnBrokers;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import ownbroker.checks.Member;
+
+@Step(2)
+@OnBrokers(1)
+@DisplayName("A group with a member that has died")
+class SilenceCheck {
+    @Test
+    @DisplayName("removes it after its session timeout, and keeps the one that sends heartbeats")
+    void expires(Brokers brokers, Caller caller) {
+        var alive = new Member(caller, "monitor", "alive").withSessionTimeout(3_000).alone();
+        var dead = alive.joinedBy(new Member(caller, "monitor", "dead").withSessionTimeout(4_000));
+        brokers.note("one member has a session timeout of 3 s, and sends heartbeats; the other has 4 s, and is silent");
+
+        alive.awaitRebalance("A member that is silent for its session timeout is removed. Each heartbeat begins a new session.");
+
+        caller.expect("the number of members",
+            alive.join("The dead member was removed, so nobody is missing.").members().size(), 1,
+            "The dead member is not a part of the new generation.");
+        dead.expectHeartbeat(Errors.UNKNOWN_MEMBER_ID, "It was removed, and must join as a new member.");
+    }
+
+    @Test
+    @DisplayName("does not wait for it for ever in a rebalance, and does not remove the one that waits")
+    void duringRebalance(Brokers brokers, Caller caller) {
+        new Member(caller, "monitor", "dead").withSessionTimeout(4_000).alone();
+        var waiting = new Member(caller, "monitor", "waiting").withSessionTimeout(2_000);
+        brokers.note("the first member is silent, with a session timeout of 4 s; the second one has 2 s, and waits in JoinGroup");
+
+        var joined = waiting.join("The silent member must be removed by a timer, because no request comes meanwhile. The other "
+            + "one cannot send heartbeats while you hold its JoinGroup, so it stays.");
+
+        caller.expect("the number of members", joined.members().size(), 1,
+            "The dead member is not a part of the new generation.");
+    }
+
+    @Test
+    @DisplayName("does not wait longer than the rebalance timeout for a member that does not join again")
+    void late(Brokers brokers, Caller caller) {
+        new Member(caller, "monitor", "stuck").withRebalanceTimeout(1_500).alone();
+        var waiting = new Member(caller, "monitor", "waiting").withRebalanceTimeout(1_500);
+        brokers.note("both members have a rebalance timeout of 1.5 s, and a session timeout of two minutes");
+
+        var joined = waiting.join("A consumer whose program hangs still sends heartbeats, but never joins. After the rebalance "
+            + "timeout in its JoinGroup, go on without it.");
+
+        caller.expect("the number of members", joined.members().size(), 1,
+            "The late member is not a part of the new generation.");
+    }
+}

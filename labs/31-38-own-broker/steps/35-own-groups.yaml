@@ -1,0 +1,69 @@
+lab: "35"
+name: own-groups
+title: Consumers that share
+packageName: ownbroker
+minutes: 170
+learn: "rebalance a group, notice members that die, and run Kafka Streams"
+moment: "The word count of lab 12 runs on your broker."
+
+steps:
+  - number: 1
+    title: Rebalance
+    kind: core
+    minutes: 70
+    file: Group.java
+    hints:
+      - level: question
+        text: |
+          A new member has sent JoinGroup. You cannot call the old members, because a broker only answers. How do they find out?
+      - level: idea
+        text: |
+          A group is in one of three phases. JOINING: heartbeats get REBALANCE_IN_PROGRESS, and each JoinGroup waits until all members have sent one. SYNCING:
+          each SyncGroup waits until the leader has sent the plan. STABLE. Both waits work like that of your Fetch.
+      - level: code
+        text: |
+          join:   phase = JOINING;  member.response = null;
+                  if (no member has a response) { generation++;  give each its response;  phase = SYNCING;  notifyAll(); }
+                  while (member.response == null) wait();
+          sync:   if (member is the leader && phase == SYNCING) { store the plan;  phase = STABLE;  notifyAll(); }
+                  while (phase == SYNCING && the generation is still that of the request) wait();
+                  if (phase != STABLE) throw REBALANCE_IN_PROGRESS
+
+  - number: 2
+    title: Notice the dead
+    kind: core
+    minutes: 40
+    file: Group.java, State.java
+    hints:
+      - level: question
+        text: |
+          A member has died, and all others wait in JoinGroup. No request will come. Which thread notices?
+      - level: idea
+        text: |
+          Let a timer look at all members ten times in a second. Remove one if it has been silent for its session timeout, or if a rebalance has waited for it
+          longer than the rebalance timeout, but never one whose request you hold. Removing is the same as LeaveGroup.
+      - level: code
+        text: |
+          each request of a member, and the end of each wait:   member.heardAt = now();
+          the timer:  if (!member.isWaiting && (now() - member.heardAt > sessionTimeoutMs
+                              || phase != STABLE && now() - phaseBegan > rebalanceTimeoutMs)) leave(member);
+
+  - number: 3
+    title: Refuse the late
+    kind: core
+    minutes: 25
+    file: GroupRequests.java, Group.java
+    hints:
+      - level: question
+        text: |
+          A consumer has paused for a minute, and its partition has a new owner. Now it commits. What in its request gives it away?
+      - level: idea
+        text: |
+          Compare member id and generation before the commit goes into your file, not while you replay it. A generation of -1 is a consumer without a group
+          membership: let it commit if the group has no members.
+      - level: code
+        text: |
+          if (generation >= 0 || !members.isEmpty()) {
+              if (!members.containsKey(memberId)) throw Errors.UNKNOWN_MEMBER_ID.exception();
+              if (generation != this.generation) throw Errors.ILLEGAL_GENERATION.exception();
+          }

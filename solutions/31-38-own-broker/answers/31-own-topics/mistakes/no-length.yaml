@@ -1,0 +1,7 @@
+seen: "A response is written without its length"
+step: 1
+file: Server.java
+replace: "out.writeInt(frame.length);"
+with: ""
+caughtBy: VersionsCheck.offers
+message: "the length before it is missing"

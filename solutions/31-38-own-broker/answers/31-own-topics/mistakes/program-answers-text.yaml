@@ -1,0 +1,7 @@
+seen: "The program answers with text"
+step: 1
+file: Server.java
+replace: "out.writeInt(frame.length);"
+with: "out.writeBytes(\"Hello, client\");"
+caughtBy: VersionsCheck.offers
+message: "bytes that are not a response"
