@@ -12,13 +12,13 @@ import java.util.List;
 /** A lab that exists, and the places of its files. */
 record LabPlaces(CourseLab course, LabFile lab) {
 
-    /** Returns the labs with these numbers or names, or all if there are no names. */
+    /** Returns the labs with these numbers or names, or all if there are no names. Labs 31 to 38 are left out. */
     static List<LabPlaces> of(Repository repository, List<String> names) {
         var course = Course.of(repository);
         if (!names.isEmpty()) {
-            return names.stream().map(course::lab).map(LabPlaces::of).toList();
+            return names.stream().map(course::lab).filter(lab -> !lab.isOwnBroker()).map(LabPlaces::of).toList();
         }
-        var all = course.labs().stream().filter(CourseLab::exists).map(LabPlaces::of).toList();
+        var all = course.labs().stream().filter(lab -> lab.exists() && !lab.isOwnBroker()).map(LabPlaces::of).toList();
         if (all.isEmpty()) {
             throw new LabException("there is no lab yet: no folder in " + repository.root().resolve("labs") + " has a lab.yaml");
         }

@@ -2,6 +2,7 @@ package brokerfromscratch.lab.author;
 
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.LabReport;
@@ -47,6 +48,9 @@ public final class VerifyCommand implements AuthorTool {
     public Integer call() throws IOException, InterruptedException {
         var repository = Repository.ofThisCommand();
         var all = LabPlaces.of(repository, labs);
+        if (all.size() < labs.size()) {
+            throw new WrongUse("labs 31 to 38 have proofs of their own: lab author stages");
+        }
         if (textsOnly) {
             all.forEach(places -> verify(places, job -> null));
         } else {

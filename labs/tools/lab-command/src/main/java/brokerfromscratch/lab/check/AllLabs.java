@@ -26,14 +26,16 @@ final class AllLabs {
         this.terminal = terminal;
         this.progress = Progress.of(repository);
         this.started = Course.of(repository).labs().stream()
-            .filter(lab -> lab.exists() && (progress.lab(lab.lab()).isStarted() || progress.lab(lab.lab()).isFinished()))
+            .filter(lab -> lab.exists() && !lab.isOwnBroker())
+            .filter(lab -> progress.lab(lab.lab()).isStarted() || progress.lab(lab.lab()).isFinished())
             .toList();
     }
 
     /** Returns true if all labs are green so far, and their code works together. */
     boolean check() throws IOException, InterruptedException {
         if (started.isEmpty()) {
-            throw new LabException("you have not started a lab yet. To begin: " + OperatingSystem.labCommand() + " start 02");
+            throw new LabException("you have not started a lab yet that is a part of our broker. To begin: "
+                + OperatingSystem.labCommand() + " start 02");
         }
         var allGreen = true;
         try (var engine = CheckEngine.open(repository)) {

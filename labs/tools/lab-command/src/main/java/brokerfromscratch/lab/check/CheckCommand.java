@@ -46,6 +46,9 @@ public final class CheckCommand implements Callable<Integer> {
         description = "Repeat only this run of the checks that run with many seeds, and write its page even if it passes.")
     private Long seed;
 
+    @Option(names = "--command", paramLabel = "COMMAND", description = OutsideRun.HELP)
+    private String command;
+
     @Option(names = "--sources", paramLabel = "DIR", hidden = true, description = "Check these sources instead: for authors.")
     private Path sources;
 
@@ -64,7 +67,7 @@ public final class CheckCommand implements Callable<Integer> {
             var whole = jobFor(lab).withDebug(debug).withSeed(seed);
             ResultsFile.delete(whole.work());
             var job = narrowed(whole, Progress.of(repository).lab(lab.lab()));
-            var report = engine.check(job, listener(terminal, lab));
+            var report = engine.check(job, listener(terminal, lab, sources == null ? Progress.of(repository) : null));
             ResultsFile.write(report, job.work());
             ReportText.of(report, lab.home(), all, step != null, terminal.showsBlocks())
                 .forEach(line -> terminal.say("%s", line));
@@ -87,8 +90,23 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     private CheckJob jobFor(CourseLab lab) {
-        var job = CheckJob.of(lab);
+        if (debug && lab.isOwnBroker()) {
+            throw new WrongUse("your broker is a program of its own. To debug it, start Main in your IDE: see %s"
+                .formatted(lab.repository().show(lab.home().resolve("README.md"))));
+        }
+        var job = forLearner(lab, command).withOutside(run -> run.untilRed(!all));
         return sources == null ? job : job.withSources(sources.toAbsolutePath()).withWork(lab.home().resolve("target/lab/other"));
+    }
+
+    /** Returns the job for somebody who works on this lab now. */
+    static CheckJob forLearner(CourseLab lab, String commandOrNull) {
+        var job = CheckJob.of(lab);
+        if (commandOrNull != null && !lab.isOwnBroker()) {
+            throw new WrongUse("--command is for labs 31 to 38. The checks of lab %s call your Java classes"
+                .formatted(lab.lab()));
+        }
+        var progress = Progress.of(lab.repository()).lab(lab.lab());
+        return job.withOutside(run -> run.of(commandOrNull).fromCurrentStep(job.lab(), progress));
     }
 
     /** Alone, a step is checked with the finished code of all steps that are not green. */
@@ -106,8 +124,8 @@ public final class CheckCommand implements Callable<Integer> {
         return step == null ? report.isCoreGreen() && !report.isMomentRed() : report.problem() == null && report.isGreen(step);
     }
 
-    private static JobListener listener(Terminal terminal, CourseLab lab) {
-        return new JobListener() {
+    private static JobListener listener(Terminal terminal, CourseLab lab, Progress progress) {
+        return new StepByStep(progress, terminal) {
             @Override
             public void momentBegins(LabReport soFar) {
                 var lines = ReportText.beforeMoment(soFar, lab.home(), terminal.showsBlocks());

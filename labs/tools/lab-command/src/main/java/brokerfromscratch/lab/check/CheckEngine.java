@@ -18,6 +18,8 @@ import java.util.function.Consumer;
  */
 public final class CheckEngine implements AutoCloseable {
     private static final long LIMIT_MS = 10_000;
+    /** Checks that judge from outside wait for elections, and give up by themselves. */
+    private static final int LIMITS_FROM_OUTSIDE = 30;
 
     private final LabClassPath classPath;
     private final Path commandJar;
@@ -73,7 +75,7 @@ public final class CheckEngine implements AutoCloseable {
     }
 
     private LabReport checkAlone(CheckJob job, JobListener listener) {
-        var progress = new JobProgress(job, limitMs, listener);
+        var progress = new JobProgress(job, job.outside() == null ? limitMs : LIMITS_FROM_OUTSIDE * limitMs, listener);
         while (!progress.isOver()) {
             var running = take(job, listener);
             begin(running);

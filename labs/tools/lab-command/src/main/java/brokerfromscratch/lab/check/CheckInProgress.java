@@ -38,6 +38,7 @@ final class CheckInProgress {
     private CheckCalls calls;
     private long limitMs;
     private List<String> likelyCauses = List.of();
+    private boolean blamesBusyComputer;
     private boolean red;
     private CheckResult last;
 
@@ -74,6 +75,11 @@ final class CheckInProgress {
         this.calls = calls;
         this.learner = learner;
         this.limitMs = limitMs;
+    }
+
+    /** Checks that judge from outside need no such excuse, because they wait longer on a busy computer. */
+    void blameBusyComputer(boolean isPossible) {
+        blamesBusyComputer = isPossible;
     }
 
     /** Runs the wanted checks of a class. Returns true if one of them did not pass. */
@@ -119,7 +125,7 @@ final class CheckInProgress {
         var leak = failure == null && !checks.sharesCluster()
             ? own.threadsBefore.leftBehind(learner, mainThread.getContextClassLoader()) : Optional.<Thread>empty();
         var result = failure == null ? own.check.ended(Status.PASSED, "") : failed(own.check, failure);
-        var isLate = result.status() == Status.FAILED && result.isMoment() && own.time.isSlowedDown();
+        var isLate = blamesBusyComputer && result.status() == Status.FAILED && result.isMoment() && own.time.isSlowedDown();
         tell(own, isLate ? result.suspecting(BUSY) : result);
         leak.ifPresent(this::leaked);
     }
@@ -128,6 +134,9 @@ final class CheckInProgress {
 
     private CheckResult failed(CheckResult check, Throwable failure) {
         var text = calls.text(failure);
+        if (text.get("kind").equals("skipped")) {
+            return check.ended(Status.PASSED, CheckResult.SKIPPED + text.get("message"));
+        }
         var todo = text.get("kind").equals("todo") ? text.get("message") : todoIn(output.lines());
         if (todo != null) {
             return check.ended(Status.TODO, todo).in(learner.in(failure));

@@ -5,6 +5,7 @@ import brokerfromscratch.lab.course.LabFile;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * What is to be checked.
@@ -19,9 +20,10 @@ import java.util.Set;
  * @param moment     when the lab's moment is to run
  * @param debug      the process waits for a debugger, and nothing has a time limit
  * @param seed       the only seed for checks that run with many seeds; null for all of them
+ * @param outside    null, except in labs 31 to 38
  */
 public record CheckJob(LabFile lab, Path sources, Path finished, Path checks, Path signatures, Path work, Set<String> only,
-        Set<Integer> replaced, When moment, boolean debug, Long seed) {
+        Set<Integer> replaced, When moment, boolean debug, Long seed, OutsideRun outside) {
 
     /** When the checks of the lab's last class run. */
     public enum When { NEVER, AFTER_GREEN_CORE, ALWAYS }
@@ -29,6 +31,12 @@ public record CheckJob(LabFile lab, Path sources, Path finished, Path checks, Pa
     public CheckJob {
         only = Set.copyOf(only);
         replaced = Set.copyOf(replaced);
+    }
+
+    public CheckJob(LabFile lab, Path sources, Path finished, Path checks, Path signatures, Path work, Set<String> only,
+            Set<Integer> replaced, When moment, boolean debug, Long seed) {
+        this(lab, sources, finished, checks, lab.isOwnBroker() ? null : signatures, work, only, replaced, moment, debug, seed,
+            lab.isOwnBroker() ? OutsideRun.complete() : null);
     }
 
     /** All checks of a lab against what the learner has written. */
@@ -56,34 +64,40 @@ public record CheckJob(LabFile lab, Path sources, Path finished, Path checks, Pa
 
     /** The same checks against other sources: a finished layer with a mistake in it, another correct solution. */
     public CheckJob withSources(Path sources) {
-        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed);
+        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, outside);
     }
 
     public CheckJob withSignatures(Path signatures) {
-        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed);
+        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, outside);
     }
 
     public CheckJob withWork(Path work) {
-        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed);
+        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, outside);
     }
 
     public CheckJob withOnly(Set<String> only) {
-        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed);
+        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, outside);
     }
 
     public CheckJob withReplaced(Set<Integer> replaced) {
-        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed);
+        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, outside);
     }
 
     public CheckJob withMoment(When moment) {
-        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed);
+        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, outside);
     }
 
     public CheckJob withDebug(boolean debug) {
-        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed);
+        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, outside);
+    }
+
+    /** Changes how the checks of labs 31 to 38 run. Other labs stay as they are. */
+    public CheckJob withOutside(UnaryOperator<OutsideRun> change) {
+        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed,
+            outside == null ? null : change.apply(outside));
     }
 
     public CheckJob withSeed(Long seed) {
-        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed);
+        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, outside);
     }
 }

@@ -21,6 +21,9 @@ import java.util.stream.Collectors;
 final class CheckPlan {
     private static final Pattern METHOD = Pattern.compile("\\bvoid\\s+(\\w+)\\s*\\(");
 
+    /** Labs 31 to 38 have their checks in one folder, with a package for each lab. */
+    private static final Pattern OF_LAB = Pattern.compile(".*\\.checks\\.lab(\\d\\d)\\.\\w+");
+
     private final List<CheckClass> classes;
 
     /**
@@ -60,6 +63,17 @@ final class CheckPlan {
                     part.stream().map(CheckResult::method).filter(wanted::contains).collect(Collectors.toSet()))).toList();
         }
 
+        /** Returns each check as a class of its own, so that a run can end after any of them. */
+        private List<CheckClass> oneByOne() {
+            return checks.stream().map(check -> new CheckClass(type, methods, List.of(check),
+                wanted.contains(check.method()) ? Set.of(check.method()) : Set.of())).toList();
+        }
+
+        /** Returns where checks of an earlier lab stand: after all others, and in the order of the course. */
+        private String placeInCourse() {
+            return checks.get(0).isOfEarlierLab() ? checks.get(0).title().replaceFirst(":.*", "") : "";
+        }
+
         CheckResult check(String method) {
             return checks.stream().filter(check -> check.method().equals(method)).findFirst().orElseThrow();
         }
@@ -79,22 +93,30 @@ final class CheckPlan {
         var calls = new CheckCalls(loader);
         var classes = new ArrayList<CheckClass>();
         for (var name : classNames) {
-            if (name.endsWith("Check") && !name.contains("$")) {
-                classes.addAll(read(name, request, loader, calls).parts());
+            if (name.endsWith("Check") && !name.contains("$") && labOf(name, request).compareTo(request.lab().lab()) <= 0) {
+                var checks = read(name, request, loader, calls);
+                classes.addAll(request.outside() == null ? checks.parts() : checks.oneByOne());
             }
         }
         var steps = request.steps();
         classes.sort(Comparator.comparing(CheckClass::isMoment)
             .thenComparingInt(each -> steps.contains(each.step()) ? steps.indexOf(each.step()) : Integer.MAX_VALUE)
-            .thenComparing(CheckClass::isReview));
+            .thenComparing(CheckClass::isReview).thenComparing(CheckClass::placeInCourse));
         return new CheckPlan(classes);
+    }
+
+    private static String labOf(String className, RunnerRequest request) {
+        var ofLab = OF_LAB.matcher(className);
+        return ofLab.matches() ? ofLab.group(1) : request.lab().lab();
     }
 
     private static CheckClass read(String name, RunnerRequest request, ClassLoader loader, CheckCalls calls) {
         try {
             var type = Class.forName(name, false, loader);
             var methods = methodsInSource(Path.of(request.checks()).resolve(name.replace('.', '/') + ".java"));
-            var checks = calls.plan(type, methods).stream().map(check -> notRun(type, check)).toList();
+            var lab = labOf(name, request);
+            var checks = calls.plan(type, methods).stream().map(check -> notRun(type, check))
+                .map(check -> lab.equals(request.lab().lab()) ? check : check.fromLab(lab)).toList();
             var wanted = checks.stream().filter(check -> isWanted(check, request)).map(CheckResult::method)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
             return new CheckClass(type, checks.stream().map(CheckResult::method).toList(), checks, wanted);

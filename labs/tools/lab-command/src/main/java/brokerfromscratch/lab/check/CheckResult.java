@@ -24,6 +24,8 @@ public record CheckResult(String className, String method, String title, String 
         boolean isMoment, Status status, String message, String expected, String got, String suspicion, List<String> where,
         List<String> output, long unshown, double seconds) implements Serializable {
     static final String TOOK_TOO_LONG = "it had not finished after";
+    /** Begins the message of a check that cannot run on this system. It counts as passed, so that it blocks nobody. */
+    static final String SKIPPED = "skipped: ";
 
     /** A check that has not run yet. */
     static CheckResult planned(String className, String method, String title, String must, boolean isReview, int step,
@@ -70,6 +72,17 @@ public record CheckResult(String className, String method, String title, String 
     /** {@code Class.method}. */
     public String name() {
         return className + "." + method;
+    }
+
+    /** Returns this check of an earlier lab as a part of the moment of a later one, in labs 31 to 38. */
+    CheckResult fromLab(String earlier) {
+        return planned(className, method, "Lab %s, %s: %s".formatted(earlier, isMoment ? "the moment" : "step " + step, title),
+            must, false, 0, true);
+    }
+
+    /** True for a result of {@link #fromLab}. */
+    boolean isOfEarlierLab() {
+        return isMoment && title.matches("Lab \\d\\d, .*");
     }
 
     public boolean passed() {

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.check;
 
+import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.check.CheckJob.When;
 import brokerfromscratch.lab.check.Problem.Kind;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.JavaFileObject;
 
@@ -66,6 +68,10 @@ final class CheckSession {
         }
         System.setProperty("lab.output", request.work());           // a check may keep something for the reader
         System.setProperty("lab.check", OperatingSystem.labCommand() + " check " + request.lab().lab());
+        if (request.outside() != null) {
+            request.outside().announce(ChildProcess.joined(
+                Stream.concat(Stream.of(classes.program()), classPath.forOwnBroker().stream()).toList()));
+        }
         if (request.seed() == null) {
             System.clearProperty("seed");
         } else {
@@ -78,8 +84,19 @@ final class CheckSession {
     }
 
     private Optional<Problem> compileAll(RunnerRequest request, LearnerClasses classes, Path checkClasses) {
-        var problem = compileSources(request, classes);
+        var problem = request.outside() == null ? compileSources(request, classes) : compileProgram(request, classes);
         return problem.isPresent() ? problem : compileChecks(request, classes, checkClasses);
+    }
+
+    /** The checks of labs 31 to 38 know no class of the learner, so these are not in the folders that they load. */
+    private Optional<Problem> compileProgram(RunnerRequest request, LearnerClasses classes) {
+        declared = Set.of();
+        unrepeatable = List.of();
+        compilation.compile(List.of(), List.of(), classes.folder());
+        var sources = request.outside().command().isEmpty() ? List.of(Path.of(request.sources())) : List.<Path>of();
+        var errors = compilation.compile(sources, classPath.forOwnBroker(), classes.program());
+        classes.separate(List.of());
+        return problem(Kind.DOES_NOT_COMPILE, errors, request);
     }
 
     private Optional<Problem> compileSources(RunnerRequest request, LearnerClasses classes) {
@@ -146,6 +163,9 @@ final class CheckSession {
                 ? !Collections.disjoint(red, request.core()) : checkClass.isReview() && red.contains(checkClass.step());
             if (!mustWait && isRed(checkClass, request, loaders, red) && !checkClass.isReview()) {
                 red.add(checkClass.step());
+                if (request.outside() != null && request.outside().untilRed()) {
+                    break;
+                }
             }
         }
         send.accept(new RunnerMessage.Over(true));
@@ -164,6 +184,7 @@ final class CheckSession {
         without.remove(checkClass.step());
         var loader = loaders.without(without);
         inProgress.prepare(new CheckCalls(loader), loaders.learner(), request.limitMs(), likelyCauses(request.lab(), checkClass));
+        inProgress.blameBusyComputer(request.outside() == null);
         return inProgress.run(checkClass.in(loader), loader);
     }
 

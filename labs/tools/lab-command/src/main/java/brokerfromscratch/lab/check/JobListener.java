@@ -4,6 +4,9 @@ package brokerfromscratch.lab.check;
 public interface JobListener {
     default void ended(CheckResult check) {}
 
+    /** In labs 31 to 38, where each step takes seconds. */
+    default void stepIsGreen(int step, LabReport soFar) {}
+
     /** All other checks have ended. The moment takes some seconds. */
     default void momentBegins(LabReport soFar) {}
 

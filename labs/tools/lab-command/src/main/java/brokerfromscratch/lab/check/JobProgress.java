@@ -57,7 +57,7 @@ final class JobProgress {
             .map(CheckResult::step).collect(Collectors.toSet());
         return new RunnerRequest(job.lab(), isPlanned ? null : job.sources().toString(), job.finished().toString(),
             job.checks().toString(), text(job.signatures()), job.work().toAbsolutePath().toString(), job.only(), job.moment(),
-            replaced(), over, red, job.debug() ? 0 : limitMs, job.seed());
+            replaced(), over, red, job.debug() ? 0 : limitMs, job.seed(), job.outside());
     }
 
     private Set<Integer> replaced() {
@@ -116,6 +116,9 @@ final class JobProgress {
         // The next checks often reach the same endless loop, and take ten seconds each.
         isOver |= check.tookTooLong() && !check.isReview();
         listener.ended(check);
+        if (job.outside() != null && !check.isMoment() && report().isGreen(check.step())) {
+            listener.stepIsGreen(check.step(), report());
+        }
     }
 
     /** The process has ended without a message. Between two checks, another one can continue. */

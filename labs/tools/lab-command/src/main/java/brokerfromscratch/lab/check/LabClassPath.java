@@ -106,6 +106,12 @@ record LabClassPath(List<Path> thirdParty, List<Path> ours) {
         return upTo;
     }
 
+    /** Returns what a learner's own broker may use: kafka-clients, with its codecs and a logger. */
+    List<Path> forOwnBroker() {
+        return thirdParty.stream()
+            .filter(jar -> jar.getFileName().toString().matches("(kafka-clients|slf4j|zstd|lz4|snappy)-.*")).toList();
+    }
+
     /** Returns the jar that contains the whole finished broker. It is built together with the one on the class path. */
     Optional<Path> brokerJar() {
         return ours.stream().filter(jar -> jar.getFileName().toString().startsWith("mini-broker-"))

@@ -22,6 +22,11 @@ record LearnerClasses(Path work, LabFile lab) {
         return work.resolve("classes");
     }
 
+    /** The output folder for a whole program, in labs 31 to 38. */
+    Path program() {
+        return work.resolve("program");
+    }
+
     private Path folderOf(int step) {
         return work.resolve("classes-of-step-" + step);
     }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -50,7 +51,8 @@ public final class ReportText {
             text.details(all);
             text.storyOfMoment();
             text.steps(part);
-            if (!part) {
+            text.skipped();
+            if (!part && !report.lab().isOwnBroker()) {
                 text.notRun();
             }
             text.next();
@@ -117,7 +119,7 @@ public final class ReportText {
     /** Shows what the moment has printed. */
     private void storyOfMoment() {
         for (var check : report.ofMoment()) {
-            if (check.passed() && !check.output().isEmpty()) {
+            if (check.passed() && !check.output().isEmpty() && !check.isOfEarlierLab()) {
                 lines.add(heading("The moment  " + check.title()));
                 check.output().stream().limit(PRINTED_LINES).forEach(line -> lines.add("  " + clipped(line)));
                 lines.add("");
@@ -137,8 +139,8 @@ public final class ReportText {
     }
 
     private void inFull(CheckResult check) {
-        lines.add(heading((check.isMoment() ? "The moment  " : check.isReview() ? "Code review of step " + check.step() + "  "
-            : "Step " + check.step() + "  ") + check.title()));
+        lines.add(heading((check.isOfEarlierLab() ? "" : check.isMoment() ? "The moment  "
+            : check.isReview() ? "Code review of step " + check.step() + "  " : "Step " + check.step() + "  ") + check.title()));
         if (check.status() == Status.TODO) {
             lines.add("  not written yet: " + check.message());
         } else {
@@ -193,6 +195,10 @@ public final class ReportText {
     }
 
     private void printed(CheckResult check) {
+        if (lab.isOwnBroker()) {                            // the check has printed the last requests, and they are its story
+            check.output().forEach(line -> lines.add("  " + clipped(line)));
+            return;
+        }
         var shown = Math.min(check.output().size(), PRINTED_LINES);
         labelled("printed    ", String.join("\n", check.output().subList(0, shown)));
         var unshown = check.unshown() + check.output().stream().skip(shown).mapToLong(line -> line.length() + 1).sum();
@@ -220,18 +226,28 @@ public final class ReportText {
     private void steps(boolean part) {
         for (var step : lab.steps()) {
             var checks = report.ofStep(step.number());
-            if (checks.stream().anyMatch(check -> check.status() != Status.NOT_RUN)) {
+            if (checks.stream().anyMatch(check -> check.status() != Status.NOT_RUN) || lab.isOwnBroker() && !part) {
                 var stretch = step.kind() == LabFile.Kind.stretch ? " (stretch)" : "";
                 lines.add(line("Step " + step.number(), checks, step.title() + stretch + remarks(step.number())));
             }
         }
         if (!report.ofMoment().isEmpty() && !(part && !isMomentRun())) {
-            lines.add(line("Moment", report.ofMoment(), report.isMomentGreen() || isMomentRun() ? report.ofMoment().get(0).title()
-                : lab.steps().stream().anyMatch(step -> report.isGreen(step.number()))
+            var byLab = report.ofMoment().stream().collect(Collectors.partitioningBy(CheckResult::isOfEarlierLab));
+            lines.add(line("Moment", byLab.get(false),
+                report.isMomentGreen() || isMomentRun() ? report.ofMoment().get(0).title()
+                : !lab.isOwnBroker() && lab.steps().stream().anyMatch(step -> report.isGreen(step.number()))
                     ? "You can run it now: `%s moment %s`. `check` runs it when all core steps are green.".formatted(
                         OperatingSystem.labCommand(), lab.lab())
                     : "runs when all core steps are green"));
+            if (!byLab.get(true).isEmpty()) {
+                lines.add(line("Before", byLab.get(true), "the checks of the earlier evenings, after the moment"));
+            }
         }
+    }
+
+    private void skipped() {
+        report.checks().stream().filter(check -> check.message().startsWith(CheckResult.SKIPPED))
+            .forEach(check -> wrapped("", "\"%s\" was %s.".formatted(check.title(), check.message())));
     }
 
     private String remarks(int step) {

@@ -18,10 +18,11 @@ import java.util.stream.Stream;
  * @param red        the steps of those among them that are requirements and did not pass
  * @param limitMs    for a check; 0 for none
  * @param seed       the only seed to run; null for all
+ * @param outside    null, except in labs 31 to 38
  */
 record RunnerRequest(LabFile lab, String sources, String finished, String checks, String signatures, String work,
         Set<String> only, CheckJob.When moment, Set<Integer> replaced, Set<String> over, Set<Integer> red, long limitMs,
-        Long seed)
+        Long seed, OutsideRun outside)
         implements Serializable {
 
     /** The numbers of the core steps. */
@@ -31,7 +32,8 @@ record RunnerRequest(LabFile lab, String sources, String finished, String checks
 
     /** The numbers of all steps, in the order in which they are checked. */
     List<Integer> steps() {
-        return Stream.concat(numbers(LabFile.Kind.core), numbers(LabFile.Kind.stretch)).toList();
+        var steps = Stream.concat(numbers(LabFile.Kind.core), numbers(LabFile.Kind.stretch));
+        return (outside == null ? steps : Stream.concat(Stream.of(outside.firstStep()), steps).distinct()).toList();
     }
 
     private Stream<Integer> numbers(LabFile.Kind kind) {

@@ -22,7 +22,7 @@ record Snapshot(Map<Path, Stamp> files) {
                 Files.walkFileTree(folder, new SimpleFileVisitor<>() {
                     @Override
                     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                        if (MarkedLayer.isSource(file)) {
+                        if (MarkedLayer.isSource(file) || file.equals(folder)) {
                             files.put(file, new Stamp(attributes.size(), attributes.lastModifiedTime().toMillis()));
                         }
                         return FileVisitResult.CONTINUE;

@@ -1,7 +1,10 @@
 package brokerfromscratch.lab.check;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Runs the checks whenever a file of the lab changes. If a file changes while they run, they are cancelled and start again.
@@ -12,7 +15,9 @@ final class Watch {
     private static final long SETTLE_MS = 20;
 
     private final CheckEngine engine;
-    private final CheckJob job;
+    private final Supplier<CheckJob> jobs;
+    private final JobListener steps;
+    private CheckJob job;
     private final Consumer<Result> told;
     private Snapshot seen;
 
@@ -25,14 +30,25 @@ final class Watch {
     record Result(LabReport report, double seconds, boolean isComplete) {}
 
     Watch(CheckEngine engine, CheckJob job, Consumer<Result> told) {
+        this(engine, () -> job, new JobListener() {}, told);
+    }
+
+    /**
+     * @param jobs  is asked before each run
+     * @param steps hears of each check that ends, and of each step that is green
+     */
+    Watch(CheckEngine engine, Supplier<CheckJob> jobs, JobListener steps, Consumer<Result> told) {
         this.engine = engine;
-        this.job = job;
+        this.jobs = jobs;
+        this.job = jobs.get();
+        this.steps = steps;
         this.told = told;
     }
 
     /** Runs the checks: the first time now, later after a change. Tells nothing if another change cancels them. */
     void next() throws InterruptedException {
         var changed = seen == null ? begin() : awaitChange();
+        job = jobs.get();
         ResultsFile.delete(job.work());
         var report = check(changed);
         engine.keepWarmSpare(job);
@@ -50,6 +66,16 @@ final class Watch {
         var observer = abandonOnChange();
         try {
             return engine.check(job, new JobListener() {
+                @Override
+                public void ended(CheckResult check) {
+                    steps.ended(check);
+                }
+
+                @Override
+                public void stepIsGreen(int step, LabReport soFar) {
+                    steps.stepIsGreen(step, soFar);
+                }
+
                 @Override
                 public void momentBegins(LabReport soFar) {
                     told.accept(new Result(soFar, secondsSince(changed), false));
@@ -106,6 +132,7 @@ final class Watch {
     }
 
     private Snapshot look() {
-        return Snapshot.of(List.of(job.sources(), job.checks()));
+        var ofCommand = job.outside() == null ? List.<Path>of() : job.outside().files();
+        return Snapshot.of(Stream.concat(Stream.of(job.sources(), job.checks()), ofCommand.stream()).toList());
     }
 }

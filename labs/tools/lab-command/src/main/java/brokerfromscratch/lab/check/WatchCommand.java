@@ -12,6 +12,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "watch", description = {
@@ -22,6 +23,9 @@ public final class WatchCommand implements Callable<Integer> {
         description = "The lab (default: the current one).")
     private String typed;
 
+    @Option(names = "--command", paramLabel = "COMMAND", description = OutsideRun.HELP + " The files that it names are watched.")
+    private String command;
+
     @Override
     public Integer call() throws InterruptedException {
         var repository = Repository.ofThisCommand();
@@ -30,8 +34,8 @@ public final class WatchCommand implements Callable<Integer> {
             Runtime.getRuntime().addShutdownHook(new Thread(engine::abandon, "ending"));
             engine.keepSpare();
             var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository));
-            var job = CheckJob.of(lab);
-            var watch = new Watch(engine, job, result -> show(result, lab, repository, terminal));
+            var watch = new Watch(engine, () -> CheckCommand.forLearner(lab, command),
+                new StepByStep(Progress.of(repository), terminal), result -> show(result, lab, repository, terminal));
             terminal.say("Checking %s whenever you save. In a second terminal: %s hint %s. Ctrl-C stops this.", lab.folder(),
                 OperatingSystem.labCommand(), lab.lab());
             while (true) {

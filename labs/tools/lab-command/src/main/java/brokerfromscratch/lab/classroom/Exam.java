@@ -2,10 +2,13 @@ package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.check.Status;
+import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.learner.StarterFiles;
 import brokerfromscratch.lab.marks.LessonRegion;
 import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.marks.OwnBrokerSource;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +28,10 @@ record Exam(CourseLab lab, MarkedLayer layer, Map<String, String> extra, List<Ou
 
     /** Fails if the extra checks do not pass with the finished code, because then they would be unfair to everybody. */
     static Exam of(CourseLab lab, Map<String, String> extra, Examiner examiner) throws IOException {
-        var layer = MarkedLayer.read(lab);
+        var layer = lab.isOwnBroker() ? new MarkedLayer(List.of()) : MarkedLayer.read(lab);
         var steps = lab.file().steps().stream().map(LabFile.Step::number).collect(Collectors.toSet());
-        var outcome = examiner.rehearsal(lab, layer.starters(steps), extra);
+        var outcome = examiner.rehearsal(lab, lab.isOwnBroker() ? OwnBrokerSource.after(lab).files() : layer.starters(steps),
+            extra);
         Optional.ofNullable(outcome.problem()).or(() -> failureIn(outcome, check -> check.status() == Status.FAILED))
             .ifPresent(why -> {
                 throw new LabException("the checks of lab %s fail with the finished code. %s".formatted(lab.folder(), why));
@@ -37,7 +41,7 @@ record Exam(CourseLab lab, MarkedLayer layer, Map<String, String> extra, List<Ou
 
     /** A file that is missing is replaced by its starter, never by the finished one. */
     Grade grade(Submission submission) throws IOException {
-        var sources = new TreeMap<>(layer.starters());
+        var sources = new TreeMap<>(StarterFiles.of(lab).texts());
         sources.putAll(submission.written());
         var outcome = examiner.outcome(lab, sources, extra);
         var core = steps().filter(step -> lab.file().step(step).kind() == LabFile.Kind.core).toList();
@@ -67,13 +71,26 @@ record Exam(CourseLab lab, MarkedLayer layer, Map<String, String> extra, List<Ou
     }
 
     private boolean isTheirs(int step, Submission submission) {
-        return layer.regionsOf(step).stream().map(LessonRegion::file).anyMatch(submission.written()::containsKey)
+        return lab.isOwnBroker() || layer.regionsOf(step).stream().map(LessonRegion::file)
+            .anyMatch(submission.written()::containsKey)
             && !(submission.given().contains(step) && hasFinishedCode(step, submission));
     }
 
     private boolean hasFinishedCode(int step, Submission submission) {
+        if (lab.isOwnBroker()) {
+            return hasOurFiles(step, submission);
+        }
         return layer.regionsOf(step).stream()
             .allMatch(lesson -> bare(submission.written().getOrDefault(lesson.file(), "")).contains(bare(lesson.text())));
+    }
+
+    /** True if each of our files of a step is there, as it is after this lab or a later one. */
+    private boolean hasOurFiles(int step, Submission submission) {
+        var theirs = submission.written().values().stream().map(Exam::bare).collect(Collectors.toSet());
+        return Course.of(lab.repository()).labs().stream()
+            .filter(each -> each.isOwnBroker() && each.lab().compareTo(lab.lab()) >= 0)
+            .map(OwnBrokerSource::after).anyMatch(ours -> Stream.of(lab.file().step(step).file().split(", "))
+                .allMatch(name -> theirs.contains(bare(ours.files().get(lab.packageName() + "/" + name)))));
     }
 
     /** Removes blanks and the comments at the ends of lines. */

@@ -91,7 +91,7 @@ final class Examiner {
             return before.get();
         }
         var folder = Files.createTempDirectory(work, "run");
-        var home = folder.resolve("labs").resolve(lab.folder());            // so that messages have the usual paths
+        var home = folder.resolve("labs").resolve(lab.home().getFileName());        // so that messages have the usual paths
         var job = new CheckJob(ours.lab(), TextFiles.writeAll(home.resolve("src/main/java"), sources), ours.finished(),
             TextFiles.writeAll(home.resolve("src/test/java"), checks), ours.signatures(), home.resolve("target/lab"), only,
             Set.of(), ours.moment(), false, null);

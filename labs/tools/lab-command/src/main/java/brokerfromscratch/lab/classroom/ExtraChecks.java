@@ -29,7 +29,7 @@ record ExtraChecks(Map<CourseLab, Map<String, String>> byLab) {
         var byLab = new HashMap<CourseLab, Map<String, String>>();
         sources.forEach((path, text) -> {
             var inPackage = PackageLine.folderIn(text);
-            var lab = course.labs().stream().filter(each -> each.exists() && SubmissionReader.folderOf(each).equals(inPackage))
+            var lab = course.labs().stream().filter(each -> each.exists() && each.packageOfChecks().equals(inPackage))
                 .findFirst().orElseThrow(() -> new WrongUse(path + " needs the package of the checks of its lab"));
             if (!path.endsWith("Check.java") && (text.contains("@Test") || text.contains("@Step"))) {
                 throw new WrongUse(path + " would not run: the name of a class with checks must end with Check");

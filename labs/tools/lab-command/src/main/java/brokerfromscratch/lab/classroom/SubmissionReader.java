@@ -30,19 +30,19 @@ final class SubmissionReader {
     /** @param only the lab to grade; null for all in which something is written */
     SubmissionReader(Course course, CourseLab only) {
         this.only = only;
-        course.labs().stream().filter(lab -> lab.exists() && lab.hasLayer())
+        course.labs().stream().filter(lab -> lab.exists() && (lab.hasLayer() || lab.isOwnBroker()))
             .forEach(lab -> starters.put(lab, StarterFiles.of(lab).texts()));
     }
 
     List<String> labFolders() {
-        return starters.keySet().stream().map(CourseLab::folder).toList();
+        return starters.keySet().stream().map(lab -> lab.home().getFileName().toString()).distinct().toList();
     }
 
     /** Returns the path in a clone for a source that was sent without its folders. */
     Optional<String> placeOf(String file, String text) {
         var folder = PackageLine.folderIn(text);
         return starters.keySet().stream()
-            .filter(lab -> folder.equals(folderOf(lab)) || folder.isEmpty() && hasStarter(lab, file))
+            .filter(lab -> folder.equals(folderOf(lab)) || folder.isEmpty() && !lab.isOwnBroker() && hasStarter(lab, file))
             .map(lab -> MarkedLayer.name(lab.repository().root(), lab.sources()) + "/" + file).findFirst();
     }
 
@@ -60,7 +60,8 @@ final class SubmissionReader {
         var sheet = sheet(clone, notes);
         var progress = progress(clone, notes);
         var found = new ArrayList<Submission>();
-        for (var lab : starters.keySet()) {
+        var own = labOfOwnBroker(sheet, progress);
+        for (var lab : starters.keySet().stream().filter(each -> !each.isOwnBroker() || each.equals(own)).toList()) {
             var theirs = new CourseLab(clone, lab.lab(), lab.name(), lab.packageName(), lab.learn());
             var written = written(theirs, lab);
             if (!written.isEmpty() || lab.lab().equals(sheet.lab())) {
@@ -72,6 +73,16 @@ final class SubmissionReader {
         }
         var wanted = found.stream().filter(each -> only == null || each.lab().equals(only)).toList();
         return wanted.isEmpty() ? List.of(Submission.rejected(file, sheet, only, nothingWanted(found))) : wanted;
+    }
+
+    /** Labs 31 to 38 share their sources. These are graded once: for the lab that is named, or else the last one begun. */
+    private CourseLab labOfOwnBroker(CoverSheet sheet, Progress progress) {
+        var labs = starters.keySet().stream().filter(CourseLab::isOwnBroker).toList();
+        return Stream.of(labs.stream().filter(lab -> lab.equals(only)),
+                labs.stream().filter(lab -> lab.lab().equals(sheet.lab())),
+                labs.stream().filter(lab -> progress.lab(lab.lab()).isStarted()).reduce((earlier, later) -> later).stream(),
+                labs.stream())
+            .flatMap(candidates -> candidates).findFirst().orElse(null);
     }
 
     private static String nothingWanted(List<Submission> others) {

@@ -92,7 +92,8 @@ public final class Course {
     }
 
     private Optional<CourseLab> labOfFolder(Path folder) {
-        return labs().stream().filter(lab -> folder.startsWith(lab.home()) || folder.startsWith(lab.solution())).findFirst();
+        return labs().stream().filter(lab -> !lab.isOwnBroker())
+            .filter(lab -> folder.startsWith(lab.home()) || folder.startsWith(lab.solution())).findFirst();
     }
 
     /** {@code 00-event-loop, 01-records}. */

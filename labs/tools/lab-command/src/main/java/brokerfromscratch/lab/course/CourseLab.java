@@ -20,6 +20,18 @@ public record CourseLab(Repository repository, String lab, String name, String p
     /** The program that shows the failures of a chapter without a lab. */
     public static final String OF_CHAPTER = "ItBreaks";
 
+    /** The folder that labs 31 to 38 share, because the learner has one project for all of them. */
+    private static final String OWN_BROKER = "31-38-own-broker";
+
+    /** True for labs 31 to 38, in which the learner writes a whole program that is judged from outside. */
+    public boolean isOwnBroker() {
+        return packageName.equals(LabFile.OWN_BROKER);
+    }
+
+    private String project() {
+        return isOwnBroker() ? OWN_BROKER : folder();
+    }
+
     /** {@code 02-segments}. */
     public String folder() {
         return lab + "-" + name;
@@ -27,17 +39,17 @@ public record CourseLab(Repository repository, String lab, String name, String p
 
     /** {@code labs/02-segments}: the learner's folder. */
     public Path home() {
-        return repository.root().resolve("labs").resolve(folder());
+        return repository.root().resolve("labs").resolve(project());
     }
 
     /** {@code solutions/02-segments}: the folder of the finished layer. */
     public Path solution() {
-        return repository.root().resolve("solutions").resolve(folder());
+        return repository.root().resolve("solutions").resolve(project());
     }
 
     /** {@code solutions/02-segments/answers}: wrong answers that the checks must catch, and other correct ones. */
     public Path answers() {
-        return solution().resolve("answers");
+        return solution().resolve(isOwnBroker() ? "answers/" + folder() : "answers");
     }
 
     /** The learner's classes. */
@@ -50,6 +62,11 @@ public record CourseLab(Repository repository, String lab, String name, String p
         return home().resolve("src/test/java");
     }
 
+    /** Returns the package of the lab's checks, with slashes. */
+    public String packageOfChecks() {
+        return isOwnBroker() ? packageName + "/checks/lab" + lab : packageName.replace('.', '/');
+    }
+
     /** The source of a program in the lab's package. It need not exist. */
     public Path program(String name) {
         return programs().resolve(packageName.replace('.', '/')).resolve(name + ".java");
@@ -57,7 +74,7 @@ public record CourseLab(Repository repository, String lab, String name, String p
 
     /** {@code .lab/aside/02-segments}: saved files of the learner, with a folder for each time. */
     public Path aside() {
-        return repository.learner().resolve("aside").resolve(folder());
+        return repository.learner().resolve("aside").resolve(project());
     }
 
     /** The learner's files of an earlier edition. */
@@ -93,7 +110,7 @@ public record CourseLab(Repository repository, String lab, String name, String p
 
     /** True if the finished layer exists. Some layers have no lab yet. */
     public boolean hasLayer() {
-        return Files.isDirectory(solution().resolve("src/main/java"));
+        return !isOwnBroker() && Files.isDirectory(solution().resolve("src/main/java"));
     }
 
     /** Reads the lab's {@code lab.yaml}. */
@@ -116,6 +133,6 @@ public record CourseLab(Repository repository, String lab, String name, String p
     }
 
     private Path yaml() {
-        return home().resolve("lab.yaml");
+        return home().resolve(isOwnBroker() ? "steps/" + folder() + ".yaml" : "lab.yaml");
     }
 }

@@ -25,13 +25,14 @@ import java.util.List;
 @JsonIgnoreProperties("page")                    // in older clones, which `lab import` reads
 public record LabFile(String lab, String name, String title, String packageName, String learn, String moment,
         List<Step> steps, Breaks breaks, int edition, String changes, int minutes) implements Serializable {
+    static final String OWN_BROKER = "ownbroker";
 
     /**
      * A step. Its checks are in classes with {@code @Step(number)}.
      *
      * @param kind    core, or stretch
      * @param minutes planned for the step, reading included
-     * @param file    the file to open, without its folder
+     * @param file    the file to open, without its folder. In labs 31 to 38: our files for this step, with commas
      * @param member  the method or class in it where the learner begins
      * @param hints   each one gives away more; at least one has the level {@code idea}
      * @param yours   true if the learner writes the complete class in {@code file}, not only parts of it
@@ -77,6 +78,11 @@ public record LabFile(String lab, String name, String title, String packageName,
     /** {@code 02-segments}. */
     public String folder() {
         return lab + "-" + name;
+    }
+
+    /** See {@link CourseLab#isOwnBroker}. */
+    public boolean isOwnBroker() {
+        return OWN_BROKER.equals(packageName);
     }
 
     /** The step with this number. */

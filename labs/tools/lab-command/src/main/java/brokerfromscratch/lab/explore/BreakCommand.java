@@ -4,10 +4,14 @@ import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.check.CheckEngine;
+import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LabFile;
 import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.marks.OwnBrokerSource;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -18,6 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "break", description = {
     "Shows the failure at the beginning of a chapter: it runs the finished layer with one bug in it.",
     "The output is always the same. Your files do not change.",
+    "In labs 31 to 38, it is our broker as it is before the lab, and ports and ids vary.",
     "Chapter 19 has several failures: lab break 19 lists them. They run on three brokers, so their numbers vary."})
 public final class BreakCommand implements Callable<Integer> {
     private static final int SECONDS = 60;
@@ -43,6 +48,9 @@ public final class BreakCommand implements Callable<Integer> {
             throw new WrongUse("only chapter 19 has several failures");
         }
         var file = lab.file();
+        if (lab.isOwnBroker()) {
+            return checkTheEveningBefore(lab);
+        }
         var breaks = file.breaks();
         if (breaks == null) {
             throw new LabException("lab " + lab.folder() + " has no failure to show: its lab.yaml has no `breaks`");
@@ -50,6 +58,20 @@ public final class BreakCommand implements Callable<Integer> {
         var mistake = breaks.mistake() == null ? null : CataloguedMistake.named(lab, breaks.mistake());
         Terminal.ofThisProcess().say("%s", announcement(file, mistake) + System.lineSeparator());
         return run(repository, lab, breaks.main(), mistake);
+    }
+
+    /** The failure that opens labs 31 to 38 is our own broker as it is before the lab. */
+    private static int checkTheEveningBefore(CourseLab lab) throws IOException {
+        var terminal = Terminal.ofThisProcess();
+        terminal.say("The opening failure of lab %s: its checks judge our broker as it is before this lab.%n", lab.lab());
+        var work = lab.home().resolve("target/lab/break");
+        var job = CheckJob.of(lab).withSources(OwnBrokerSource.before(lab).writeTo(work.resolve("sources"))).withWork(work)
+            .withOutside(run -> run.untilRed(true));
+        try (var engine = CheckEngine.open(lab.repository())) {
+            ReportText.of(engine.check(job), lab.home(), false, true, terminal.showsBlocks()).stream()
+                .takeWhile(line -> !line.startsWith("  stuck?")).forEach(line -> terminal.say("%s", line));
+        }
+        return 0;
     }
 
     static String announcement(LabFile lab, CataloguedMistake mistake) {

@@ -34,6 +34,7 @@ public final class CourseOverview {
         context.terminal().say("You can begin anywhere, because our code replaces each lab that you leave out:");
         entrance("from the beginning", "00", context);
         entrance("clusters that survive a failure", "13", context);
+        entrance("a whole broker, every line yours", "31", context);
         context.terminal().say("Have you worked in an older clone? Take over your files:%n  %s%n",
             LearnerContext.type("import", "OLD-FOLDER"));
         context.terminal().say("If you are new here, first see the result: %s", LearnerContext.type("demo"));

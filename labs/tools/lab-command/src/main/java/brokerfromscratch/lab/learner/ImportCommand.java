@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -40,8 +41,13 @@ public final class ImportCommand extends LearnerCommand {
         var progress = Progress.ofOther(old);
         var labs = read(old, progress, context);            // everything, before anything is written
         var imported = false;
+        var projects = new HashSet<Path>();
         for (var lab : labs) {
-            imported |= take(lab, progress, context);
+            if (projects.add(lab.lab.home())) {
+                imported |= take(lab, progress, context);
+            } else {                                        // labs 32 to 38 have the files of lab 31
+                context.progress().imported(lab.lab.file(), progress, false);
+            }
         }
         context.terminal().say("%sYour progress: %s", imported ? "" : "There is no file to copy. ", OperatingSystem.labCommand());
         return 0;
@@ -66,7 +72,8 @@ public final class ImportCommand extends LearnerCommand {
     private static List<OldLab> read(Repository old, Progress progress, LearnerContext context) {
         var editions = progress.editions();
         var labs = new ArrayList<OldLab>();
-        for (var lab : Course.of(old).labs().stream().filter(CourseLab::exists).filter(CourseLab::hasLayer).toList()) {
+        var theirs = Course.of(old).labs().stream().filter(lab -> lab.exists() && (lab.hasLayer() || lab.isOwnBroker()));
+        for (var lab : theirs.toList()) {
             var here = context.course().lab(lab.lab());
             if (!here.exists() || edition(lab) > here.file().edition()) {
                 throw new LabException("%s is newer than this clone: see its lab %s. Update this one first: git pull"

@@ -14,6 +14,7 @@ import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.explore.LabProgram;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OpenTodo;
+import brokerfromscratch.lab.marks.OwnBrokerSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +54,10 @@ public final class MomentCommand extends LearnerCommand {
         if (finished) {
             return withFinishedCode(lab, context);
         }
+        if (lab.isOwnBroker() && !cluster) {                // only `lab check` finishes such a lab, with the evenings before
+            var report = run(lab, lab.home().resolve("src/main/java"), context);
+            return report.problem() != null ? tell(report, lab, context) : report.isMomentRed() ? 1 : 0;
+        }
         var mine = LearnerCode.ofThisEdition(context.repository(), lab);
         mine.requireAny();
         mine.inWords().forEach(line -> context.terminal().say("%s", Paragraph.indented("", line)));
@@ -74,11 +79,12 @@ public final class MomentCommand extends LearnerCommand {
         if (mirrorMaker) {
             return withMirrorMaker(LabProgram.compile(context.repository(), "moment-" + lab.lab(), lab.programs()), lab, context);
         }
-        var report = run(lab, lab.solution().resolve("src/main/java"), context);
+        var report = run(lab, lab.isOwnBroker() ? OwnBrokerSource.after(lab).writeTo(lab.home().resolve(COMPLETED))
+            : lab.solution().resolve("src/main/java"), context);
         if (report.problem() != null) {
             throw new LabException(String.join(System.lineSeparator(), report.problem().lines()));
         }
-        return report.isMomentGreen() ? 0 : 1;
+        return report.isMomentRed() ? 1 : 0;
     }
 
     private static LabReport run(CourseLab lab, Path sources, LearnerContext context) throws IOException {
@@ -107,7 +113,7 @@ public final class MomentCommand extends LearnerCommand {
     }
 
     private static Set<String> momentClasses(CourseLab lab) {
-        var classes = MarkedLayer.sourceFiles(lab.home().resolve("src/test/java")).stream()
+        var classes = MarkedLayer.sourceFiles(lab.programs().resolve(lab.isOwnBroker() ? lab.packageOfChecks() : "")).stream()
             .filter(file -> OpenTodo.linesOf(file).stream().anyMatch(line -> line.startsWith("@Moment")))
             .map(Path::getFileName).map(name -> name.toString().replace(".java", "")).collect(Collectors.toSet());
         if (classes.isEmpty()) {

@@ -35,7 +35,8 @@ public final class ResetCommand extends LearnerCommand {
         }
         reset(lab, given, changed, context);
         if (typedFile == null) {
-            context.progress().begunAgain(lab.lab());
+            context.course().labs().stream().filter(each -> each.home().equals(lab.home()))
+                .forEach(each -> context.progress().begunAgain(each.lab()));
         }
         return 0;
     }

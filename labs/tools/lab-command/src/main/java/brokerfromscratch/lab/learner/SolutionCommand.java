@@ -3,6 +3,7 @@ package brokerfromscratch.lab.learner;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.marks.LessonRegion;
 import brokerfromscratch.lab.marks.MarkedLayer;
+import java.io.IOException;
 import java.util.Comparator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -18,13 +19,17 @@ public final class SolutionCommand extends LearnerCommand {
     private String typedStep;
 
     @Override
-    int at(LearnerContext context) {
+    int at(LearnerContext context) throws IOException {
         var lab = context.labForStep("solution", typed, typedStep);
-        if (!lab.hasLayer()) {
+        if (!lab.hasLayer() && !lab.isOwnBroker()) {
             throw new LabException("lab " + lab.folder() + " has no finished code to show");
         }
         var step = context.step(lab.file(), typedStep);
         context.terminal().say("Lab %s, step %d: %s", lab.folder(), step.number(), step.title());
+        if (lab.isOwnBroker()) {
+            new OwnBrokerLab(lab, context).showSolution(step);
+            return 0;
+        }
         MarkedLayer.read(lab).regionsOf(step.number()).stream()
             .sorted(Comparator.comparing(region -> !region.file().endsWith("/" + step.file())))    // the file to open comes first
             .forEach(region -> show(region, context));

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.learner;
 
+import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LabFile;
 import brokerfromscratch.lab.marks.LessonRegion;
@@ -27,10 +28,21 @@ public final class StartCommand extends LearnerCommand {
     @Option(names = "--step", paramLabel = "N", description = "Begin at this step.")
     private Integer step;
 
+    @Option(names = "--ours", description = "Labs 32 to 38: fill your empty project with our code of the lab before.")
+    private boolean ours;
+
     @Override
     int at(LearnerContext context) throws IOException {
         var lab = context.existingLab(typed == null ? whereYouWere(context) : typed);
         var file = lab.file();
+        if (lab.isOwnBroker() ? step != null : ours) {
+            throw new WrongUse(!lab.isOwnBroker() ? "--ours is for labs 32 to 38. In the others, our code stands in anyway"
+                : "in labs 31 to 38, all code is yours, so no step can be filled in. To check one step alone: "
+                    + LearnerContext.type("check", lab.lab(), step));
+        }
+        if (ours) {
+            new OwnBrokerLab(lab, context).beginWithOurs();
+        }
         context.progress().started(lab.lab());
         LayerSources.install(context);
         lab.requireDownloads();
@@ -49,6 +61,9 @@ public final class StartCommand extends LearnerCommand {
                 context.repository().show(lab.home().resolve("README.adoc")));
         } else {
             sayWhatToOpen(lab, file, context);
+        }
+        if (lab.isOwnBroker()) {
+            new OwnBrokerLab(lab, context).offerOurs();
         }
         return 0;
     }
@@ -87,9 +102,11 @@ public final class StartCommand extends LearnerCommand {
         terminal.say("Step %d of %d: %s (%s, %d minutes)", step.number(), file.steps().size(), step.title(), step.kind(),
             step.minutes());
         var readme = context.repository().show(lab.home().resolve("README.adoc"));
-        terminal.say("  read    %s   (the steps alone: %s)", LearnerContext.type("book", lab.lab()), readme);
+        terminal.say("  read    %s%s", LearnerContext.type("book", lab.lab()),
+            lab.isOwnBroker() ? "" : "   (the steps alone: " + readme + ")");
         terminal.say("  IDE     open the folder labs as your project, not the one above it");
-        terminal.say("  open    %s", whereToWrite(lab, step, context));
+        terminal.say("  open    %s",
+            lab.isOwnBroker() ? context.repository().show(lab.sources().resolve("Main.java")) : whereToWrite(lab, step, context));
         terminal.say("  then    %s", LearnerContext.type("watch", lab.lab()) + "   checks your code whenever you save");
         terminal.say("  stuck?  %s", LearnerContext.type("hint", lab.lab(), step.number()));
     }

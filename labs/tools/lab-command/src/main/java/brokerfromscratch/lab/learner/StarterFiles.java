@@ -5,6 +5,7 @@ import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OpenTodo;
+import brokerfromscratch.lab.marks.OwnBrokerSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,9 @@ import java.util.stream.Collectors;
 public record StarterFiles(CourseLab lab, Map<String, String> texts) {
 
     public static StarterFiles of(CourseLab lab) {
+        if (lab.isOwnBroker()) {
+            return new StarterFiles(lab, OwnBrokerSource.EMPTY.files());
+        }
         if (!lab.hasLayer()) {
             throw new LabException("lab %s has no finished layer, so its files cannot be restored".formatted(lab.folder()));
         }
@@ -50,6 +54,12 @@ public record StarterFiles(CourseLab lab, Map<String, String> texts) {
     Optional<Path> restore(List<String> names, Path folder) throws IOException {
         var saved = names.stream().allMatch(this::isMissing) ? Optional.<Path>empty()
             : Optional.of(save(root(), names.stream().filter(name -> !isMissing(name)).toList(), folder));
+        write(names);
+        return saved;
+    }
+
+    /** Makes these files what they are here, without saving anything. */
+    void write(List<String> names) throws IOException {
         for (var name : names) {
             if (texts.containsKey(name)) {
                 Files.createDirectories(path(name).getParent());
@@ -58,7 +68,6 @@ public record StarterFiles(CourseLab lab, Map<String, String> texts) {
                 Files.delete(path(name));
             }
         }
-        return saved;
     }
 
     /**

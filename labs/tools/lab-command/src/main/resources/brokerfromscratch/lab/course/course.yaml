@@ -46,3 +46,13 @@
 - title: Extra
   labs:
     - {lab: "30", name: next-generation-groups, packageName: minibroker.reconciliation, learn: "member epochs, assignment by the broker, reconciliation"}
+- title: VIII. A broker of your own
+  labs:
+    - {lab: "31", name: own-topics, packageName: ownbroker, learn: "a socket, frames, versions; a client lists and creates topics"}
+    - {lab: "32", name: own-records, packageName: ownbroker, learn: "Produce and Fetch: a producer and a consumer exchange records"}
+    - {lab: "33", name: own-disk, packageName: ownbroker, learn: "a journal, a torn file, retries, a Fetch that waits"}
+    - {lab: "34", name: own-offsets, packageName: ownbroker, learn: a group of one commits offsets and continues}
+    - {lab: "35", name: own-groups, packageName: ownbroker, learn: "rebalances, dead members; Kafka Streams counts words"}
+    - {lab: "36", name: own-election, packageName: ownbroker, learn: three processes elect a leader}
+    - {lab: "37", name: own-replication, packageName: ownbroker, learn: a record is acknowledged when a majority has it}
+    - {lab: "38", name: own-failures, packageName: ownbroker, learn: "leaders are killed and paused, and nothing is lost"}

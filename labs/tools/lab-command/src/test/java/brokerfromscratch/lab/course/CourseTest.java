@@ -31,10 +31,10 @@ class CourseTest {
     }
 
     @Test
-    @DisplayName("has the labs 00 to 30 in order, and no name twice")
+    @DisplayName("has the labs 00 to 38 in order, and no name twice")
     void table() {
         assertThat(course.labs()).extracting(CourseLab::lab)
-            .containsExactlyElementsOf(IntStream.rangeClosed(0, 30).mapToObj("%02d"::formatted).toList());
+            .containsExactlyElementsOf(IntStream.rangeClosed(0, 38).mapToObj("%02d"::formatted).toList());
         assertThat(course.labs()).extracting(CourseLab::name).doesNotHaveDuplicates();
         assertThat(course.labs()).allSatisfy(lab -> assertThat(lab.learn()).isNotBlank());
     }
@@ -47,7 +47,7 @@ class CourseTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @ValueSource(strings = {"segmants", "31", "002", "", "02-", "-2"})
+    @ValueSource(strings = {"segmants", "39", "002", "", "02-", "-2"})
     @DisplayName("calls anything else wrong use, and says which labs exist")
     void unknown(String typed) throws IOException {
         yaml("labs/01-records/lab.yaml");

@@ -1,0 +1,128 @@
+package brokerfromscratch.lab.author;
+
+import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.check.CheckEngine;
+import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.CheckResult;
+import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.ReportText;
+import brokerfromscratch.lab.check.Status;
+import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.marks.OwnBrokerSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The proofs of one of the labs 31 to 38. */
+record StageProofs(LabPlaces places, CheckEngine engine) {
+    private static final int MAX_MINUTES = 180;
+    private static final int MAX_LINES_OF_CODE = 1_500;
+
+    Proof textsAgree() {
+        var against = new ArrayList<>(Catalogue.read(places).unreadable());
+        var chapter = Files.exists(places.chapter()) ? MarkedLayer.text(places.chapter()) : "";
+        var ours = OwnBrokerSource.after(places.course());
+        for (var step : places.lab().steps()) {
+            var name = "step " + step.number();
+            require(chapter.contains("== Step %d: %s\n\n*%d minutes*".formatted(step.number(), step.title(), step.minutes())),
+                "the chapter lacks the title or the minutes of " + name, against);
+            require(!checkClasses(text -> text.contains("@Step(" + step.number() + ")")).isEmpty(), name + " has no check",
+                against);
+            require(step.hints().stream().anyMatch(hint -> hint.level() == LabFile.Level.idea), name + " has no idea", against);
+            require(Stream.of(step.file().split(", ")).allMatch(file -> ours.files().containsKey("ownbroker/" + file)),
+                name + " names a file that our broker does not have after this lab", against);
+        }
+        require(Files.exists(places.slides()), "there is no deck", against);
+        require(places.lab().minutes() <= MAX_MINUTES, "it takes more than " + MAX_MINUTES + " minutes", against);
+        require(linesOfCode(ours) <= MAX_LINES_OF_CODE, "our broker has more than " + MAX_LINES_OF_CODE + " lines", against);
+        require(!mistakes().isEmpty(), "there is no mistake", against);
+        for (var name : mistakes()) {
+            try {
+                withMistake(name);
+            } catch (LabException e) {
+                against.add(e.getMessage());
+            }
+        }
+        return new Proof("steps, chapter, checks and mistakes agree; our broker has %d lines of code".formatted(
+            linesOfCode(ours)),
+            against);
+    }
+
+    private static void require(boolean holds, String otherwise, List<String> against) {
+        if (!holds) {
+            against.add(otherwise);
+        }
+    }
+
+    /** Counts the lines that are neither blank, nor comments, nor imports. */
+    private static long linesOfCode(OwnBrokerSource source) {
+        return source.files().values().stream().flatMap(String::lines)
+            .filter(line -> !line.matches("\\s*((//|/\\*|\\*|import |package ).*)?")).count();
+    }
+
+    Proof failsBefore() throws IOException {
+        var report = run(OwnBrokerSource.before(places.course()), null, Set.of(CheckJob.step(1)));
+        var isRed = report.checks().stream().anyMatch(check -> check.status() == Status.FAILED);
+        return new Proof("our broker of the evening before fails step 1", isRed ? List.of() : inWords(report));
+    }
+
+    /** Runs the checks of this lab, without those of the labs before it. */
+    Proof passes(String commandOrNull, boolean onlyMoment) throws IOException {
+        var classes = checkClasses(text -> !onlyMoment || text.contains("@Moment"));
+        var report = run(OwnBrokerSource.after(places.course()), commandOrNull, classes);
+        var wanted = report.checks().stream().filter(check -> classes.contains(check.className())).toList();
+        var seconds = wanted.stream().collect(Collectors.groupingBy(check -> check.isMoment() ? "moment" : "step " + check.step(),
+            LinkedHashMap::new, Collectors.summingDouble(CheckResult::seconds)));
+        return new Proof("%s passes: %s".formatted(commandOrNull == null ? "our broker after this lab" : "the command",
+            seconds.entrySet().stream().map(part -> String.format(Locale.ROOT, "%s in %.1f s", part.getKey(), part.getValue()))
+                .collect(Collectors.joining(", "))),
+            !wanted.isEmpty() && wanted.stream().allMatch(CheckResult::passed) ? List.of() : inWords(report));
+    }
+
+    List<String> mistakes() {
+        return List.copyOf(Catalogue.read(places).mistakes().keySet());
+    }
+
+    Proof mistakeIsCaught(String name) throws IOException {
+        var mistake = Catalogue.read(places).mistakes().get(name);
+        var report = run(withMistake(name), null, Set.of(mistake.caughtBy()));
+        var isCaught = report.check(mistake.caughtBy()).filter(check -> check.status() == Status.FAILED)
+            .filter(check -> (check.message() + " " + check.suspicion()).contains(mistake.message())).isPresent();
+        return new Proof("%s is caught with \"%s\"".formatted(name, mistake.message()), isCaught ? List.of() : inWords(report));
+    }
+
+    private OwnBrokerSource withMistake(String name) {
+        var mistake = Catalogue.read(places).mistakes().get(name);
+        var ours = OwnBrokerSource.after(places.course());
+        var file = "ownbroker/" + mistake.file();
+        return ours.with(file, mistake.applyTo(ours.files().getOrDefault(file, ""), places.mistakes().resolve(name + ".yaml")));
+    }
+
+    private Set<String> checkClasses(Predicate<String> byText) {
+        return MarkedLayer.sourceFiles(places.checks().resolve(places.course().packageOfChecks())).stream()
+            .filter(file -> byText.test(MarkedLayer.text(file))).map(Path::getFileName)
+            .map(name -> name.toString().replace(".java", "")).collect(Collectors.toSet());
+    }
+
+    /** Each process has a folder of its own, so that proofs of several labs can run at the same time. */
+    private LabReport run(OwnBrokerSource source, String commandOrNull, Set<String> only) throws IOException {
+        var work = places.tried().resolve("process-" + ProcessHandle.current().pid());
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> Folders.deleteIfPossible(work)));
+        return engine.check(CheckJob.of(places.course()).withSources(source.writeTo(work.resolve("sources"))).withWork(work)
+            .withOnly(only).withMoment(CheckJob.When.ALWAYS).withOutside(run -> run.of(commandOrNull)));
+    }
+
+    private List<String> inWords(LabReport report) {
+        return ReportText.of(report, places.course().home(), true, true, false);
+    }
+}

@@ -1,0 +1,90 @@
+package brokerfromscratch.lab.author;
+
+import brokerfromscratch.lab.ChildProcess;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.check.CheckEngine;
+import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.main.AuthorTool;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Runs the proofs of labs 31 to 38. */
+@Command(name = "stages", description = {
+    "Proves labs 31 to 38: their texts agree, our broker fails a lab before it and passes after it, and each mistake is caught.",
+    "The exit code is 1 if a proof fails."})
+public final class StagesCommand implements AuthorTool {
+    private enum Part { texts, before, after, moment, mistake, mistakes }
+
+    @Parameters(paramLabel = "NN", arity = "0..*", description = "The numbers of labs (default: all).")
+    private List<String> labs = List.of();
+
+    @Option(names = "--only", paramLabel = "PART", split = ",",
+        description = "Some of: texts, before, after, moment (of after, only this), mistakes, mistake (only the first).")
+    private Set<Part> parts = EnumSet.of(Part.texts, Part.before, Part.after, Part.mistakes);
+
+    @Option(names = "--command", paramLabel = "COMMAND",
+        description = "For after and moment: another broker, such as the finished one. It must pass the same checks.")
+    private String command;
+
+    @Option(names = "--apache", paramLabel = "DIR", description = "The same for Apache Kafka, whose jars are in this folder.")
+    private Path apache;
+
+    private final Terminal terminal = Terminal.ofThisProcess();
+    private boolean holds = true;
+
+    @Override
+    public Integer call() throws IOException {
+        var course = Course.of(Repository.ofThisCommand());
+        var chosen = labs.isEmpty() ? course.labs().stream().filter(CourseLab::isOwnBroker).toList()
+            : labs.stream().map(course::lab).toList();
+        if (!chosen.stream().allMatch(CourseLab::isOwnBroker)) {
+            throw new WrongUse("this command is for labs 31 to 38. For the others: lab author verify");
+        }
+        try (var engine = CheckEngine.open(Repository.ofThisCommand())) {
+            for (var lab : chosen) {
+                terminal.say("%s", lab.folder());
+                prove(new StageProofs(LabPlaces.of(lab), engine));
+            }
+        }
+        return holds ? 0 : 1;
+    }
+
+    private void prove(StageProofs proofs) throws IOException {
+        if (parts.contains(Part.texts)) {
+            tell(proofs.textsAgree());
+        }
+        if (parts.contains(Part.before)) {
+            tell(proofs.failsBefore());
+        }
+        if (parts.contains(Part.after) || parts.contains(Part.moment)) {
+            tell(proofs.passes(apache == null ? command : commandForApache(), !parts.contains(Part.after)));
+        }
+        var count = parts.contains(Part.mistakes) ? Integer.MAX_VALUE : parts.contains(Part.mistake) ? 1 : 0;
+        for (var name : proofs.mistakes().stream().limit(count).toList()) {
+            tell(proofs.mistakeIsCaught(name));
+        }
+    }
+
+    private String commandForApache() {
+        var classPath = apache.toAbsolutePath() + File.separator + "*" + File.pathSeparator
+            + Repository.ofThisCommand().testkitJar();
+        return "\"%s\" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp \"%s\" brokerfromscratch.testkit.outside.ApacheKafka"
+            .formatted(ChildProcess.jdk("java"), classPath);
+    }
+
+    private void tell(Proof proof) {
+        terminal.say("  %-6s %s", proof.holds() ? "holds" : "FAILS", proof.sentence());
+        proof.against().forEach(line -> terminal.say("           %s", line));
+        holds &= proof.holds();
+    }
+}

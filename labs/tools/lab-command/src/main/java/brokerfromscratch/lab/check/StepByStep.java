@@ -1,0 +1,34 @@
+package brokerfromscratch.lab.check;
+
+import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.course.Progress;
+
+/**
+ * Tells the learner of labs 31 to 38 what is green while the checks go on. It saves that, too, so that the next run begins with
+ * the next step even if this one is cancelled.
+ */
+class StepByStep implements JobListener {
+    private final Progress progress;
+    private final Terminal terminal;
+
+    /** Saves nothing if {@code progress} is null. */
+    StepByStep(Progress progress, Terminal terminal) {
+        this.progress = progress;
+        this.terminal = terminal;
+    }
+
+    @Override
+    public void stepIsGreen(int step, LabReport soFar) {
+        terminal.say("Step %d is green, after %.1f s.", step, soFar.seconds());
+        if (progress != null) {
+            ProgressUpdate.in(progress, soFar, terminal);
+        }
+    }
+
+    @Override
+    public void ended(CheckResult check) {
+        if (check.isOfEarlierLab() && check.passed() && check.title().contains("the moment:")) {
+            terminal.say("%s is still green.", check.title().replaceFirst(",.*", ""));
+        }
+    }
+}
