@@ -29,6 +29,13 @@
     </dependency>
     <dependency>
       <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-own-broker</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
       <artifactId>zookeeper-server</artifactId>
       <type>pom</type>
     </dependency>

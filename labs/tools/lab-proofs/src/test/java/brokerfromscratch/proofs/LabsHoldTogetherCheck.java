@@ -29,6 +29,19 @@ class LabsHoldTogetherCheck {
     }
 
     @Test
+    @DisplayName("of Part VIII fit our own broker, whose jar runs Kafka Streams and loses nothing when its leaders fail")
+    void ownBroker() throws IOException, InterruptedException {
+        if (Boolean.getBoolean("long")) {                          // the book runs our broker as it is before each lab
+            lab("author", "stages", "--only", "mistake");
+        } else {
+            lab("author", "stages", "--only", "texts");
+            lab("author", "stages", "35", "38", "--only", "moment", "--command",
+                "\"%s\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar solutions/31-38-own-broker/target/own-broker.jar"
+                    .formatted(Path.of(System.getProperty("java.home"), "bin", "java")));
+        }
+    }
+
+    @Test
     @DisplayName("have the starters that the marks in the finished layers make")
     void starters() throws IOException, InterruptedException {
         if (Files.exists(ROOT.resolve(".git"))) {                  // it is git's HEAD that is compared; a learner edits the rest
