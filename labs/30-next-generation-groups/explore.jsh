@@ -7,7 +7,8 @@ cluster(1, Map.of("group.consumer.heartbeat.interval.ms", "100"))
 topic("readings", 6)
 
 Consumer<String, String> monitor(String name) {
-    var monitor = clients().consumer(Map.of("group.id", "monitors", "client.id", name, "group.protocol", "consumer"));
+    var monitor = clients().consumer(Map.of("group.id", "monitors", "client.id", name, "group.protocol", "consumer",
+        "auto.offset.reset", "earliest"));
     monitor.subscribe(List.of("readings"));
     return monitor;
 }
