@@ -54,6 +54,11 @@ public record Quotas(TreePMap<Entity, TreePMap<String, Long>> rates) implements 
             var after = bytesPerSecond == 0 ? before.minus(key) : before.plus(key, bytesPerSecond);
             return image.withPart(new Quotas(after.isEmpty() ? all.minus(entity) : all.plus(entity, after)));
         }
+
+        @Override
+        public boolean isGrowth() {
+            return bytesPerSecond > 0;
+        }
     }
 
     /** The quota of a client. All clients with an equal {@code account} share it. */
