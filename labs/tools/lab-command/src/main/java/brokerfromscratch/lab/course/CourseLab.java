@@ -108,6 +108,15 @@ public record CourseLab(Repository repository, String lab, String name, String p
         }
     }
 
+    /** Fails for labs 31 to 38, in which this command has nothing to do. */
+    public CourseLab rejectOwnBroker(String command) {
+        if (isOwnBroker()) {
+            throw new LabException("`lab %s` needs a layer of our broker, but in lab %s you write a program of your own. See %s"
+                .formatted(command, lab, repository.show(home().resolve("README.md"))));
+        }
+        return this;
+    }
+
     /** True if the finished layer exists. Some layers have no lab yet. */
     public boolean hasLayer() {
         return !isOwnBroker() && Files.isDirectory(solution().resolve("src/main/java"));

@@ -37,7 +37,7 @@ public final class CompareCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         var repository = Repository.ofThisCommand();
         var terminal = Terminal.ofThisProcess();
-        var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository));
+        var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository)).rejectOwnBroker("compare");
         lab.file();                                             // fails if the lab is only planned
         var broker = reference ? finished(repository, terminal) : mine(repository, terminal);
         var libs = kafka.libs(repository, terminal);

@@ -52,7 +52,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         terminal = Terminal.ofThisProcess();
         var repository = Repository.ofThisCommand();
-        var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository));
+        var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository)).rejectOwnBroker("diagnose");
         var chosenSeed = seed == null ? ThreadLocalRandom.current().nextInt(1, 10_000) : seed;
         var diagnosis = Diagnosis.of(CataloguedMistake.of(lab), chosenSeed);
         if (diagnosis == null) {

@@ -44,7 +44,7 @@ public final class JShellCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         var repository = Repository.ofThisCommand();
-        var lab = typed == null ? null : Course.of(repository).lab(typed);
+        var lab = typed == null ? null : Course.of(repository).lab(typed).rejectOwnBroker("jshell");
         if (lab != null && !lab.hasLayer()) {
             lab.rejectChapterOnly();
             throw new LabException("lab " + lab.folder() + " is planned, but has no layer yet");
