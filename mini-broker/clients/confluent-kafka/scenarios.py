@@ -7,6 +7,7 @@ again; the answer is one line of input.
 
 Called as "python scenarios.py member BOOTSTRAP GROUP TOPIC COUNT", it is a member of a consumer group: see member().
 """
+import os
 import sys
 import time
 
@@ -62,8 +63,12 @@ def main():
 
 def member(group, topic, count):
     """Joins the group and prints partition and offset of each record. After count records, commits the last one and leaves."""
+    if os.environ.get("GROUP_PROTOCOL") == "consumer":
+        protocol = {"group.protocol": "consumer"}  # the broker sets the times
+    else:
+        protocol = {"session.timeout.ms": 3000, "heartbeat.interval.ms": 300}
     consumer = Consumer({"bootstrap.servers": BOOTSTRAP, "group.id": group, "auto.offset.reset": "earliest",
-                         "enable.auto.commit": False, "session.timeout.ms": 3000, "heartbeat.interval.ms": 300})
+                         "enable.auto.commit": False, **protocol})
     consumer.subscribe([topic])
     while count > 0:
         message = consumer.poll(1.0)

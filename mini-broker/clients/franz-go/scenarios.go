@@ -84,9 +84,13 @@ func main() {
 // Joins the group and prints partition and offset of each record. After count records, commits the last one and leaves.
 func member(group, topic string, count int) error {
 	ctx := context.Background()
-	consumer := client(kgo.ConsumerGroup(group), kgo.ConsumeTopics(topic), kgo.DisableAutoCommit(),
-		kgo.SessionTimeout(3*time.Second), kgo.HeartbeatInterval(300*time.Millisecond),
-		kgo.FetchIsolationLevel(kgo.ReadCommitted()))
+	options := []kgo.Opt{kgo.ConsumerGroup(group), kgo.ConsumeTopics(topic), kgo.DisableAutoCommit(),
+		kgo.SessionTimeout(3 * time.Second), kgo.HeartbeatInterval(300 * time.Millisecond),
+		kgo.FetchIsolationLevel(kgo.ReadCommitted())}
+	if os.Getenv("GROUP_PROTOCOL") == "consumer" {
+		options = append(options, kgo.ServerSideBalancer(), kgo.Balancers(kgo.StickyBalancer()))
+	}
+	consumer := client(options...)
 	defer consumer.Close()
 	var last *kgo.Record
 	for count > 0 {

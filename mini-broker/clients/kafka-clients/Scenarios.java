@@ -105,8 +105,10 @@ public final class Scenarios {
 
     /** Joins the group and prints partition and offset of each record. After count records, commits the last one and leaves. */
     private static void member(String group, String topic, int count) {
-        var settings = Map.<String, Object>of("group.id", group, "auto.offset.reset", "earliest", "enable.auto.commit", false,
-            "max.poll.records", 1, "session.timeout.ms", 3000, "heartbeat.interval.ms", 300, "isolation.level", "read_committed");
+        var settings = new HashMap<String, Object>(Map.of("group.id", group, "auto.offset.reset", "earliest",
+            "enable.auto.commit", false, "max.poll.records", 1, "isolation.level", "read_committed"));
+        settings.putAll("consumer".equals(System.getenv("GROUP_PROTOCOL")) ? Map.of("group.protocol", "consumer")
+            : Map.of("session.timeout.ms", 3000, "heartbeat.interval.ms", 300));
         try (var consumer = consumer(settings)) {
             consumer.subscribe(List.of(topic));
             for (var missing = count; missing > 0;) {

@@ -57,6 +57,11 @@ record ClientProgram(String name, List<List<String>> fetch, List<List<String>> b
         return ALL.stream().filter(client -> names.isEmpty() || names.contains(client.name())).toList();
     }
 
+    /** Returns whether the library can be a member with {@code group.protocol=consumer}. */
+    boolean hasConsumerProtocol() {
+        return List.of("kafka-clients", "confluent-kafka", "franz-go").contains(name);
+    }
+
     Path source(Path repository) {
         return repository.resolve("mini-broker/clients").resolve(name);
     }

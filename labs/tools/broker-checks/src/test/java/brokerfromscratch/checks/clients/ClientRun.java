@@ -1,5 +1,6 @@
 package brokerfromscratch.checks.clients;
 
+import brokerfromscratch.checks.clients.GroupScenarios.Protocol;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -83,7 +84,13 @@ final class ClientRun {
             var hook = new Thread(groups::close, "kill the members of groups");
             Runtime.getRuntime().addShutdownHook(hook);
             try {
-                groups.play(prefix, this::put);
+                groups.play(prefix, Protocol.CLASSIC, this::put);
+                if (client.hasConsumerProtocol()) {
+                    groups.play(prefix, Protocol.CONSUMER, this::put);
+                } else {
+                    var skipped = new Outcome(Outcome.Kind.SKIPPED, "this version has only the classic protocol");
+                    Protocol.CONSUMER.scenarios().forEach(scenario -> put(scenario, skipped));
+                }
                 put(Scenario.COMPACTED, broker.cluster() == null
                     ? new Outcome(Outcome.Kind.SKIPPED, "the broker is not ours to stop")
                     : groups.readCompacted(prefix, compacted));

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -30,6 +31,28 @@ final class GroupScenarios implements AutoCloseable {
     private static final long TIMEOUT_MS = 30_000;
     private static final long PAUSE_MS = 200;
 
+    /** The values of {@code group.protocol}, each with its rows of the table. */
+    enum Protocol {
+        CLASSIC(Scenario.GROUP_SHARE, Scenario.GROUP_JOIN, Scenario.GROUP_KILL, Scenario.GROUP_RESUME),
+        CONSUMER(Scenario.GROUP_SHARE_848, Scenario.GROUP_JOIN_848, Scenario.GROUP_KILL_848, Scenario.GROUP_RESUME_848);
+
+        final Scenario share;
+        final Scenario join;
+        final Scenario kill;
+        final Scenario resume;
+
+        Protocol(Scenario share, Scenario join, Scenario kill, Scenario resume) {
+            this.share = share;
+            this.join = join;
+            this.kill = kill;
+            this.resume = resume;
+        }
+
+        List<Scenario> scenarios() {
+            return List.of(share, join, kill, resume);
+        }
+    }
+
     /** A process of the client's program, and the file with its output: "PARTITION OFFSET" for each record. */
     private record Member(Process process, Path output) {
         List<String> lines() throws IOException {
@@ -47,6 +70,7 @@ final class GroupScenarios implements AutoCloseable {
     private final KafkaProducer<byte[], byte[]> producer;
     private final List<Member> members = new CopyOnWriteArrayList<>();        // close() may come from another thread
     private int started;
+    private Protocol protocol;
 
     /**
      * @param program the client's program with these arguments, not started yet
@@ -60,10 +84,14 @@ final class GroupScenarios implements AutoCloseable {
             new ByteArraySerializer());
     }
 
-    /** @param prefix the first part of the names of topics and groups */
-    void play(String prefix, BiConsumer<Scenario, Outcome> results) throws InterruptedException {
-        var shared = prefix + "-group-share";
-        results.accept(Scenario.GROUP_SHARE, outcome(() -> {
+    /**
+     * @param prefix the first part of the names of topics and groups
+     * @param with   the protocol of the members
+     */
+    void play(String prefix, Protocol with, BiConsumer<Scenario, Outcome> results) throws InterruptedException {
+        protocol = with;
+        var shared = prefix + "-" + with.share.title();
+        results.accept(with.share, outcome(() -> {
             create(shared, PARTITIONS);
             // After this, the broker knows the topic; some clients cannot wait for that.
             sendToEachPartition(shared);
@@ -71,21 +99,24 @@ final class GroupScenarios implements AutoCloseable {
                 start(shared, Integer.MAX_VALUE);
             }
             awaitShares(shared);
+            expectProtocol(shared);
         }));
-        results.accept(Scenario.GROUP_JOIN, outcome(() -> {
+        results.accept(with.join, outcome(() -> {
             start(shared, Integer.MAX_VALUE);
             awaitShares(shared);
         }));
-        results.accept(Scenario.GROUP_KILL, outcome(() -> {
+        results.accept(with.kill, outcome(() -> {
             members.remove(0).process().destroyForcibly().waitFor();             // the first member usually leads the group
             awaitShares(shared);
         }));
         killMembers();
-        results.accept(Scenario.GROUP_RESUME, outcome(() -> resume(prefix + "-group-resume")));
+        results.accept(with.resume, outcome(() -> resume(prefix + "-" + with.resume.title())));
+        killMembers();
     }
 
     /** One member, in a group of its own, must read exactly the records that compaction has left. */
     Outcome readCompacted(String prefix, CompactedTopic topic) throws InterruptedException {
+        protocol = Protocol.CLASSIC;
         return outcome(() -> {
             var servers = topic.bootstrapServers();
             var expected = topic.offsets().stream().map(offset -> "0 " + offset).toList();
@@ -175,6 +206,16 @@ final class GroupScenarios implements AutoCloseable {
         }
     }
 
+    /** A library may fall back to the classic protocol without a word. */
+    private void expectProtocol(String group) throws Exception {
+        try (var clients = Clients.of(bootstrapServers)) {
+            var type = clients.admin().describeConsumerGroups(List.of(group)).all().get().get(group).type();
+            if (!type.name().equals(protocol.name())) {
+                throw new IllegalStateException("the members have formed a group of the type " + type);
+            }
+        }
+    }
+
     private void create(String topic, int partitions) throws Exception {
         try (var clients = Clients.of(bootstrapServers)) {
             clients.createTopic(topic, partitions);
@@ -188,9 +229,9 @@ final class GroupScenarios implements AutoCloseable {
 
     private Member start(String broker, String group, String topic, int count) throws IOException {
         var output = folder.resolve("member-" + ++started + ".out");
-        var process = program.apply(List.of("member", broker, group, topic, String.valueOf(count)))
-            .redirectOutput(output.toFile()).start();
-        var member = new Member(process, output);
+        var builder = program.apply(List.of("member", broker, group, topic, String.valueOf(count)));
+        builder.environment().put("GROUP_PROTOCOL", protocol.name().toLowerCase(Locale.ROOT));
+        var member = new Member(builder.redirectOutput(output.toFile()).start(), output);
         members.add(member);
         return member;
     }

@@ -18,7 +18,9 @@ import java.util.Optional;
 record TargetBroker(String bootstrapServers, Cluster cluster) implements AutoCloseable {
     /** For the brokers that we start. With Kafka's defaults, each new group waits 3 s, and a session is at least 6 s long. */
     private static final Map<String, String> SETTINGS = Map.of("group.initial.rebalance.delay.ms", "0",
-        "group.min.session.timeout.ms", "1000");
+        "group.min.session.timeout.ms", "1000",
+        "group.consumer.session.timeout.ms", "6000", "group.consumer.min.session.timeout.ms", "6000",
+        "group.consumer.heartbeat.interval.ms", "500", "group.consumer.min.heartbeat.interval.ms", "500");
 
     /** Uses the broker that {@code against} names. Otherwise, it starts Apache Kafka if its jars are named, or else ours. */
     static TargetBroker open() {

@@ -21,6 +21,7 @@
  * </pre>
  *
  * <p>A member reads with {@code read_committed}, and prints "PARTITION OFFSET" for each record. It commits only the last one,
- * before it leaves. {@link brokerfromscratch.checks.clients.GroupScenarios} starts the members.
+ * before it leaves. {@link brokerfromscratch.checks.clients.GroupScenarios} starts the members. The environment variable
+ * {@code GROUP_PROTOCOL} is {@code classic}, or {@code consumer} for a library that has that protocol.
  */
 package brokerfromscratch.checks.clients;
