@@ -41,7 +41,12 @@
     <module>solutions/24-stream-engine</module>
     <module>solutions/25-exactly-once</module>
     <module>solutions/26-kubernetes</module>
+    <module>solutions/27-security</module>
+    <module>solutions/28-operations</module>
+    <module>solutions/29-two-sites</module>
+    <module>solutions/30-next-generation-groups</module>
     <module>mini-broker</module>
+    <module>solutions/31-38-own-broker</module>
     <module>labs/tools/broker-processes</module>
     <module>labs/tools/zookeeper-server</module>
     <module>labs/tools/lab-testkit</module>
@@ -49,6 +54,7 @@
     <module>labs/tools/lab-command</module>
     <module>labs/tools/lab-author</module>
     <module>labs/tools/web-console</module>
+    <module>labs/tools/incidents</module>
     <module>labs/tools/broker-checks</module>
     <module>labs/tools/lab-proofs</module>
     <module>book</module>
@@ -218,6 +224,26 @@
       <dependency>
         <groupId>brokerfromscratch</groupId>
         <artifactId>solution-26-kubernetes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>solution-27-security</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>solution-28-operations</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>solution-29-two-sites</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>solution-30-next-generation-groups</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -518,7 +544,7 @@
     <profile>
       <id>long</id>
       <properties>
-        <test>PrintedTest,LabsHoldTogetherCheck</test>
+        <test>PrintedTest,LabsHoldTogetherCheck,IncidentProofCheck,MirrorMakerCheck</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <checkstyle.skip>true</checkstyle.skip>
       </properties>

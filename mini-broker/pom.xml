@@ -11,6 +11,11 @@
   <name>mini-broker</name>
   <description>Composes the layers: configuration, request table, main</description>
 
+  <properties>
+    <jmx.exporter.version>1.0.1</jmx.exporter.version>
+    <jmx.exporter.folder>${settings.localRepository}/io/prometheus/jmx/jmx_prometheus_javaagent</jmx.exporter.folder>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>brokerfromscratch</groupId>
@@ -41,10 +46,35 @@
       <artifactId>solution-22-read-committed</artifactId>
     </dependency>
     <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-27-security</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-28-operations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-30-next-generation-groups</artifactId>
+    </dependency>
+    <dependency>
       <!-- for `java -jar`; a project that embeds the broker has a logger of its own -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
       <optional>true</optional>
+    </dependency>
+    <dependency>
+      <!-- no class of ours uses it: the build puts it next to the broker's jar, for java -javaagent -->
+      <groupId>io.prometheus.jmx</groupId>
+      <artifactId>jmx_prometheus_javaagent</artifactId>
+      <version>${jmx.exporter.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>brokerfromscratch</groupId>
@@ -55,6 +85,29 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>jmx-exporter</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${jmx.exporter.folder}/${jmx.exporter.version}</directory>
+                  <includes>
+                    <include>jmx_prometheus_javaagent-${jmx.exporter.version}.jar</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- one jar that runs: java -jar mini-broker.jar server.properties -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
@@ -86,6 +139,8 @@
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>module-info.class</exclude>
+                    <!-- the exercises of lab 28, which share a module with the broker's last layer -->
+                    <exclude>workbook/**</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
                   </excludes>
                 </filter>

@@ -9,6 +9,8 @@ imagePullSecrets: []                # - name: my-registry
 storage:
   size: 10Gi
   className: null
+  # Further volumes for each node, which become further log.dirs. Without a size or a class, they have those above.
+  more: []                          # - {name: b, size: 100Gi, className: cheap}
 
 # Addresses for clients outside of the cluster, one for each node.
 #   None          no access from outside
@@ -23,6 +25,10 @@ outside:
 
 # More lines for server.properties, for example log.retention.hours: 24
 settings: {}
+
+# Prometheus' JMX exporter at port 9404 of each pod, without a password. Pods get the annotations prometheus.io/scrape and /port.
+metrics:
+  enabled: false
 
 # Options for the JVM, for example -Xmx2g. Without -Xmx, the heap is half of the memory limit.
 javaOptions: ""

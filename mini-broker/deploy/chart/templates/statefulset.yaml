@@ -6,6 +6,18 @@
 {{- if and $existing (ne (int (dig "spec" "replicas" 0 $existing)) (int .Values.replicas)) -}}
 {{- fail (printf "replicas: the cluster has %v nodes, and their number cannot change; create a new cluster and copy the topics" $existing.spec.replicas) -}}
 {{- end -}}
+{{- /* Kubernetes would reject the StatefulSet, but only after the config map has named directories that no pod has */ -}}
+{{- $volumes := include "mini-broker.volumes" . | fromJsonArray -}}
+{{- if $existing -}}
+{{- $before := list -}}
+{{- range $existing.spec.volumeClaimTemplates }}{{ $before = append $before .metadata.name }}{{ end -}}
+{{- $after := list -}}
+{{- range $volumes }}{{ $after = append $after .name }}{{ end -}}
+{{- if not (deepEqual $before $after) -}}
+{{- fail (printf "storage.more: the nodes have the volumes %v, and a StatefulSet cannot change them. First run \"kubectl delete statefulset %s --namespace %s --cascade=orphan\", which keeps all pods and their data, and upgrade again. Then delete the pods one at a time, beginning with %s-0" $before $name .Release.Namespace $name) -}}
+{{- end -}}
+{{- end -}}
+{{- $metrics := dig "metrics" "enabled" false .Values.AsMap -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -25,6 +37,10 @@ spec:
       annotations:
         # a changed configuration restarts the nodes, one by one
         checksum/config: {{ (include (print $.Template.BasePath "/configmap.yaml") . | fromYaml).data | toYaml | sha256sum }}
+        {{- if $metrics }}
+        prometheus.io/scrape: "true"
+        prometheus.io/port: "9404"
+        {{- end }}
     spec:
       serviceAccountName: {{ $name }}
       automountServiceAccountToken: false
@@ -74,6 +90,9 @@ spec:
         - name: broker
           image: {{ .Values.image | quote }}
           imagePullPolicy: {{ .Values.imagePullPolicy }}
+          {{- if $metrics }}
+          command: [java, "@jvm.options", "@metrics", "@broker"]
+          {{- end }}
           env:
             - name: KAFKA_NODE_ID
               valueFrom:
@@ -107,6 +126,10 @@ spec:
               containerPort: 9092
             - name: quorum
               containerPort: 9093
+            {{- if $metrics }}
+            - name: metrics
+              containerPort: 9404
+            {{- end }}
             {{- if $outside }}
             - name: outside
               containerPort: 9094
@@ -158,8 +181,10 @@ spec:
             capabilities:
               drop: [ALL]
           volumeMounts:
-            - name: data
-              mountPath: /var/lib/mini-broker
+            {{- range $volumes }}
+            - name: {{ .name }}
+              mountPath: {{ .path }}
+            {{- end }}
             - name: config
               mountPath: /mnt/shared/config
               readOnly: true
@@ -173,13 +198,15 @@ spec:
         - name: tmp
           emptyDir: {}
   volumeClaimTemplates:
+    {{- range $volumes }}
     - metadata:
-        name: data
+        name: {{ .name }}
       spec:
         accessModes: [ReadWriteOnce]
-        {{- if not (kindIs "invalid" .Values.storage.className) }}
-        storageClassName: {{ .Values.storage.className | quote }}
+        {{- if not (kindIs "invalid" .className) }}
+        storageClassName: {{ .className | quote }}
         {{- end }}
         resources:
           requests:
-            storage: {{ .Values.storage.size }}
+            storage: {{ .size }}
+    {{- end }}

@@ -19,6 +19,7 @@ import minibroker.metadata.Endpoint;
 import minibroker.metadata.MetadataImage;
 import minibroker.quorum.QuorumConfig;
 import minibroker.quorum.QuorumSettings;
+import minibroker.reconciliation.ConsumerGroupSettings;
 import minibroker.runtime.Settings;
 import minibroker.topics.Configuration;
 import minibroker.wire.WireSettings;
@@ -40,10 +41,11 @@ public final class BrokerConfig {
     private static final char UNREADABLE = '\uFFFD';
 
     private final int nodeId;
-    private final String logDir;
+    private final List<String> logDirs;
     private final Optional<QuorumConfig> quorum;
     private final CoordinationConfig coordination;
     private final ListenerConfig listeners;
+    private final SecurityConfig security;
     private final Configuration configuration;
     private final Settings settings;
     private final UnusedProperties unused;
@@ -54,12 +56,15 @@ public final class BrokerConfig {
         this.nodeId = nodeIdOf(properties);
         this.configuration = SettingsCatalogue.configuration(nodeId, properties);
         this.coordination = CoordinationConfig.of(properties);
-        this.unused = UnusedProperties.among(Settings.unknownNames(configuration.brokerSettings(), coordination.others()));
         this.settings = configuration.broker(MetadataImage.EMPTY);
         requireBrokerRole();
-        this.logDir = onlyLogDir();
+        ConsumerGroupSettings.validate(settings);
+        this.logDirs = checkedLogDirs();
         this.quorum = QuorumSettings.quorum(settings, nodeId);
         this.listeners = new ListenerConfig(settings, quorum.isPresent(), containerName);
+        this.security = new SecurityConfig(properties, settings, listeners, quorum.isPresent() || zooKeeper().isPresent());
+        this.unused = UnusedProperties.among(Settings.unknownNames(configuration.brokerSettings(), coordination.others()).stream()
+                .filter(name -> !security.uses(name)).toList());
     }
 
     /**
@@ -129,9 +134,14 @@ public final class BrokerConfig {
         return nodeId;
     }
 
-    /** Returns the directory for all data of this broker. */
+    /** Returns the first of {@link #logDirs}. */
     public String logDir() {
-        return logDir;
+        return logDirs.get(0);
+    }
+
+    /** Returns the directories for the data of this broker. There is at least one. */
+    public List<String> logDirs() {
+        return logDirs;
     }
 
     /** Returns the rack, or null if none was given. */
@@ -152,6 +162,11 @@ public final class BrokerConfig {
     /** Returns the id of the data directory that may replace a lost one; "" if there is none. */
     String replacementDirectoryId() {
         return coordination.replacementDirectoryId();
+    }
+
+    /** Returns the ids of the data directories that an administrator has given up. */
+    List<String> lostDirectoryIds() {
+        return coordination.lostDirectoryIds();
     }
 
     /** Returns how many brokers the cluster can have. With ZooKeeper, any number of them can join. */
@@ -177,6 +192,10 @@ public final class BrokerConfig {
     /** Returns the name of the listener that brokers use among themselves. */
     String interBrokerListener() {
         return listeners.interBroker(settings);
+    }
+
+    SecurityConfig security() {
+        return security;
     }
 
     /** Returns the configuration while the broker runs: this file and all later changes. */
@@ -215,6 +234,7 @@ public final class BrokerConfig {
         }
         sentences.addAll(coordination.notes());
         sentences.addAll(listeners.notes());
+        sentences.addAll(security.notes());
         return sentences.isEmpty() ? Optional.empty() : Optional.of("in " + source + ": " + String.join("; ", sentences));
     }
 
@@ -254,16 +274,22 @@ public final class BrokerConfig {
         }
     }
 
-    private String onlyLogDir() {
+    private List<String> checkedLogDirs() {
         var key = settings.get(NodeSettings.LOG_DIRS) != null ? NodeSettings.LOG_DIRS : NodeSettings.LOG_DIR;
         var directories = settings.get(key);
         if (directories == null || directories.isEmpty()) {
             throw new ConfigException("log.dirs is missing: name the directory for this broker's data, such as "
                     + "log.dirs=/var/lib/mini-broker");
         }
-        if (directories.size() > 1) {
-            throw new ConfigException(key.name(), directories, "This broker stores its data in one directory; name only one");
+        if (directories.contains("") || directories.size() > 1 && overlap(directories)) {
+            throw new ConfigException(key.name(), directories,
+                    "Name each directory once, none inside of another, and nothing but directories between the commas");
         }
-        return directories.get(0);
+        return List.copyOf(directories);
+    }
+
+    private static boolean overlap(List<String> directories) {
+        var paths = directories.stream().map(each -> Path.of(each).toAbsolutePath().normalize()).toList();
+        return paths.stream().anyMatch(one -> paths.stream().filter(one::startsWith).count() > 1);
     }
 }

@@ -2,6 +2,7 @@ package minibroker;
 
 import java.util.Map;
 import minibroker.controller.ElectLeadersHandler;
+import minibroker.directories.AlterReplicaLogDirsHandler;
 import minibroker.epoch.OffsetForLeaderEpochHandler;
 import minibroker.fetch.FetchHandler;
 import minibroker.fetch.FetchSettings;
@@ -15,6 +16,7 @@ import minibroker.idempotence.ProducerIds;
 import minibroker.log.LogDirectory;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.PartitionListener;
+import minibroker.metrics.Metrics;
 import minibroker.offset.CoordinatorLog;
 import minibroker.offset.OffsetCoordinator;
 import minibroker.offset.OffsetSettings;
@@ -24,6 +26,11 @@ import minibroker.produce.LeaderAppend;
 import minibroker.produce.Partitions;
 import minibroker.produce.ProduceHandler;
 import minibroker.produce.StripedReplicaPlacer;
+import minibroker.reassignment.RackAwarePlacer;
+import minibroker.reconciliation.ClassicJoinHandler;
+import minibroker.reconciliation.ConsumerGroupCoordinator;
+import minibroker.reconciliation.ConsumerGroupDescribeHandler;
+import minibroker.reconciliation.ConsumerGroupHeartbeatHandler;
 import minibroker.replication.AcksAll;
 import minibroker.replication.AvailableOffsetsHandler;
 import minibroker.replication.DeletedEverywhere;
@@ -31,6 +38,7 @@ import minibroker.replication.ReplicationLeader;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Settings;
+import minibroker.runtime.Transport;
 import minibroker.topics.AlterConfigsHandler;
 import minibroker.topics.AutoTopicCreation;
 import minibroker.topics.CreatePartitionsHandler;
@@ -39,7 +47,9 @@ import minibroker.topics.DeleteTopicsHandler;
 import minibroker.topics.DescribeClusterHandler;
 import minibroker.topics.DescribeConfigsHandler;
 import minibroker.topics.DescribeLogDirsHandler;
+import minibroker.topics.DescribeTopicPartitionsHandler;
 import minibroker.topics.IncrementalAlterConfigsHandler;
+import minibroker.topics.ListConfigResourcesHandler;
 import minibroker.topics.MetadataHandler;
 import minibroker.topics.TopicCreation;
 import minibroker.transaction.DescribeProducersHandler;
@@ -55,17 +65,13 @@ import minibroker.transaction.TransactionSettings;
 import minibroker.transaction.TransactionalProduce;
 import minibroker.transaction.TxnOffsetCommitHandler;
 import minibroker.transaction.Verification;
-import minibroker.wire.ApiContext;
 import minibroker.wire.ApiVersionsHandler;
 import minibroker.wire.ApiVersionsHandler.FinalizedFeatures;
 import minibroker.wire.MisroutedConnections;
 import minibroker.wire.RequestTable;
-import minibroker.wire.Responder;
-import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.feature.Features;
 import org.apache.kafka.common.feature.SupportedVersionRange;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 
 /**
@@ -73,34 +79,44 @@ import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
  * lists the families of requests, and a new request is one more line in the method of its family.
  */
 final class ClientRequests {
+    /** The level of Kafka 4.4, "4.4-IV2". Web consoles show it as the version of the cluster, and choose their requests by it. */
+    private static final short METADATA_VERSION = 33;
+
     private final Environment env;
+    private final Transport toBrokers;
     private final EventLoop loop;
     private final BrokerConfig config;
     private final Settings settings;
+    private final Metrics metrics;
     private final LogDirectory logs;
     private final ClusterMetadata metadata;
     private final Partitions partitions;
     private final ReplicationLeader replication;
     private final LogStates states;
+    private final ReplicaMoves moves;
     private final RequestTable table = new RequestTable();
 
     ClientRequests(BrokerContext context, ClusterMetadata metadata, Partitions partitions, ReplicationLeader replication,
             LogStates states) {
         this.env = context.env();
+        this.toBrokers = context.towardsBrokers().transport();
         this.loop = context.loop();
         this.config = context.config();
         this.settings = context.settings();
+        this.metrics = context.metrics();
         this.logs = context.logs();
         this.metadata = metadata;
         this.partitions = partitions;
         this.replication = replication;
         this.states = states;
+        this.moves = new ReplicaMoves(context, metadata);
     }
 
     /** Returns all handlers. Call this once, because some of them are told from now on when partitions change. */
     RequestTable table() {
-        var creation = new TopicCreation(config.configuration(), env.random(), new StripedReplicaPlacer(env.random()),
-                logs.ignoresCase());
+        var placer = new RackAwarePlacer(new StripedReplicaPlacer(env.random()), metadata::image);
+        var creation = new TopicCreation(config.configuration(), env.random(), placer,
+                partitions.logs().directories().stream().anyMatch(LogDirectory::ignoresCase));
         var autoCreation = new AutoTopicCreation(metadata, creation, Map.of(
                 OffsetSettings.TOPIC, "offsets.topic.replication.factor",
                 TransactionSettings.TOPIC, TransactionSettings.REPLICATION_FACTOR.name()));
@@ -112,7 +128,7 @@ final class ClientRequests {
         putCluster(autoCreation);
         putTopics(creation);
         putSettings();
-        putAcls();
+        moves.putRequests(table);
         var groups = putGroups(leader, autoCreation);
         putTransactions(leader, transactional, groups);
         return table;
@@ -123,7 +139,7 @@ final class ClientRequests {
     private void putRecords(LeaderAppend leader) {
         var deletion = notified(new DeletedEverywhere(loop, replication));
         var fetch = notified(new FetchHandler(loop, metadata::image, partitions, settings.get(FetchSettings.FETCH_MAX_BYTES),
-                replication, states.fetchAnnotator(), Broker.heapShareBytes()));
+                replication, states.fetchAnnotator().andThen(moves.newLeaderThrottle()), Broker.heapShareBytes()));
         table.put(ApiKeys.PRODUCE, new ProduceHandler(metadata::image, leader))
                 .put(ApiKeys.FETCH, fetch)
                 .put(ApiKeys.LIST_OFFSETS, new AvailableOffsetsHandler(metadata::image, replication::isBehindEarlierLeaders,
@@ -139,15 +155,20 @@ final class ClientRequests {
         table.put(ApiKeys.API_VERSIONS, new MisroutedConnections(logs.clusterId(), config.nodeId(), apiVersions()))
                 .put(ApiKeys.METADATA, new MetadataHandler(logs.clusterId(), metadata, config.configuration(), autoCreation,
                         partitions.offline()))
+                .put(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitionsHandler(metadata, partitions.offline()))
                 .put(ApiKeys.DESCRIBE_CLUSTER, new DescribeClusterHandler(logs.clusterId(), metadata))
-                .put(ApiKeys.DESCRIBE_LOG_DIRS, new DescribeLogDirsHandler(logs, () -> !partitions.offline().isEmpty()))
+                .put(ApiKeys.DESCRIBE_LOG_DIRS, new DescribeLogDirsHandler(partitions.logs(), partitions.offline()))
+                .put(ApiKeys.ALTER_REPLICA_LOG_DIRS, new AlterReplicaLogDirsHandler(metadata, partitions.logs()))
                 .put(ApiKeys.ELECT_LEADERS, new ElectLeadersHandler(loop, metadata));
     }
 
     /** All brokers of a cluster run the same release, so the level of a feature is fixed, and is not stored in the metadata. */
     private ApiVersionsHandler apiVersions() {
-        var supported = Map.of("transaction.version", new SupportedVersionRange((short) 1, (short) 2));
-        var finalized = new FinalizedFeatures(Map.of("transaction.version", (short) 2), 1);
+        var supported = Map.of("transaction.version", new SupportedVersionRange((short) 1, (short) 2),
+                "group.version", new SupportedVersionRange((short) 1, (short) 1),
+                "metadata.version", new SupportedVersionRange(METADATA_VERSION, METADATA_VERSION));
+        var finalized = new FinalizedFeatures(Map.of("transaction.version", (short) 2, "group.version", (short) 1,
+                "metadata.version", METADATA_VERSION), 1);
         return new ApiVersionsHandler(table, Features.supportedFeatures(supported), () -> finalized);
     }
 
@@ -160,19 +181,9 @@ final class ClientRequests {
     private void putSettings() {
         var alter = new IncrementalAlterConfigsHandler(loop, metadata, config.configuration());
         table.put(ApiKeys.DESCRIBE_CONFIGS, new DescribeConfigsHandler(metadata, config.configuration()))
+                .put(ApiKeys.LIST_CONFIG_RESOURCES, new ListConfigResourcesHandler(metadata))
                 .put(ApiKeys.INCREMENTAL_ALTER_CONFIGS, alter)
                 .put(ApiKeys.ALTER_CONFIGS, new AlterConfigsHandler(loop, metadata, alter));
-    }
-
-    private void putAcls() {
-        table.put(ApiKeys.DESCRIBE_ACLS, ClientRequests::withoutAuthorizer)
-                .put(ApiKeys.CREATE_ACLS, ClientRequests::withoutAuthorizer)
-                .put(ApiKeys.DELETE_ACLS, ClientRequests::withoutAuthorizer);
-    }
-
-    /** Rejects requests about ACLs as Kafka does without an authorizer. Clients such as MirrorMaker know this error. */
-    private static void withoutAuthorizer(ApiContext context, AbstractRequest request, Responder responder) {
-        responder.reply(request.getErrorResponse(0, new SecurityDisabledException("No Authorizer is configured on the broker")));
     }
 
     // ---- consumer groups and their offsets ----
@@ -188,8 +199,11 @@ final class ClientRequests {
         var groups = new GroupCoordinator(loop, env, settings, offsets);
         offsets.begin(groups, loop, settings);
         var pending = new PendingOffsets(log, offsets, groups);
+        var modern = new ConsumerGroupCoordinator(loop, env.clock(), settings, metadata::image,
+                new ConsumerGroupCoordinator.Below(log, pending, groups, offsets));
         metadata.addPartitionListener(log);
         metadata.addPartitionListener(offsets);
+        GroupMetrics.addTo(metrics, groups, modern);
 
         var members = new MembershipHandler(groups, settings);
         var admin = new GroupAdminHandler(groups);
@@ -198,7 +212,9 @@ final class ClientRequests {
         table.put(ApiKeys.FIND_COORDINATOR, new FindCoordinatorHandler(metadata, creation,
                         Map.of(CoordinatorType.GROUP, OffsetSettings.topic(settings, nodes),
                                 CoordinatorType.TRANSACTION, TransactionSettings.topic(settings, nodes))))
-                .put(ApiKeys.JOIN_GROUP, members::join)
+                .put(ApiKeys.CONSUMER_GROUP_HEARTBEAT, new ConsumerGroupHeartbeatHandler(modern, env.random(), settings))
+                .put(ApiKeys.CONSUMER_GROUP_DESCRIBE, new ConsumerGroupDescribeHandler(modern))
+                .put(ApiKeys.JOIN_GROUP, new ClassicJoinHandler(modern, members::join))
                 .put(ApiKeys.SYNC_GROUP, members::sync)
                 .put(ApiKeys.HEARTBEAT, members::heartbeat)
                 .put(ApiKeys.LEAVE_GROUP, members::leave)
@@ -241,7 +257,7 @@ final class ClientRequests {
     }
 
     private Leaders newLeaders() {
-        return new Leaders(loop, env.transport(), metadata, config.interBrokerListener());
+        return new Leaders(loop, toBrokers, metadata, config.interBrokerListener());
     }
 
     /** Returns {@code listener}, which is notified from now on when partitions change. */

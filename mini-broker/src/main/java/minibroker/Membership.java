@@ -15,6 +15,7 @@ import minibroker.metadata.MetadataJournal;
 import minibroker.metadata.MetadataRecord;
 import minibroker.metadata.MetadataRecord.ClusterIdRecord;
 import minibroker.produce.Partitions;
+import minibroker.runtime.Environment;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,7 +73,8 @@ final class Membership {
             then.run();
             return;
         }
-        probe().ask(InetSocketAddress.createUnresolved(registered.host(), registered.port()), clusterId, answers -> {
+        var address = InetSocketAddress.createUnresolved(registered.host(), registered.port());
+        probe(context.towardsBrokers()).ask(address, clusterId, answers -> {
             if (answers) {
                 throw IdConflictException.inUse(metadata.nodeId(), "a running broker has it at " + registered);
             }
@@ -80,8 +82,8 @@ final class Membership {
         });
     }
 
-    BrokerProbe probe() {
-        return new BrokerProbe(context.loop(), context.env().transport(), metadata.nodeId());
+    BrokerProbe probe(Environment env) {
+        return new BrokerProbe(context.loop(), env.transport(), metadata.nodeId());
     }
 
     private void claim(Consumer<Errors> then) {
@@ -96,10 +98,11 @@ final class Membership {
     }
 
     private IdOwnership ownership() {
+        var directories = context.directories();
         var directoryId = context.logs().directoryId().toString();
         return new IdOwnership(metadata.nodeId(), directoryId, listeners.advertised(),
-                directoryId.equals(context.config().replacementDirectoryId()),
-                partition -> context.logs().storage().exists(partition.toString()));
+                directoryId.equals(context.config().replacementDirectoryId()) || directories.areMissingLost(),
+                partition -> directories.online().stream().anyMatch(each -> each.storage().exists(partition.toString())));
     }
 
     /** Fences the registration of an earlier process of this broker. */
@@ -136,6 +139,7 @@ final class Membership {
         lifecycle.stayRegistered(listeners.advertised(), context.config().rack());
         lifecycle.resignFrom(partitions::offline);
         new Controller(context.loop(), metadata, quorum, context.settings(), this::mayLoseRecords).start();
+        new ReplicaMoves(context, metadata).watch(quorum);
     }
 
     /** Fences this broker. This is tried only once, because the controller does the same when the broker is silent. */

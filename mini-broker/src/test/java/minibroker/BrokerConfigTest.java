@@ -118,7 +118,6 @@ class BrokerConfigTest {
             listeners                      | PLAINTEXT://::1:9092    | NAME://host:port
             listeners                      | PLAINTEXT://h:70000     | A port must be a number from 0 to 65535
             listeners                      | INSIDE://h:9092         | add INSIDE:PLAINTEXT to listener.security.protocol.map
-            listeners                      | SSL://h:9092            | The listener uses SSL, which is not supported before lab 27
             listeners                      | PLAINTEXT://a:1,PLAINTEXT://a:2 | two listeners with this name
             listeners                      | PLAINTEXT://0.0.0.0:9092 | set advertised.listeners
             listener.security.protocol.map | PLAINTEXT:PLAIN         | There is no such security protocol
@@ -127,7 +126,9 @@ class BrokerConfigTest {
             advertised.listeners           | PLAINTEXT://0.0.0.0:1   | Clients cannot connect to 0.0.0.0
             inter.broker.listener.name     | OTHER                   | There is no such listener for brokers
             controller.listener.names      | PLAINTEXT               | so none is for clients
-            log.dirs                       | /a,/b                   | This broker stores its data in one directory
+            log.dirs                       | /a,/a/b                 | none inside of another
+            log.dirs                       | /a,/b/../a              | Name each directory once
+            log.dirs                       | /a,,/b                  | nothing but directories between the commas
             process.roles                  | controller              | only a controller is not supported
             process.roles                  | boss                    | String must be one of: broker, controller
             controller.quorum.voters       | 1@a:1,b:2               | Each voter has the form id@host:port

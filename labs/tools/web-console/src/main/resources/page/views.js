@@ -113,6 +113,8 @@ function group({name, state, coordinator, members, positions}, monitors) {
       h('span.soft', `coordinator: broker ${coordinator}`)),
     h('div.members', members.map(member => h(`div.member.${is('killed', member) ? 'down' : ''}`,
       h('div.row', h('b', shortened(member.name)), h('span.soft', count(member.partitions.length, 'partition'))),
+      member.epoch != null && h('p.soft.epoch', `epoch ${member.epoch}`, String(member.target) !== String(member.partitions)
+        && `, target: ${shortened(member.target.join(' ')) || 'nothing'}`),
       is('killed', member) && h('p.warm', '✕ killed, still a member'),
       is('running', member) && h('div.buttons', button('kill', member), button('stop', member))))),
     table(['Partition', 'Read by', 'Committed', 'Lag'], positions.slice(0, POSITIONS_OF_A_GROUP)
@@ -145,6 +147,13 @@ export function settings(settings) {
   return table(['Setting', 'Value', ''], settings.map(({name, value, own}) => [
     h('button.link', {'data-edit': name, 'data-value': value ?? ''}, name), own ? h('b', value) : value,
     own ? h('button', {'data-action': 'reset', 'data-setting': name}, 'Reset') : h('span.soft', 'default')]));
+}
+
+/** An alert is pending until its condition has held for long enough. Without metrics, the list stays empty. */
+export function alerts({alerts}) {
+  return alerts?.length === 0 ? h('li.soft', 'No alert fires.')
+    : alerts?.map(alert => h(`li.${alert.isFiring ? 'firing' : 'soft'}`, {title: alert.summary},
+      h('b', alert.name), alert.isFiring ? ' fires' : ' is pending', alert.brokers.length > 0 && `: ${alert.brokers.join(', ')}`));
 }
 
 export function events({events}) {

@@ -3,6 +3,7 @@ package minibroker.runtime;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Map;
 
 /**
  * Access to the network: receives and sends frames, each with its length before it. Belongs to one {@link EventLoop}: all methods
@@ -38,12 +39,32 @@ public interface Transport extends Closeable {
     Connection connect(InetSocketAddress address, int maxFrameBytes, FrameHandler handler);
 
     /**
+     * Returns a view of this network whose {@link #listen} and {@link #connect} use TLS. Frames are the same as without it.
+     *
+     * @param settings Kafka's {@code ssl.*}
+     * @throws IOException if the keys cannot be read, or if this network is a simulated one
+     */
+    default Transport withTls(Map<String, String> settings) throws IOException {
+        throw new IOException("only the real network has TLS");
+    }
+
+    /**
      * Waits until a frame, a connection or a {@link #wakeup} comes, at most {@code timeoutNanos} (0: does not wait), and delivers
      * what has come. This is the only method in which a loop waits. It may return early.
      *
      * @return the nanoseconds spent waiting, so that the loop can tell how long it has worked
      */
     long poll(long timeoutNanos) throws IOException;
+
+    /** Returns the sum of what {@link #poll} has returned so far, for metrics; 0 if this transport does not keep it. */
+    default long waitedNanos() {
+        return 0;
+    }
+
+    /** Returns how long ago the last {@link #poll} has stopped waiting, for metrics; 0 if this transport does not keep that. */
+    default long nanosSinceWaiting(long nowNanos) {
+        return 0;
+    }
 
     /** Ends a {@link #poll} that waits; if none does, the next one will not wait. Any thread. */
     void wakeup();

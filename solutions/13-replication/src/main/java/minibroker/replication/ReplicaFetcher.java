@@ -45,6 +45,7 @@ final class ReplicaFetcher {
         final int leaderEpoch;
         boolean isTruncated;
         boolean isPaused;
+        long lag;                                              // committed records that the log lacked after the last answer
         boolean isFailing;                                     // a disk error was logged, and no append has succeeded since
 
         Followed(TopicIdPartition partition, int leaderEpoch) {
@@ -72,6 +73,10 @@ final class ReplicaFetcher {
         followed.remove(partition);
     }
 
+    long maxLag() {
+        return followed.values().stream().mapToLong(each -> each.lag).max().orElse(0);
+    }
+
     // ---- request ----
 
     private void fetch() {
@@ -92,6 +97,10 @@ final class ReplicaFetcher {
     /** Returns true if the partition can be fetched now. Its log is truncated before the first fetch. */
     private boolean isReady(Followed each) {
         if (each.isPaused) {
+            return false;
+        }
+        if (shared.throttle().maxBytes(each.partition) == 0) {
+            pause(each, PAUSE_MS);
             return false;
         }
         var log = shared.logOf(each.partition);
@@ -145,7 +154,7 @@ final class ReplicaFetcher {
                 .setFetchOffset(copyOf(log, each).fetchOffset())
                 .setLastFetchedEpoch(shared.truncation().lastEpoch(log))
                 .setLogStartOffset(log.offsets().logStartOffset())
-                .setPartitionMaxBytes(shared.partitionMaxBytes());
+                .setPartitionMaxBytes(shared.partitionMaxBytes(each.partition));
     }
 
     // ---- response ----
@@ -192,7 +201,9 @@ final class ReplicaFetcher {
         }
         var endBefore = log.offsets().logEndOffset();
         var batches = answer.records() instanceof MemoryRecords records ? records.buffer() : ByteBuffer.allocate(0);
+        shared.throttle().copied(each.partition, batches.remaining());
         copyOf(log, each).answered(batches, answer.highWatermark());
+        each.lag = Math.max(0, answer.highWatermark() - log.offsets().logEndOffset());
         if (log.offsets().logEndOffset() > endBefore) {
             appended(each);
         }

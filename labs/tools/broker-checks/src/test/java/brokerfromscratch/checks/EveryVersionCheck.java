@@ -3,6 +3,7 @@ package brokerfromscratch.checks;
 import static brokerfromscratch.testkit.ClusterKind.IN_JVM;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.checks.security.SecuredBrokerCheck;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterTest;
@@ -57,7 +58,7 @@ class EveryVersionCheck {
     }
 
     @TestFactory
-    @DisplayName("is answered without an error, except those about ACLs, because there is no authorizer")
+    @DisplayName("is answered without an error, except those about ACLs without an authorizer, and about an unknown directory")
     Stream<DynamicNode> isAnswered() throws Exception {
         var requests = new RequestsOfEveryVersion(clients.createTopic("answered", 1));
         clients.producer().send(new ProducerRecord<>("answered", "something to fetch")).get();
@@ -65,8 +66,9 @@ class EveryVersionCheck {
             var topic = api == ApiKeys.DELETE_TOPICS ? doomedTopic(version) : "answered";
             var response = connection.ask(api, version, requests.request(api, version, topic));
 
+            var expected = api == ApiKeys.ALTER_REPLICA_LOG_DIRS ? Errors.LOG_DIR_NOT_FOUND : Errors.NONE;
             assertThat(response.errorCounts()).as("%s", response)
-                    .containsOnlyKeys(isAboutAcls(api) ? Errors.SECURITY_DISABLED : Errors.NONE);
+                    .containsOnlyKeys(isAboutAcls(api) ? Errors.SECURITY_DISABLED : expected);
         });
     }
 
@@ -86,11 +88,13 @@ class EveryVersionCheck {
 
     @Test
     @MiniBrokerOnly("Kafka has more APIs than we")
-    @DisplayName("is one that this check asks, or those for groups and transactions")
+    @DisplayName("is one that this check asks, or those for groups, transactions and security")
     void isAskedHere() throws Exception {
         var asked = new ArrayList<>(new RequestsOfEveryVersion(NOBODYS_ID).apis());
         asked.addAll(GroupVersionsCheck.APIS);
+        asked.addAll(NextGenerationGroupCheck.APIS);
         asked.addAll(TransactionVersionsCheck.APIS);
+        asked.addAll(SecuredBrokerCheck.APIS);
 
         assertThat(advertised()).extracting(range -> ApiKeys.forId(range.apiKey())).containsExactlyInAnyOrderElementsOf(asked);
     }
@@ -143,7 +147,8 @@ class EveryVersionCheck {
     private static boolean isAboutATopic(ApiKeys api) {
         return switch (api) {
             case PRODUCE, FETCH, LIST_OFFSETS, METADATA, DELETE_TOPICS, CREATE_PARTITIONS, DELETE_RECORDS, DESCRIBE_CONFIGS,
-                    ALTER_CONFIGS, INCREMENTAL_ALTER_CONFIGS, OFFSET_FOR_LEADER_EPOCH -> true;
+                    ALTER_CONFIGS, INCREMENTAL_ALTER_CONFIGS, OFFSET_FOR_LEADER_EPOCH, DESCRIBE_TOPIC_PARTITIONS,
+                    ALTER_PARTITION_REASSIGNMENTS -> true;
             default -> false;
         };
     }

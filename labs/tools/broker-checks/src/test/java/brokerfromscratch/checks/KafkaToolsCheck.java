@@ -87,6 +87,14 @@ class KafkaToolsCheck {
     }
 
     @Test
+    @DisplayName("see the version of the cluster, and its quorum")
+    void cluster() throws Exception {
+        assertThat(kafka("features describe"))
+                .anyMatch(line -> line.matches("Feature: metadata.version .* FinalizedVersionLevel: 4.4-IV2 .*"));
+        assertThat(kafka("metadata-quorum describe --status")).contains("LeaderId: 1", "MaxFollowerLag: 0");
+    }
+
+    @Test
     @DisplayName("write lines, and read them with a group that continues where it stopped")
     void console() throws Exception {
         givenLines("typed", 1, 10);
@@ -136,6 +144,24 @@ class KafkaToolsCheck {
                 .anyMatch(line -> line.matches("sharers sharer-\\S+ /127.0.0.1 sharer 2 - shared:0,1 - -"));
         assertThat(kafka("consumer-groups --delete --group sharers"))
                 .anyMatch(line -> line.contains("GroupNotEmptyException"));
+    }
+
+    @Test
+    @DisplayName("see the epochs and targets of a group with group.protocol=consumer, and move its offsets")
+    void nextGenerationGroups(Clients clients) throws Exception {
+        clients.createTopic("targeted", 2);
+        var member = clients.consumer(Map.of("group.id", "moderns", "client.id", "modern", "group.protocol", "consumer"));
+        member.subscribe(List.of("targeted"));
+        while (member.assignment().isEmpty()) {
+            member.poll(Duration.ofMillis(100));
+        }
+
+        assertThat(kafka("consumer-groups --list --type consumer")).contains("moderns Consumer");
+        assertThat(kafka("consumer-groups --describe --group moderns --members --verbose"))
+                .anyMatch(line -> line.matches("moderns \\S+ /127.0.0.1 modern 2 2 targeted:0,1 2 targeted:0,1"));
+        member.close();
+        assertThat(kafka("consumer-groups --reset-offsets --group moderns --topic targeted --execute --to-earliest"))
+                .contains("moderns targeted 1 0");
     }
 
     @Test
@@ -242,13 +268,14 @@ class KafkaToolsCheck {
         var libs = System.getProperty("apache.kafka.libs");
         var command = java("-Dlab.root=" + ROOT, "-jar", LAB.toString(), "kafka", "--libs", libs);
         command.addAll(List.of(words.split(" ")));
-        var beforeSubcommand = words.startsWith("transactions ");
-        command.addAll(beforeSubcommand ? command.indexOf("transactions") + 1 : command.size(),
+        var tool = words.split(" ")[0];
+        var beforeSubcommand = List.of("transactions", "features", "metadata-quorum").contains(tool);
+        command.addAll(beforeSubcommand ? command.indexOf(tool) + 1 : command.size(),
                 List.of("--bootstrap-server", broker));
         return run(text, command);
     }
 
-    private static List<String> java(String... words) {
+    static List<String> java(String... words) {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var command = new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto"));
         command.addAll(Arrays.asList(words));
@@ -256,7 +283,7 @@ class KafkaToolsCheck {
     }
 
     /** Returns the lines without the spaces that align columns. */
-    private static List<String> run(String input, List<String> command) throws IOException, InterruptedException {
+    static List<String> run(String input, List<String> command) throws IOException, InterruptedException {
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (var stdin = process.outputWriter(StandardCharsets.UTF_8)) {
             stdin.write(input);

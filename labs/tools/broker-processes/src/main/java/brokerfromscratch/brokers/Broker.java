@@ -35,7 +35,9 @@ public final class Broker {
     private final Map<String, String> settings;
     private int port;                           // 0 until the first start
     private long beganNanos;
+    private boolean keepsProperties;
     private volatile Process process;
+    private volatile List<String> agents = List.of();
     private volatile boolean stoppedForGood;    // set before the process is stopped, read after it is started
     private Pause pause;                        // null unless it is paused; guarded by this
 
@@ -51,6 +53,11 @@ public final class Broker {
         this.settings = Map.copyOf(settings);
     }
 
+    /** Leaves server.properties to the caller, who may edit it between two starts. Otherwise each start writes it. */
+    public void keepProperties() {
+        keepsProperties = true;
+    }
+
     /** Starts the broker, and returns when it accepts connections. Returns the duration in milliseconds. */
     public long start() throws IOException {
         launch();
@@ -63,8 +70,10 @@ public final class Broker {
         beganNanos = System.nanoTime();
         Files.createDirectories(data());
         Files.deleteIfExists(output());          // it may still contain the line of an earlier start
-        var properties = BrokerJar.writeProperties(properties(), port, data(), settings);
-        process = new ProcessBuilder(command.apply(properties))
+        var properties = keepsProperties ? properties() : BrokerJar.writeProperties(properties(), port, data(), settings);
+        var words = command.apply(properties);
+        agents = words.stream().filter(word -> word.startsWith("-javaagent:")).toList();
+        process = new ProcessBuilder(words)
             .redirectInput(CleanStop.input())
             .redirectOutput(output().toFile())
             .redirectError(ProcessBuilder.Redirect.appendTo(log().toFile()))
@@ -203,6 +212,11 @@ public final class Broker {
     /** Returns true after {@link #stopForGood}, also while the broker is stopping. */
     public boolean isStoppedForGood() {
         return stoppedForGood;
+    }
+
+    /** Returns the options {@code -javaagent} of the last start, which somebody who starts the broker by hand needs, too. */
+    public List<String> agents() {
+        return agents;
     }
 
     public Path properties() {

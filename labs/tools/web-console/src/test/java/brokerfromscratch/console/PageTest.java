@@ -39,7 +39,8 @@ class PageTest {
     static void start() throws Exception {
         browser = new Browser();
         console = new Console();
-        console.start(folder, BrokerJar.of(Path.of(System.getProperty("mini-broker.jar"))));
+        var jar = Path.of(System.getProperty("mini-broker.jar"));
+        console.start(folder, BrokerJar.of(jar), jar);
         server = new WebServer(console, 0);
         // a few readings are enough, and drawing the growing bars would keep a processor busy
         Browser.eventually(() -> assertThat(console.view("readings").partitions()).hasSize(3).allMatch(PageTest::hasRecords));
@@ -92,6 +93,20 @@ class PageTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "console.all", matches = "true", disabledReason = "runs with -Dconsole.all")
+    @DisplayName("a consumer with the new protocol shows its epoch, and is removed some time after it was killed")
+    void nextGenerationGroups() {
+        open("groups", "readings");
+
+        browser.click("[data-action=add-new-consumer]");
+        browser.awaitText(".member .epoch", "epoch 2");
+
+        browser.click("[data-action=kill-consumer]");
+        browser.awaitText(".member", "killed, still a member");
+        Browser.eventually(() -> assertThat(browser.texts(".member")).isEmpty());
+    }
+
+    @Test
     @Order(Integer.MAX_VALUE)
     @DisplayName("a killed leader is replaced within five seconds, and each acknowledged line is still there, as it was typed")
     void kill() {
@@ -107,6 +122,7 @@ class PageTest {
             "#partition-" + partition.index() + " .leader .name");
 
         assertThat(waited).isLessThan(Duration.ofSeconds(5));
+        Browser.eventually(() -> assertThat(browser.texts("#alerts b")).contains("BrokerDown", "UnderReplicatedPartitions"));
         browser.awaitText("#events li", "Broker " + partition.leader() + " leaves the in-sync replicas");
         open("records", "greetings");
         Browser.eventually(() -> assertThat(browser.texts("#records [data-title=Value]"))

@@ -44,13 +44,14 @@ public final class JShellCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         var repository = Repository.ofThisCommand();
-        var lab = typed == null ? null : Course.of(repository).lab(typed);
+        var lab = typed == null ? null : Course.of(repository).lab(typed).rejectOwnBroker("jshell");
         if (lab != null && !lab.hasLayer()) {
             lab.rejectChapterOnly();
             throw new LabException("lab " + lab.folder() + " is planned, but has no layer yet");
         }
         var work = repository.root().resolve("target/lab/jshell" + (lab == null ? "" : "-" + lab.lab()));
         var options = options(classPath(repository, lab), startup(repository, lab, work));
+        options.add("-R-Dlab.root=" + repository.root());
         if (script != null) {
             requireScript();
             return new Script(script).play(System.out, options) ? 0 : 1;

@@ -15,9 +15,11 @@ import brokerfromscratch.lab.explore.RunCommand;
 import brokerfromscratch.lab.explore.ZooKeeperCommand;
 import brokerfromscratch.lab.explore.BreakCommand;
 import brokerfromscratch.lab.explore.CompareCommand;
+import brokerfromscratch.lab.explore.ConnectCommand;
 import brokerfromscratch.lab.explore.ConsoleCommand;
 import brokerfromscratch.lab.explore.DiagnoseCommand;
 import brokerfromscratch.lab.explore.DoctorCommand;
+import brokerfromscratch.lab.explore.IncidentCommand;
 import brokerfromscratch.lab.explore.JShellCommand;
 import brokerfromscratch.lab.explore.KafkaCommand;
 import brokerfromscratch.lab.explore.LookCommand;
@@ -31,6 +33,7 @@ import brokerfromscratch.lab.learner.StartCommand;
 import brokerfromscratch.lab.learner.WhichCommand;
 import brokerfromscratch.lab.pages.BookCommand;
 import brokerfromscratch.lab.pages.SlidesCommand;
+import brokerfromscratch.lab.sites.SiteCommand;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Locale;
@@ -59,9 +62,12 @@ import picocli.CommandLine;
         LookCommand.class,
         KafkaCommand.class,
         ZooKeeperCommand.class,
+        SiteCommand.class,
+        ConnectCommand.class,
         CompareCommand.class,
         BreakCommand.class,
         DiagnoseCommand.class,
+        IncidentCommand.class,
         JShellCommand.class,
         DoctorCommand.class,
         BookCommand.class,
