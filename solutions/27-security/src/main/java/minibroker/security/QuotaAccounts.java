@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Counts the bytes of clients that have a quota. Each account is a token bucket: it fills at the rate of its quota, holds the
- * bytes of {@code burstMs}, and can be overdrawn. The client must then wait until the debt is paid.
+ * Counts the bytes of clients that have a quota. Each account is a token bucket: it fills at the rate of its quota, for at most
+ * {@code burstMs}. A client that takes more bytes than it holds must wait until the missing bytes have been refilled.
  *
  * <p>A full account is the same as none, so it is forgotten. If there are too many others, new clients share one account, and
  * no debt is lost. Kafka measures a rate over several windows, with nearly the same result. Loop thread only.

@@ -17,7 +17,7 @@ import java.util.Locale;
  * <pre>
  *   ca.pem     the certificate of the authority: clients trust this
  *   NAME.pem   a private key, its certificate, and that of the authority
- *   keys.p12   all of them, with the key of the authority
+ *   keys.p12   all keys and certificates, including the authority's private key
  * </pre>
  */
 public final class Certificates {

@@ -19,7 +19,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 
 /**
- * Two sites with MirrorMaker, of which east is lost. Both layouts run at the same time, each with a topic of its own: all records
+ * Measures what the loss of east costs, with MirrorMaker between two sites. Each layout has its own topic: all records
  * of {@code passive} are written and read in east, and half of the records of {@code active} are written on each site.
  */
 final class MirroredTrial implements Trial {
