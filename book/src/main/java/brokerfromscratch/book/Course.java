@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -12,7 +13,20 @@ import java.util.regex.Pattern;
 record Course(List<Part> parts) {
     private static final Pattern CHAPTER = Pattern.compile("\\[\\[chapter-(\\d\\d)]](\\d\\d) ([a-z0-9-]+):: (.+)");
 
-    record Part(String title, List<Chapter> chapters) {}
+    record Part(String title, List<Chapter> chapters) {
+        /** Its numeral in lower case, such as {@code iv}. The names of its pages and of its map are made from it. */
+        String key() {
+            return title.replaceFirst("\\..*", "").toLowerCase(Locale.ROOT);
+        }
+
+        Path opening() {
+            return Path.of("book", "parts", key() + "-opening.adoc");
+        }
+
+        Path questions() {
+            return Path.of("book", "parts", key() + "-questions.adoc");
+        }
+    }
 
     /** @param sentence what the reader builds and sees there */
     record Chapter(String number, String name, String sentence) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  *   Before you start        the front page, the outline, the pages before the start
- *   a part of the course    its chapters, as far as they are written
+ *   a part of the course    its opening page, its chapters, its questions
  *   At the back             glossary, ... and the index
  * </pre>
  */
@@ -62,7 +62,7 @@ final class Manuscript {
     }
 
     private List<Path> chapters(Course.Part part) {
-        return part.chapters().stream().flatMap(Sources::chapterAndLab).filter(pages::contains).toList();
+        return Sources.pagesOf(part).filter(pages::contains).toList();
     }
 
     private static String part(String title, List<Path> pages) {

@@ -25,19 +25,19 @@ final class Navigation {
 
     String course(Page here) {
         var html = new StringBuilder();
-        var front = inOrder.stream().filter(page -> !belongsToAChapter(page) && !isAppendix(page)).toList();
+        var front = inOrder.stream().filter(page -> !belongsToAPart(page) && !isAppendix(page)).toList();
         html.append(list(front, here));
         sources.course().parts().forEach(part -> html.append(part(part, here)));
         var appendices = inOrder.stream().filter(this::isAppendix).toList();
         return html.append(appendices.isEmpty() ? "" : "<h2>At the back</h2>\n" + list(appendices, here)).toString();
     }
 
-    private boolean belongsToAChapter(Page page) {
-        return sources.course().chapters().stream().flatMap(Sources::chapterAndLab).anyMatch(page.source()::equals);
+    private boolean belongsToAPart(Page page) {
+        return sources.course().parts().stream().flatMap(Sources::pagesOf).anyMatch(page.source()::equals);
     }
 
     private boolean isAppendix(Page page) {
-        return inOrder.indexOf(page) > inOrder.indexOf(pages.get(Path.of("book", "outline.adoc"))) && !belongsToAChapter(page);
+        return inOrder.indexOf(page) > inOrder.indexOf(pages.get(Path.of("book", "outline.adoc"))) && !belongsToAPart(page);
     }
 
     private String list(List<Page> some, Page here) {
@@ -48,9 +48,15 @@ final class Navigation {
     /** A part without any written chapter is collapsed. */
     private String part(Course.Part part, Page here) {
         var written = part.chapters().stream().flatMap(Sources::chapterAndLab).anyMatch(pages::containsKey);
-        return "<details%s><summary>%s</summary>\n<ol>\n%s</ol></details>\n".formatted(written ? " open" : "",
-            Html.escaped(part.title()),
-            part.chapters().stream().map(chapter -> chapter(chapter, here)).collect(Collectors.joining()));
+        return "<details%s><summary>%s</summary>\n<ol>\n%s%s%s</ol></details>\n".formatted(written ? " open" : "",
+            Html.escaped(part.title()), unnumbered(part.opening(), "Where we are", here),
+            part.chapters().stream().map(chapter -> chapter(chapter, here)).collect(Collectors.joining()),
+            unnumbered(part.questions(), "Questions", here));
+    }
+
+    private String unnumbered(Path source, String text, Page here) {
+        return !pages.containsKey(source) ? ""
+            : "<li class=\"of-part\"><span class=\"number\"></span>%s</li>\n".formatted(link(pages.get(source), text, here));
     }
 
     private String chapter(Course.Chapter chapter, Page here) {

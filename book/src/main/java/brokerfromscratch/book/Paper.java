@@ -40,8 +40,9 @@ final class Paper {
         var work = target.resolve("paper");
         Trees.delete(work);
         var pictures = Files.createDirectories(work.resolve("pictures"));
-        Trees.copy(root.resolve("book/pictures"), pictures);
-        var manuscript = new Manuscript(Sources.of(root)).writeTo(work);
+        var sources = Sources.of(root);
+        Pictures.copy(sources, pictures);
+        var manuscript = new Manuscript(sources).writeTo(work);
 
         var colours = PaperPictures.of(pictures.resolve("picture.css"));
         var draft = work.resolve("draft.pdf");

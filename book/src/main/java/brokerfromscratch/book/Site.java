@@ -23,7 +23,7 @@ final class Site {
 
     private void make() throws IOException {
         var sources = Sources.of(root);
-        var printed = printed(sources.pages());
+        var printed = printed(sources);
         var links = new Links(sources, printed, problems);
         var pages = printed.stream().map(links::resolved).toList();
         problems.exitIfAny();
@@ -37,12 +37,12 @@ final class Site {
         write(pages, new Navigation(sources, pages), site);
     }
 
-    private List<Page> printed(List<Path> sources) throws IOException {
+    private List<Page> printed(Sources sources) throws IOException {
         var pictures = target.resolve("pictures");
-        Trees.copy(root.resolve("book/pictures"), pictures);
+        Pictures.copy(sources, pictures);
         var pages = new ArrayList<Page>();
         try (var press = new PageRenderer(root, pictures, problems)) {
-            for (var source : sources) {
+            for (var source : sources.pages()) {
                 var page = press.page(root.resolve(source));
                 pages.add(new Page(source, Sources.target(source), Html.text(page.title()), page.html()));
             }

@@ -25,12 +25,16 @@ record Sources(Path root, Course course) {
         pages.add(Path.of("book", "index.adoc"));
         pages.addAll(beforeYouStart());
         pages.add(Path.of("book", "outline.adoc"));
-        for (var chapter : course.chapters()) {
-            chapterAndLab(chapter).filter(page -> Files.exists(root.resolve(page)) && pageFor(page).equals(page))
-                .forEach(pages::add);
-        }
+        course.parts().stream().flatMap(Sources::pagesOf)
+            .filter(page -> Files.exists(root.resolve(page)) && pageFor(page).equals(page)).forEach(pages::add);
         pages.addAll(appendices());
         return pages;
+    }
+
+    /** Returns the pages that a part can have, whether their files exist or not. */
+    static Stream<Path> pagesOf(Course.Part part) {
+        var chapters = part.chapters().stream().flatMap(Sources::chapterAndLab);
+        return Stream.of(Stream.of(part.opening()), chapters, Stream.of(part.questions())).flatMap(pages -> pages);
     }
 
     static Stream<Path> chapterAndLab(Course.Chapter chapter) {

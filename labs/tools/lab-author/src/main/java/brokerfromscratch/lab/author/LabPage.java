@@ -18,7 +18,7 @@ record LabPage(String name, int minutes, List<Step> steps, List<Must> musts, Lis
     private static final Pattern HEADING = Pattern.compile("={2,3} Step (\\d+): (.+)");
     private static final Pattern FACTS = Pattern.compile("\\*(\\d+) minutes\\* · `([^`]+)`.*");
     private static final Pattern MUST = Pattern.compile("\\.+ \\[\\[must-([a-z0-9-]+)]].+");
-    /** The steps below this heading are stretch steps. */
+    /** The steps below a heading that begins like this are stretch steps. */
     private static final String STRETCH = "== If you have another evening";
 
     /** A heading, and the line under it. */
@@ -36,7 +36,7 @@ record LabPage(String name, int minutes, List<Step> steps, List<Must> musts, Lis
         var kind = LabFile.Kind.core;
         for (int index = 0; index < lines.size(); index++) {
             var line = lines.get(index);
-            kind = line.equals(STRETCH) ? LabFile.Kind.stretch : kind;
+            kind = line.startsWith(STRETCH) ? LabFile.Kind.stretch : kind;
             if (line.startsWith("== ") || HEADING.matcher(line).matches()) {
                 step = page.addStep(lines, index, kind);
             }
