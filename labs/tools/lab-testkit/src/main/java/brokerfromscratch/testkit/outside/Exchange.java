@@ -48,8 +48,7 @@ public final class Exchange {
     }
 
     String requestInWords() {
-        var words = RequestWords.ofRequest(request);
-        return api().name + " v" + header.apiVersion() + (words.isEmpty() ? "" : ": " + words);
+        return RequestWords.ofRequest(header, request);
     }
 
     public String responseInWords() {

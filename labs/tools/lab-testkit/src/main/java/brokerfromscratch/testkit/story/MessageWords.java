@@ -19,15 +19,13 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.Record;
-import org.apache.kafka.common.record.internal.Records;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.BeginQuorumEpochRequest;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
-import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.VoteRequest;
@@ -35,14 +33,16 @@ import org.apache.kafka.common.requests.VoteResponse;
 
 /**
  * Describes frames of Kafka's protocol by the few fields that matter in a conversation between brokers, for example
- * {@code FETCH readings-0 from 12}. It needs all frames, in the order in which they were sent.
+ * {@code FETCH readings-0 from 12}. The words are those of {@link RequestWords}, but a Fetch shows only what has changed, and
+ * changes of the metadata are named. It needs all frames, in the order in which they were sent.
  */
 final class MessageWords {
+    private static final String METADATA = "__cluster_metadata";
     private static final Pattern UNNAMED = Pattern.compile("(?<!\\S)[\\w-]{22}-(\\d+)");       // an id, and a partition
 
     private final Map<String, RequestHeader> requests = new HashMap<>();          // by ends and correlation id, until answered
-    private final Map<String, String> topicNames = new TreeMap<>(Map.of(Uuid.METADATA_TOPIC_ID.toString(), "metadata",
-        "__cluster_metadata", "metadata"));
+    private final Map<String, String> topicNames = new TreeMap<>(Map.of(Uuid.METADATA_TOPIC_ID + "-0", "metadata",
+        METADATA + "-0", "metadata"));
     private final Map<String, Long> told = new HashMap<>();                       // the offset in a fetch, by ends and partition
     private final MetadataRecordCodec codec = new MetadataRecordCodec();
 
@@ -84,12 +84,8 @@ final class MessageWords {
         if (body instanceof FetchRequest fetch) {
             var news = list(fetch.data().topics().stream().flatMap(topic -> topic.partitions().stream()
                 .filter(each -> isNews(ends + topic.topicId() + topic.topic() + each.partition(), each.fetchOffset()))
-                .map(each -> name(topic.topic(), topic.topicId(), each.partition()) + " from " + each.fetchOffset())));
+                .map(each -> RequestWords.wanted(topic, each))));
             return news.isEmpty() ? "as before" : news;
-        }
-        if (body instanceof ProduceRequest produce) {
-            return list(produce.data().topicData().stream().flatMap(topic -> topic.partitionData().stream()
-                .map(each -> name(topic.name(), topic.topicId(), each.index()) + ": " + contents(topic.name(), each.records()))));
         }
         if (body instanceof VoteRequest vote) {
             var asked = vote.data().topics().get(0).partitions().get(0);
@@ -100,7 +96,7 @@ final class MessageWords {
             var told = begin.data().topics().get(0).partitions().get(0);
             return "%d: %d leads".formatted(told.leaderEpoch(), told.leaderId());
         }
-        return "";
+        return RequestWords.ofRequest(body.data());
     }
 
     // ---- responses ----
@@ -110,33 +106,19 @@ final class MessageWords {
             var news = list(fetch.data().responses().stream().flatMap(topic -> topic.partitions().stream()
                 .filter(each -> isNews(ends + topic.topicId() + topic.topic() + each.partitionIndex(), each.highWatermark())
                     || each.errorCode() != 0 || each.divergingEpoch().endOffset() >= 0 || each.records().sizeInBytes() > 0)
-                .map(each -> name(topic.topic(), topic.topicId(), each.partitionIndex()) + ": " + words(topic.topicId(), each))));
+                .map(each -> RequestWords.fetched(topic, each, isMetadata(topic) ? this::metadata : RequestWords::offsets))));
             return news.isEmpty() ? "nothing new" : news;
         }
-        if (body instanceof ProduceResponse produce) {
-            return list(produce.data().responses().stream().flatMap(topic -> topic.partitionResponses().stream()
-                .map(each -> name(topic.name(), topic.topicId(), each.index()) + ": "
-                    + (each.errorCode() == 0 ? "stored at " + each.baseOffset() : Errors.forCode(each.errorCode()).name()))));
+        if (body instanceof ProduceResponse) {
+            return RequestWords.ofResponse(body);
         }
         if (body instanceof VoteResponse vote && vote.data().errorCode() == 0) {
             var answer = vote.data().topics().get(0).partitions().get(0);
             return (answer.voteGranted() ? "yes" : "no") + ", epoch " + answer.leaderEpoch()
                 + (answer.leaderId() < 0 ? "" : ", " + answer.leaderId() + " leads");
         }
-        var errors = body.errorCounts().keySet().stream().filter(error -> error != Errors.NONE).map(Errors::name).sorted();
-        var text = errors.collect(Collectors.joining(", "));
-        return header.apiKey() + ": " + (text.isEmpty() ? "done" : text);
-    }
-
-    private String words(Uuid topicId, FetchResponseData.PartitionData answer) {
-        if (answer.errorCode() != 0) {
-            return Errors.forCode(answer.errorCode()).name();
-        }
-        if (answer.divergingEpoch().endOffset() >= 0) {
-            return "epoch %d ends at %d".formatted(answer.divergingEpoch().epoch(), answer.divergingEpoch().endOffset());
-        }
-        var isMetadata = topicId.equals(Uuid.METADATA_TOPIC_ID);
-        return contents(isMetadata ? "__cluster_metadata" : "", answer.records()) + ", high watermark " + answer.highWatermark();
+        var errors = RequestWords.errors(body);
+        return header.apiKey() + ": " + (errors.isEmpty() ? "done" : RequestWords.list(errors, Errors::name));
     }
 
     // ---- parts of both ----
@@ -147,29 +129,17 @@ final class MessageWords {
         return before == null || before != offset;
     }
 
-    private static String name(String topic, Uuid id, int partition) {
-        var name = topic.isEmpty() ? id.toString() : topic;
-        return name.equals("__cluster_metadata") || id.equals(Uuid.METADATA_TOPIC_ID) ? "metadata" : name + "-" + partition;
+    private static boolean isMetadata(FetchResponseData.FetchableTopicResponse topic) {
+        return topic.topicId().equals(Uuid.METADATA_TOPIC_ID) || topic.topic().equals(METADATA);
     }
 
     private static String list(Stream<String> parts) {
         return parts.collect(Collectors.joining("; "));
     }
 
-    private String contents(String topic, BaseRecords data) {
-        if (!(data instanceof Records records) || records.sizeInBytes() == 0) {
-            return "nothing new";
-        }
-        var all = StreamSupport.stream(records.records().spliterator(), false).toList();
-        if (topic.equals("__cluster_metadata")) {
-            return metadata(all);
-        }
-        return all.size() == 1 ? "record " + all.get(0).offset()
-            : "records %d to %d".formatted(all.get(0).offset(), all.get(all.size() - 1).offset());
-    }
-
     /** Names the leaders and in-sync replicas that change, because elections and acknowledgements depend on them. */
-    private String metadata(List<Record> records) {
+    private String metadata(List<? extends RecordBatch> batches) {
+        var records = batches.stream().flatMap(batch -> StreamSupport.stream(batch.spliterator(), false)).toList();
         var changes = new ArrayList<String>();
         for (var record : records) {
             var change = decoded(record);
