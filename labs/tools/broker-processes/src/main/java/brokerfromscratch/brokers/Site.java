@@ -151,7 +151,7 @@ public final class Site {
 
     /** Writes MirrorMaker's settings: the text of the example, with the addresses as this site sees them. */
     void configureMirrorMaker(Site other) throws IOException {
-        var example = Files.readString(ConnectJars.repository().resolve("mini-broker/deploy/mirror-maker.properties"));
+        var example = Files.readString(Checkout.root().resolve("mini-broker/deploy/mirror-maker.properties"));
         Files.createDirectories(folder);
         Files.writeString(mirrorMakerSettings(), example.replaceAll("(?m)^# (tag|end)::.*\\R", "")
             .replace(name + ":9092", bootstrapServers()).replace(other.name + ":9092", other.remoteBootstrapServers()));
