@@ -13,6 +13,8 @@ import org.apache.kafka.clients.producer.*
 import static brokerfromscratch.testkit.shell.MetricCommands.*
 import static brokerfromscratch.testkit.shell.ShellCommands.*
 import static brokerfromscratch.testkit.shell.SiteCommands.*
+import static brokerfromscratch.testkit.shell.StateCommands.*
+import static brokerfromscratch.testkit.shell.ConsoleCommands.*
 
 java.util.Locale.setDefault(Locale.ROOT)
 System.out.println("Commands: cluster(1)  cluster(3)  produce(topic, value)  consume(topic)  segments(topic)  kill()  restart()  help()")

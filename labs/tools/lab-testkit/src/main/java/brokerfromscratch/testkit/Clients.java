@@ -116,7 +116,14 @@ public final class Clients implements AutoCloseable {
     // ---- administration ----
 
     public Admin admin() {
-        return opened(Admin.create(withTimeouts(new HashMap<>(Map.of("default.api.timeout.ms", TIMEOUT_MS)))));
+        return admin(Map.of());
+    }
+
+    /** Returns an admin client. {@code settings} override the defaults. */
+    public Admin admin(Map<String, Object> settings) {
+        var all = withTimeouts(new HashMap<>(Map.of("default.api.timeout.ms", TIMEOUT_MS)));
+        all.putAll(settings);
+        return opened(Admin.create(all));
     }
 
     /** Creates a topic and waits until the broker is the leader of its partitions. */

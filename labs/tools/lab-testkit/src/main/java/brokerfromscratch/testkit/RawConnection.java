@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -19,6 +20,7 @@ import org.apache.kafka.common.requests.RequestUtils;
  * throw a {@link java.net.SocketTimeoutException} after five seconds. Not thread-safe.
  */
 public final class RawConnection implements AutoCloseable {
+    public static final String CLIENT_ID = "raw";
     private static final int TIMEOUT_MS = 5_000;
 
     private final Socket socket;
@@ -38,9 +40,14 @@ public final class RawConnection implements AutoCloseable {
 
     /** Connects to the broker at this port of 127.0.0.1. */
     public static RawConnection to(int port) throws IOException {
+        return to(port, Duration.ofMillis(TIMEOUT_MS));
+    }
+
+    /** The same, with another timeout for reads. */
+    public static RawConnection to(int port, Duration timeout) throws IOException {
         var socket = new Socket();
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout(TIMEOUT_MS);
+        socket.setSoTimeout((int) timeout.toMillis());
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MS);
         return new RawConnection(socket);
     }
@@ -52,7 +59,7 @@ public final class RawConnection implements AutoCloseable {
 
     /** Sends a request. Pass the returned header to {@link #receive} to read the response. */
     public RequestHeader send(ApiKeys api, short version, ApiMessage body) throws IOException {
-        var header = new RequestHeader(api, version, "raw", ++lastCorrelationId);
+        var header = new RequestHeader(api, version, CLIENT_ID, ++lastCorrelationId);
         sendFrame(frame(header, body));
         return header;
     }

@@ -11,9 +11,12 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Creates Kafka's ordinary clients, with short timeouts: with the defaults, they would wait 30 seconds for a paused broker. */
 record Clients(Supplier<String> bootstrapServers) {
+    /** The id of the clients that watch the cluster. JShell's trace leaves them out. */
+    static final String ID = "console";
+
     Admin admin(int timeoutMs) {
         return Admin.create(settings(Map.of("request.timeout.ms", timeoutMs, "default.api.timeout.ms", timeoutMs,
-            "metadata.max.age.ms", 2_000)));
+            "metadata.max.age.ms", 2_000, "client.id", ID)));
     }
 
     KafkaProducer<String, String> producer(String acks, int deliveryTimeoutMs) {
@@ -24,7 +27,7 @@ record Clients(Supplier<String> bootstrapServers) {
     /** Returns a consumer that reads little at a time, because records can be large. */
     KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> more) {
         var settings = settings(Map.of("request.timeout.ms", 2_000, "auto.offset.reset", "earliest", "enable.auto.commit", false,
-            "allow.auto.create.topics", false, "fetch.max.bytes", 1 << 20, "max.poll.records", 20));
+            "allow.auto.create.topics", false, "fetch.max.bytes", 1 << 20, "max.poll.records", 20, "client.id", ID));
         settings.putAll(more);
         return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }

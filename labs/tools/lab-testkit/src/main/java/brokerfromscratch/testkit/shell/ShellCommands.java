@@ -31,6 +31,12 @@ import org.apache.kafka.common.serialization.StringDeserializer;
  * {@link #help} lists them.
  */
 public final class ShellCommands {
+    /** The id of the admin clients with which commands look at the cluster. A trace leaves them out. */
+    static final String OBSERVER_ID = "jshell";
+    /** Their settings. They soon try another broker if one is paused. */
+    static final Map<String, Object> OBSERVER =
+        Map.of("client.id", OBSERVER_ID, "request.timeout.ms", 1_500, "default.api.timeout.ms", 15_000);
+
     private static final int BYTES_SHOWN = 512;
     private static final int TIMEOUT_MS = 30_000;         // if a broker of several was killed, another one takes over before
     private static final String HELP = """
@@ -46,6 +52,9 @@ public final class ShellCommands {
         kill()   restart()                      ends the broker as SIGKILL does, and starts it again on the same data
         kill(2)   restart(2)                    the same with broker 2 of three; the others continue
         metrics()   metrics("Produce", "Time")  returns each broker's main metrics, or those with these words in their names
+        replicas("readings")                    returns a row for each replica; add .where(row -> !row.inSync()) to filter
+        group("monitors")   transactions()      return a group's partitions with member and lag; all transactions
+        console()                               opens this cluster in your browser
         clients().producer()                    Kafka's own producer; there are also .consumer() and .admin()
         sites()   site("west")                  starts the sites east and west with MirrorMaker; chooses one for the commands
         awaitRecords("east.readings", 3)        waits until three records have arrived, and prints them
@@ -72,6 +81,10 @@ public final class ShellCommands {
     /** For tests. */
     static void printTo(PrintStream stream) {
         out = stream;
+    }
+
+    static PrintStream out() {
+        return out;
     }
 
     /** Prints what can be typed. */
@@ -104,7 +117,7 @@ public final class ShellCommands {
         clients = Clients.of(running);
     }
 
-    private static String address(int brokerId) {
+    static String address(int brokerId) {
         return cluster.bootstrapServers().split(",")[cluster.brokerIds().indexOf(brokerId)];
     }
 
@@ -149,6 +162,7 @@ public final class ShellCommands {
     /** Stops the cluster and deletes its data. */
     public static void close() {
         if (cluster != null) {
+            ConsoleCommands.closeConsole();
             clients.close();
             cluster.close();
             cluster = null;
@@ -235,7 +249,7 @@ public final class ShellCommands {
     /** Returns the number of partitions of a topic, or 0 if it does not exist. */
     private static int partitions(String topic) {
         try (var own = Clients.of(cluster())) {
-            return own.admin().describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions().size();
+            return own.admin(OBSERVER).describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions().size();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof UnknownTopicOrPartitionException) {
                 return 0;

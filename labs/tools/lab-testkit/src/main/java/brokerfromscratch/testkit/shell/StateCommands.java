@@ -1,0 +1,166 @@
+package brokerfromscratch.testkit.shell;
+
+import static org.apache.kafka.common.requests.ListOffsetsRequest.CONSUMER_REPLICA_ID;
+import static org.apache.kafka.common.requests.ListOffsetsRequest.DEBUGGING_REPLICA_ID;
+
+import brokerfromscratch.testkit.Clients;
+import brokerfromscratch.testkit.RawConnection;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.TransactionListing;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.apache.kafka.common.requests.ListOffsetsResponse;
+
+/**
+ * The commands of JShell that return the state of the session's cluster as values. They use Kafka's public protocol, so they
+ * also work on a site. A number that is not known is -1, as in the protocol.
+ */
+public final class StateCommands {
+    private static final long UNKNOWN = -1;
+    private static final Duration SILENT_AFTER = Duration.ofSeconds(2);
+    private static final short LIST_OFFSETS_VERSION = 5;
+    private static final Comparator<TopicPartition> BY_NAME =
+        Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
+
+    /** One broker's copy of a partition. Only the leader reports a high watermark, and a silent broker reports no offset. */
+    public record ReplicaRow(int partition, int broker, boolean leader, boolean inSync, long logEndOffset, long highWatermark) {}
+
+    /** A partition of a group, and the client id of its member; or a member without a partition. What is missing is "-". */
+    public record GroupRow(String partition, String member, long committed, long end, long lag) {}
+
+    /** The current or last transaction of a transactional id. */
+    public record TransactionRow(String id, String state, long producerId, int epoch, List<String> partitions) {}
+
+    private StateCommands() {}
+
+    /** Returns a row for each replica of each partition of a topic. */
+    public static Rows<ReplicaRow> replicas(String topic) throws Exception {
+        try (var clients = Clients.of(ShellCommands.cluster())) {
+            var admin = clients.admin(ShellCommands.OBSERVER);
+            var described = admin.describeTopics(List.of(topic)).topicNameValues().get(topic);
+            var partitions = found(described, "topic " + topic).partitions();
+            var names = partitions.stream().map(each -> new TopicPartition(topic, each.partition())).toList();
+            var logEnds = new HashMap<Integer, Map<TopicPartition, Long>>();
+            ShellCommands.cluster().brokerIds().forEach(id -> logEnds.put(id, ends(id, DEBUGGING_REPLICA_ID, names)));
+            logEnds.values().removeIf(Map::isEmpty);
+            var highWatermarks = highWatermarks(logEnds.keySet(), names);
+            var rows = new ArrayList<ReplicaRow>();
+            for (var partition : partitions) {
+                var name = new TopicPartition(topic, partition.partition());
+                for (int id : new TreeSet<>(ids(partition.replicas()))) {
+                    var leads = partition.leader() != null && partition.leader().id() == id;
+                    rows.add(new ReplicaRow(name.partition(), id, leads, ids(partition.isr()).contains(id),
+                        logEnds.getOrDefault(id, Map.of()).getOrDefault(name, UNKNOWN),
+                        leads ? highWatermarks.getOrDefault(name, UNKNOWN) : UNKNOWN));
+                }
+            }
+            return new Rows<>("replicas of " + topic, rows);
+        }
+    }
+
+    /** Returns a row for each partition that a consumer group reads or has committed, and for each member that has none. */
+    public static Rows<GroupRow> group(String id) throws Exception {
+        try (var clients = Clients.of(ShellCommands.cluster())) {
+            var admin = clients.admin(ShellCommands.OBSERVER);
+            var group = found(admin.describeConsumerGroups(List.of(id)).describedGroups().get(id), "group " + id);
+            var rows = new ArrayList<>(partitions(admin, group));
+            group.members().stream().filter(member -> member.assignment().topicPartitions().isEmpty())
+                .map(member -> member.clientId()).sorted()
+                .forEach(member -> rows.add(new GroupRow("-", member, UNKNOWN, UNKNOWN, UNKNOWN)));
+            return new Rows<>("group %s (%s, coordinator %d)".formatted(id, group.groupState(), group.coordinator().id()), rows);
+        }
+    }
+
+    private static List<GroupRow> partitions(Admin admin, ConsumerGroupDescription group) throws Exception {
+        var members = new HashMap<TopicPartition, String>();
+        group.members().forEach(each -> each.assignment().topicPartitions().forEach(its -> members.put(its, each.clientId())));
+        var offsets = admin.listConsumerGroupOffsets(group.groupId()).partitionsToOffsetAndMetadata().get();
+        var partitions = new TreeSet<>(BY_NAME);
+        partitions.addAll(members.keySet());
+        partitions.addAll(offsets.keySet());
+        var ends = highWatermarks(ShellCommands.cluster().brokerIds(), partitions);
+        return partitions.stream().map(partition -> {
+            var committed = offsets.get(partition) == null ? UNKNOWN : offsets.get(partition).offset();
+            long end = ends.getOrDefault(partition, UNKNOWN);
+            return new GroupRow(partition.toString(), members.getOrDefault(partition, "-"), committed, end,
+                committed == UNKNOWN || end == UNKNOWN ? UNKNOWN : end - committed);
+        }).toList();
+    }
+
+    /** Returns a row for each transactional id. */
+    public static Rows<TransactionRow> transactions() throws Exception {
+        try (var clients = Clients.of(ShellCommands.cluster())) {
+            var admin = clients.admin(ShellCommands.OBSERVER);
+            var ids = admin.listTransactions().all().get().stream().map(TransactionListing::transactionalId).sorted().toList();
+            var described = admin.describeTransactions(ids).all().get();
+            return new Rows<>("transactions", ids.stream().map(id -> {
+                var each = described.get(id);
+                return new TransactionRow(id, each.state().toString(), each.producerId(), each.producerEpoch(),
+                    each.topicPartitions().stream().sorted(BY_NAME).map(TopicPartition::toString).toList());
+            }).toList());
+        }
+    }
+
+    private static <T> T found(KafkaFuture<T> description, String what) throws Exception {
+        try {
+            return description.get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof UnknownTopicOrPartitionException || e.getCause() instanceof GroupIdNotFoundException) {
+                throw new IllegalArgumentException("there is no " + what);
+            }
+            throw new IllegalStateException("cannot describe the " + what + ": " + e.getCause().getMessage());
+        }
+    }
+
+    private static List<Integer> ids(List<Node> nodes) {
+        return nodes.stream().map(Node::id).toList();
+    }
+
+    /** Asks each broker, because {@code Admin} would wait for a partition without a leader. Only a leader answers. */
+    private static Map<TopicPartition, Long> highWatermarks(Collection<Integer> brokerIds, Collection<TopicPartition> names) {
+        var all = new HashMap<TopicPartition, Long>();
+        for (var id : brokerIds) {
+            ends(id, CONSUMER_REPLICA_ID, names).forEach((partition, end) -> all.merge(partition, end, Math::max));
+        }
+        return all;
+    }
+
+    /** Returns where the partitions end on one broker; nothing if it is silent. {@code Admin} cannot ask a follower. */
+    private static Map<TopicPartition, Long> ends(int brokerId, int replicaId, Collection<TopicPartition> partitions) {
+        var latest = partitions.stream().collect(Collectors.toMap(each -> each, each -> new ListOffsetsPartition()
+            .setPartitionIndex(each.partition()).setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP)));
+        var request = new ListOffsetsRequestData().setReplicaId(replicaId)
+            .setTopics(ListOffsetsRequest.toListOffsetsTopics(latest));
+        var address = ShellCommands.address(brokerId);
+        var port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+        var ends = new HashMap<TopicPartition, Long>();
+        try (var connection = RawConnection.to(port, SILENT_AFTER)) {
+            var response = (ListOffsetsResponse) connection.ask(ApiKeys.LIST_OFFSETS, LIST_OFFSETS_VERSION, request);
+            response.topics().forEach(topic -> topic.partitions().stream().filter(each -> each.errorCode() == Errors.NONE.code())
+                .forEach(each -> ends.put(new TopicPartition(topic.name(), each.partitionIndex()), each.offset())));
+            return ends;
+        } catch (IOException e) {
+            return Map.of();
+        }
+    }
+}
