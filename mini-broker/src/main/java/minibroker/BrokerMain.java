@@ -9,7 +9,8 @@ import org.apache.kafka.common.config.ConfigException;
 
 /**
  * {@code java -jar mini-broker.jar server.properties}: runs one broker in this process until SIGTERM. In a container, {@code
- * --environment} before the file lets variables such as {@code KAFKA_NODE_ID} override it.
+ * --environment} before the file lets variables such as {@code KAFKA_NODE_ID} override it. {@code --jvm-options}
+ * prints the options of the JVM for a server, and starts nothing.
  *
  * <p>Standard output gets a single line, {@code ready: HOST:PORT}, when the broker can answer clients. Everything else goes
  * to standard error. The exit code is 0 after a clean stop, 1 if the broker could not start or had to stop, and 2 for wrong
@@ -20,7 +21,9 @@ import org.apache.kafka.common.config.ConfigException;
 public final class BrokerMain {
     private static final String USAGE = """
             usage: java -jar mini-broker.jar [--environment] server.properties
-            Put @mini-broker/config/jvm.options before -jar: with these options, the broker needs less processor time.""";
+                   java -jar mini-broker.jar --jvm-options > jvm.options
+            The second line saves options of the JVM with which the broker needs less processor time. To use them:
+                   java @jvm.options -jar mini-broker.jar server.properties""";
 
     private BrokerMain() {}
 
@@ -37,6 +40,8 @@ public final class BrokerMain {
         try {
             if (args[0].equals("--rehearse")) {
                 TrainingRun.play();
+            } else if (args[0].equals("--jvm-options")) {
+                printJvmOptions();
             } else if (fromEnvironment) {
                 serve(ContainerConfig.load(System.getenv(), Path.of(args[1])));
             } else {
@@ -51,6 +56,14 @@ public final class BrokerMain {
         } catch (Throwable e) {
             e.printStackTrace();
             Runtime.getRuntime().halt(1);                        // no shutdown hooks, because the state may be inconsistent
+        }
+    }
+
+    /** The build copies config/jvm.options into the jar. */
+    private static void printJvmOptions() throws IOException {
+        try (var options = BrokerMain.class.getResourceAsStream("jvm.options")) {
+            options.transferTo(System.out);
+            System.out.flush();
         }
     }
 

@@ -12,6 +12,16 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("The broker as a process")
 class BrokerMainTest {
     @Test
+    @DisplayName("prints the options of the JVM, so that the jar needs no other file")
+    void printsJvmOptions() throws Exception {
+        var broker = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-cp", System.getProperty("java.class.path"), BrokerMain.class.getName(), "--jvm-options").start();
+
+        assertThat(broker.getInputStream()).hasBinaryContent(Files.readAllBytes(Path.of("config", "jvm.options")));
+        assertThat(broker.waitFor()).isZero();
+    }
+
+    @Test
     @DisplayName("stops cleanly after a byte on its standard input, if it was started so")
     void stopsOnInput(@TempDir Path folder) throws Exception {
         var properties = new Properties();
