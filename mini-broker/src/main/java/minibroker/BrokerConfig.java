@@ -123,6 +123,7 @@ public final class BrokerConfig {
      * @param containerName the host name of this container, or null outside of a container, see {@link ListenerConfig}
      */
     static BrokerConfig checked(Map<String, String> properties, String source, String containerName) {
+        KafkaRelease.requireOnClassPath();
         try {
             return new BrokerConfig(properties, source, containerName);
         } catch (ConfigException e) {
