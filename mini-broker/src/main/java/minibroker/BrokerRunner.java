@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import minibroker.runtime.BackgroundWorker;
 import minibroker.runtime.DirectoryStorage;
 import minibroker.runtime.Environment;
@@ -32,8 +34,9 @@ final class BrokerRunner {
     private final List<Storage> storages = new ArrayList<>();
     private final Environment env;
     private final CompletableFuture<Broker> ready = new CompletableFuture<>();
-    private final CountDownLatch ended = new CountDownLatch(1);
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile boolean killed;
+    private volatile CompletableFuture<Void> pause = CompletableFuture.completedFuture(null);       // is done when it has ended
     private JmxPublisher jmx;                            // null until the broker is ready; loop thread only
 
     /** @param sharesJvm true if other brokers may run in this JVM; then each name in JMX ends with this one's address */
@@ -69,13 +72,14 @@ final class BrokerRunner {
             ready.completeExceptionally(e);
             throw e;
         } finally {
+            ready.completeExceptionally(new IOException("it was ended before it was ready"));
             if (jmx != null) {
                 jmx.close();
             }
             transport.close();
             worker.close();
             storages.forEach(Storage::abandon);          // after a clean stop, segments that wait for their deletion are open
-            ended.countDown();
+            ended.complete(null);
         }
     }
 
@@ -96,6 +100,10 @@ final class BrokerRunner {
         try {
             loop.run();
             stopped = !killed;
+        } catch (CancellationException e) {                  // killed during a pause: the rest of that turn must not run
+            if (!killed) {
+                throw e;
+            }
         } finally {
             if (stopped) {
                 broker.shutdown();
@@ -105,8 +113,27 @@ final class BrokerRunner {
         }
     }
 
+    /** Blocks the event loop until {@link #resume}. Returns when it is blocked, or has ended. */
+    synchronized void pause() {
+        if (pause.isDone()) {
+            var blocked = new CompletableFuture<Void>();
+            var end = new CompletableFuture<Void>();
+            pause = end;
+            loop.submit(() -> {
+                blocked.complete(null);
+                end.join();
+            });
+            CompletableFuture.anyOf(blocked, ended).join();
+        }
+    }
+
+    void resume() {
+        pause.complete(null);
+    }
+
     /** Stops the broker cleanly. Returns when everything is on disk, including the marker of a clean shutdown. */
     void stop() {
+        resume();
         if (ready.isDone() && !ready.isCompletedExceptionally()) {
             loop.submit(() -> ready.join().leaveCluster(loop::stop));
         } else {
@@ -119,14 +146,15 @@ final class BrokerRunner {
     void kill() {
         killed = true;
         loop.stop();
+        pause.cancel(false);
         awaitEnd();
     }
 
     private void awaitEnd() {
         try {
-            if (!ended.await(30, TimeUnit.SECONDS)) {
-                throw new UncheckedIOException(new IOException("the broker did not stop within 30 s"));
-            }
+            ended.get(30, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new UncheckedIOException(new IOException("the broker did not stop within 30 s"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
