@@ -12,6 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -26,6 +27,7 @@ import java.util.function.Supplier;
 public final class Link implements AutoCloseable {
     private static final int CHUNK_BYTES = 64 * 1024;
     private static final int MAX_CHUNKS_IN_FLIGHT = 256;
+    private static final long LONGEST_PARK_NANOS = 50_000_000;      // so that a long delay does not outlast its connection
 
     /** Sees the bytes of one connection before they are passed on. Each direction has a thread of its own. */
     public interface Tap {
@@ -37,13 +39,41 @@ public final class Link implements AutoCloseable {
         default void fromBroker(byte[] bytes) {
         }
 
+        /** Decides what the broker gets for these bytes: by default, the same ones. */
+        default void passToBroker(byte[] bytes, Lane lane) throws InterruptedException {
+            fromClient(bytes);
+            lane.pass(bytes, Duration.ZERO);
+        }
+
+        /** Decides what the client gets for these bytes: by default, the same ones. */
+        default void passToClient(byte[] bytes, Lane lane) throws InterruptedException {
+            fromBroker(bytes);
+            lane.pass(bytes, Duration.ZERO);
+        }
+
+        /** True while this one connection is cut. When that ends, call {@link Link#heal()}. */
+        default boolean isCut() {
+            return false;
+        }
+
         /** Notes that the broker has closed the connection before the client did. */
         default void closedByBroker() {
         }
     }
 
-    /** Bytes on their way. An empty chunk is the end of the stream. */
-    private record Chunk(long dueNanos, byte[] bytes) {
+    /** One direction of a connection. It keeps the order of its bytes. */
+    public interface Lane {
+        /** Passes bytes on, after the delay of the link and this one. */
+        void pass(byte[] bytes, Duration delay) throws InterruptedException;
+
+        /** Closes the connection when all earlier bytes have arrived. */
+        default void hangUp() throws InterruptedException {
+            pass(new byte[0], Duration.ZERO);
+        }
+    }
+
+    /** Bytes on their way. An empty chunk closes the connection, and the last one is always empty. */
+    private record Chunk(long dueNanos, byte[] bytes, boolean isLast) {
     }
 
     private interface Work {
@@ -51,7 +81,7 @@ public final class Link implements AutoCloseable {
     }
 
     private final ServerSocket entrance;
-    private final int brokerPort;
+    private final IntSupplier brokerPort;
     private final Supplier<Tap> taps;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private volatile long delayNanos;
@@ -59,6 +89,11 @@ public final class Link implements AutoCloseable {
 
     /** Opens a link from {@code port}, or from a free port if that is 0. {@code taps} is asked once for each connection. */
     public Link(int port, int brokerPort, Supplier<Tap> taps) {
+        this(port, () -> brokerPort, taps);
+    }
+
+    /** The same for a broker whose port changes. While {@code brokerPort} returns 0, each new connection is closed. */
+    public Link(int port, IntSupplier brokerPort, Supplier<Tap> taps) {
         this.brokerPort = brokerPort;
         this.taps = taps;
         try {
@@ -107,7 +142,7 @@ public final class Link implements AutoCloseable {
         sockets.add(client);
         Socket broker;
         try {
-            broker = new Socket(entrance.getInetAddress(), brokerPort);
+            broker = connectToBroker();
         } catch (IOException brokerIsDown) {
             drop(client);
             return;
@@ -121,53 +156,62 @@ public final class Link implements AutoCloseable {
         carry(broker, client, tap, false);
     }
 
+    private Socket connectToBroker() throws IOException {
+        var port = brokerPort.getAsInt();
+        if (port == 0) {
+            throw new IOException("the broker has no port");
+        }
+        return new Socket(entrance.getInetAddress(), port);
+    }
+
     private void carry(Socket from, Socket to, Tap tap, boolean fromClient) {
         var inFlight = new LinkedBlockingQueue<Chunk>(MAX_CHUNKS_IN_FLIGHT);
-        inBackground(() -> deliver(inFlight, from, to));
+        Lane lane = (bytes, delay) -> inFlight.put(new Chunk(System.nanoTime() + delayNanos + delay.toNanos(), bytes, false));
+        inBackground(() -> deliver(inFlight, from, to, tap));
         inBackground(() -> {
             var buffer = new byte[CHUNK_BYTES];
             for (int count = read(from, buffer); count > 0; count = read(from, buffer)) {
                 var bytes = Arrays.copyOf(buffer, count);
                 if (fromClient) {
-                    tap.fromClient(bytes);
+                    tap.passToBroker(bytes, lane);
                 } else {
-                    tap.fromBroker(bytes);
+                    tap.passToClient(bytes, lane);
                 }
-                inFlight.put(new Chunk(System.nanoTime() + delayNanos, bytes));
             }
             if (!fromClient && !from.isClosed()) {
                 tap.closedByBroker();
             }
-            dropIfCut(from, to);
-            inFlight.put(new Chunk(System.nanoTime() + delayNanos, new byte[0]));
+            dropIfCut(from, to, tap);
+            inFlight.put(new Chunk(System.nanoTime() + delayNanos, new byte[0], true));
         });
     }
 
     /** Takes all chunks up to the end of the stream, also after a failure, so that the reader never waits for room for ever. */
-    private void deliver(BlockingQueue<Chunk> inFlight, Socket from, Socket to) throws InterruptedException {
+    private void deliver(BlockingQueue<Chunk> inFlight, Socket from, Socket to, Tap tap) throws InterruptedException {
         Chunk chunk;
         do {
             chunk = inFlight.take();
-            while (chunk.dueNanos() - System.nanoTime() > 0) {
-                LockSupport.parkNanos(chunk.dueNanos() - System.nanoTime());      // sleep rounds up to whole milliseconds
+            while (chunk.dueNanos() - System.nanoTime() > 0 && !to.isClosed()) {
+                // sleep rounds up to whole milliseconds
+                LockSupport.parkNanos(Math.min(chunk.dueNanos() - System.nanoTime(), LONGEST_PARK_NANOS));
             }
-            waitWhileCut(to);
+            waitWhileCut(to, tap);
             if (chunk.bytes().length == 0 || !write(to, chunk.bytes())) {
                 drop(from);
                 drop(to);
             }
-        } while (chunk.bytes().length > 0);
+        } while (!chunk.isLast());
     }
 
-    private synchronized void waitWhileCut(Socket to) throws InterruptedException {
-        while (cut && !to.isClosed()) {
+    private synchronized void waitWhileCut(Socket to, Tap tap) throws InterruptedException {
+        while ((cut || tap.isCut()) && !to.isClosed()) {
             wait();
         }
     }
 
     /** Clients reconnect after each timeout, so their old connections would pile up during a long cut. */
-    private synchronized void dropIfCut(Socket from, Socket to) {
-        if (cut) {
+    private synchronized void dropIfCut(Socket from, Socket to, Tap tap) {
+        if (cut || tap.isCut()) {
             drop(from);
             drop(to);
             notifyAll();
