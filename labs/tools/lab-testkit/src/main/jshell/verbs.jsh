@@ -2,6 +2,7 @@ import brokerfromscratch.testkit.*
 import brokerfromscratch.testkit.shell.*
 import java.nio.ByteBuffer
 import java.nio.file.*
+import java.time.Duration
 import java.util.*
 import java.util.stream.*
 import minibroker.record.*
@@ -10,6 +11,7 @@ import minibroker.segment.*
 import minibroker.simulator.*
 import org.apache.kafka.clients.consumer.*
 import org.apache.kafka.clients.producer.*
+import static brokerfromscratch.testkit.shell.FaultCommands.*
 import static brokerfromscratch.testkit.shell.MetricCommands.*
 import static brokerfromscratch.testkit.shell.ShellCommands.*
 import static brokerfromscratch.testkit.shell.SiteCommands.*

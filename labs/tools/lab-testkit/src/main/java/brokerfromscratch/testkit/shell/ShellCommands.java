@@ -3,8 +3,7 @@ package brokerfromscratch.testkit.shell;
 import brokerfromscratch.brokers.WholeTopic;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
-import brokerfromscratch.testkit.InJvmCluster;
-import brokerfromscratch.testkit.ThreeBrokerCluster;
+import brokerfromscratch.testkit.faults.LinkedCluster;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
@@ -51,6 +50,13 @@ public final class ShellCommands {
         hexdump(segment("readings"))            prints the bytes of its newest log file
         kill()   restart()                      ends the broker as SIGKILL does, and starts it again on the same data
         kill(2)   restart(2)                    the same with broker 2 of three; the others continue
+        leader("readings", 0)                   returns the broker that leads partition 0
+        pause(2)   resume(2)                    halts a broker as SIGSTOP does, and lets it continue
+        cut(1, 2)   heal()                      lets nothing pass between two brokers; ends all cuts
+        next(2, "Produce").failWith("NOT_ENOUGH_REPLICAS")   answers the next two requests of a kind with this error
+        next("Fetch").delayBy(Duration.ofSeconds(2))         lets the next one arrive late
+        next("Produce").loseResponse()                       carries the next one out, and loses its response
+        repair()                                ends all faults, and starts the brokers that are down
         metrics()   metrics("Produce", "Time")  returns each broker's main metrics, or those with these words in their names
         replicas("readings")                    returns a row for each replica; add .where(row -> !row.inSync()) to filter
         group("monitors")   transactions()      return a group's partitions with member and lag; all transactions
@@ -105,7 +111,7 @@ public final class ShellCommands {
             throw new IllegalArgumentException("a cluster has one broker or three: cluster(1) or cluster(3)");
         }
         close();
-        cluster = brokers == 1 ? InJvmCluster.start(settings) : ThreeBrokerCluster.startHere(settings);
+        cluster = LinkedCluster.inThisJvm(brokers, 0, settings);
         clients = Clients.of(cluster);
         cluster.brokerIds().forEach(id -> out.printf("broker %d serves at %s%n", id, address(id)));
     }

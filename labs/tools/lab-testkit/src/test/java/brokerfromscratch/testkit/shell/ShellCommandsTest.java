@@ -77,6 +77,17 @@ class ShellCommandsTest {
     }
 
     @Test
+    @DisplayName("have the faults of a test")
+    void faults() throws Exception {
+        ShellCommands.cluster(1);
+        var lost = FaultCommands.next("Produce").loseResponse();
+        ShellCommands.produce("greetings", "hello");
+
+        assertThat(lost).hasToString("Produce is carried out, and its response is lost (1 of 1 so far)");
+        assertThat(ShellCommands.records("greetings")).hasSize(1);
+    }
+
+    @Test
     @DisplayName("show a topic's files, the batches in them, and what is no whole batch")
     void disk() throws Exception {
         ShellCommands.cluster(1);

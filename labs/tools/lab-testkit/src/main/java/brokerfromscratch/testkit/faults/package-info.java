@@ -1,0 +1,14 @@
+/**
+ * A cluster that fails on request, for JShell and for the tests of other projects. All faults are made outside of the layers.
+ *
+ * <pre>
+ *   client ──▶ Link with a RuleTap ──▶ broker 1 ──▶ Link with a PeerTap ──▶ broker 2
+ *                 │          │                           │
+ *               Rules    Observers                      cuts
+ *   └──────── LinkedCluster ───────┘   └─────────── BrokersInThisJvm ────────────┘
+ * </pre>
+ *
+ * In other projects, the module {@code junit-extension} loads this package with nothing but the broker's jar and the module
+ * {@code broker-processes}. So it must not use JUnit, AssertJ or Awaitility.
+ */
+package brokerfromscratch.testkit.faults;

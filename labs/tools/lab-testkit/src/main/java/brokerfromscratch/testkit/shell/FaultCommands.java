@@ -1,0 +1,60 @@
+package brokerfromscratch.testkit.shell;
+
+import brokerfromscratch.testkit.faults.LinkedCluster;
+import minibroker.testing.NextRequests;
+import minibroker.testing.TestCluster;
+
+/** The commands of JShell that make the session's cluster fail. A test has the same ones in {@link TestCluster}. */
+public final class FaultCommands {
+    private FaultCommands() {}
+
+    public static int leader(String topic, int partition) {
+        return linked().leader(topic, partition);
+    }
+
+    public static void stop(int brokerId) {
+        linked().stop(brokerId);
+        System.out.printf("broker %d has stopped%n", brokerId);
+    }
+
+    public static void pause(int brokerId) {
+        linked().pause(brokerId);
+        System.out.printf("broker %d is paused%n", brokerId);
+    }
+
+    public static void resume(int brokerId) {
+        linked().resume(brokerId);
+        System.out.printf("broker %d is not paused%n", brokerId);
+    }
+
+    public static void cut(int oneBrokerId, int otherBrokerId) {
+        linked().cut(oneBrokerId, otherBrokerId);
+        System.out.printf("nothing passes between brokers %d and %d%n", oneBrokerId, otherBrokerId);
+    }
+
+    public static void heal() {
+        linked().heal();
+        System.out.println("no link is cut");
+    }
+
+    public static NextRequests next(String kind) {
+        return linked().next(kind);
+    }
+
+    public static NextRequests next(int count, String kind) {
+        return linked().next(count, kind);
+    }
+
+    public static void repair() {
+        linked().repair();
+        System.out.println("all brokers serve, and no rule is left");
+    }
+
+    /** Returns the session's cluster, if {@code cluster(n)} has started it. */
+    static LinkedCluster linked() {
+        if (ShellCommands.cluster() instanceof LinkedCluster linked) {
+            return linked;
+        }
+        throw new IllegalStateException("this command is not for a site. Start a cluster for it: cluster(1) or cluster(3)");
+    }
+}

@@ -1,0 +1,25 @@
+package minibroker.testing;
+
+import java.time.Duration;
+
+/** Some of the requests that clients will send. Nothing happens to them before one of the last three methods is called. */
+public interface NextRequests {
+    /** Counts only the requests of the client with this {@code client.id}. */
+    NextRequests from(String clientId);
+
+    /** Counts only the requests to this broker. */
+    NextRequests to(int brokerId);
+
+    /**
+     * Answers each request with an error, and does not carry it out. With {@code acks=0}, the connection is closed instead.
+     *
+     * @param error a name from Kafka's protocol, such as NOT_ENOUGH_REPLICAS or REBALANCE_IN_PROGRESS
+     */
+    Fault failWith(String error);
+
+    /** Lets each request reach its broker later. The requests after it on the same connection wait, too. */
+    Fault delayBy(Duration delay);
+
+    /** Carries each request out, and then closes its connection in place of the response. */
+    Fault loseResponse();
+}
