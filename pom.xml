@@ -51,6 +51,7 @@
     <module>labs/tools/zookeeper-server</module>
     <module>labs/tools/lab-testkit</module>
     <module>labs/tools/container-clusters</module>
+    <module>labs/tools/junit-extension</module>
     <module>labs/tools/lab-command</module>
     <module>labs/tools/lab-author</module>
     <module>labs/tools/web-console</module>
@@ -544,7 +545,7 @@
     <profile>
       <id>long</id>
       <properties>
-        <test>PrintedTest,LabsHoldTogetherCheck,IncidentProofCheck,MirrorMakerCheck</test>
+        <test>BrokerFaultsTest,PrintedTest,LabsHoldTogetherCheck,IncidentProofCheck,MirrorMakerCheck</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <checkstyle.skip>true</checkstyle.skip>
       </properties>

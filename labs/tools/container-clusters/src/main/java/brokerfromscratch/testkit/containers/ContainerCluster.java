@@ -28,7 +28,7 @@ import org.testcontainers.utility.DockerImageName;
 public final class ContainerCluster implements Cluster {
     private static final String IMAGE = "apache/kafka:4.4.0";
     private static final int NODE_ID = 1;
-    private static final int KAFKA_PORT = 9092;                 // inside the container
+    static final int KAFKA_PORT = 9092;                         // inside the container
     private static final int STOP_TIMEOUT_S = 20;
     private static final int READY_TIMEOUT_S = 60;
 
@@ -40,6 +40,12 @@ public final class ContainerCluster implements Cluster {
         container = new KafkaContainer(DockerImageName.parse(image).asCompatibleSubstituteFor("apache/kafka"));
         container.setPortBindings(List.of(freePort() + ":" + KAFKA_PORT));
         settings.forEach((key, value) -> container.withEnv(variable(key), value));
+    }
+
+    /** For {@link LinkedContainers}, which ends each of its containers through this class. */
+    ContainerCluster(DockerClient docker, KafkaContainer container) {
+        this.docker = docker;
+        this.container = container;
     }
 
     /**

@@ -1,0 +1,131 @@
+package minibroker.testing;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLConnection;
+import java.net.URLStreamHandler;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.ZipFile;
+
+/**
+ * Loads the broker from the jars inside of this jar, and prefers their classes to those of the project. So the broker and the
+ * project each have their own kafka-clients, with its own native codecs. Renaming Kafka's packages could not do that: a native
+ * library finds its Java class by name.
+ *
+ * <p>Only this package and SLF4J are shared, so that a test can call the cluster, and the project's logger gets the broker's
+ * messages. There is one instance, because loading the classes takes longer than starting a broker.
+ */
+final class BrokerLoader extends ClassLoader {
+    private static final String VERSION = "3-SNAPSHOT";
+    private static final List<String> JARS = List.of("mini-broker.jar", "brokers-" + VERSION + ".jar",
+        "testkit-" + VERSION + ".jar", "containers-" + VERSION + ".jar");
+    private static BrokerLoader instance;
+
+    static {
+        registerAsParallelCapable();
+    }
+
+    private final List<ZipFile> jars = new ArrayList<>();
+    private final List<String> hidden;
+
+    private BrokerLoader() throws IOException {
+        super("mini-broker", BrokerLoader.class.getClassLoader());
+        var projectHasSlf4j = getParent().getResource("org/slf4j/Logger.class") != null;
+        hidden = List.of("minibroker/testing/", projectHasSlf4j ? "org/slf4j/" : "org/slf4j/impl/");
+        for (var name : JARS) {
+            jars.add(open(name));
+        }
+    }
+
+    static synchronized BrokerLoader get() {
+        try {
+            instance = instance == null ? new BrokerLoader() : instance;
+            return instance;
+        } catch (IOException e) {
+            throw new UncheckedIOException("the broker cannot be unpacked into " + System.getProperty("java.io.tmpdir"), e);
+        }
+    }
+
+    /** A jar can be read out of order only from a file. The system deletes that one, also if this JVM is killed. */
+    private static ZipFile open(String name) throws IOException {
+        try (var jar = BrokerLoader.class.getResourceAsStream("/META-INF/mini-broker/" + name)) {
+            if (jar == null) {
+                throw new IllegalStateException("mini-broker-junit was built without " + name
+                    + ". Build it with: mvn -Dlab.jars -pl labs/tools/junit-extension -am install");
+            }
+            var copy = Files.createTempFile("mini-broker-", ".jar");
+            try (var out = Files.newOutputStream(copy)) {
+                jar.transferTo(out);
+            }
+            return new ZipFile(copy.toFile(), ZipFile.OPEN_READ | ZipFile.OPEN_DELETE);
+        }
+    }
+
+    /** Returns the jar from which a file is taken, or null if it is taken from the project. */
+    private ZipFile jarWith(String path) {
+        if (hidden.stream().anyMatch(path::startsWith)) {
+            return null;
+        }
+        return jars.stream().filter(jar -> jar.getEntry(path) != null).findFirst().orElse(null);
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        synchronized (getClassLoadingLock(name)) {
+            var loaded = findLoadedClass(name);
+            if (loaded != null) {
+                return loaded;
+            }
+            var path = name.replace('.', '/') + ".class";
+            var jar = jarWith(path);
+            if (jar == null) {
+                return getParent().loadClass(name);
+            }
+            try (var file = jar.getInputStream(jar.getEntry(path))) {
+                var bytes = file.readAllBytes();
+                return defineClass(name, bytes, 0, bytes.length);
+            } catch (IOException e) {
+                throw new ClassNotFoundException(name, e);
+            }
+        }
+    }
+
+    @Override
+    @SuppressWarnings("deprecation")                    // URL.of needs Java 20
+    public URL getResource(String path) {
+        var jar = jarWith(path);
+        try {
+            return jar == null ? getParent().getResource(path) : new URL("mini-broker", "", -1, "/" + path, new Entry(jar, path));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Opens one file of a jar that has no path any more. */
+    private static final class Entry extends URLStreamHandler {
+        private final ZipFile jar;
+        private final String path;
+
+        Entry(ZipFile jar, String path) {
+            this.jar = jar;
+            this.path = path;
+        }
+
+        @Override
+        protected URLConnection openConnection(URL address) {
+            return new URLConnection(address) {
+                @Override
+                public void connect() {}
+
+                @Override
+                public InputStream getInputStream() throws IOException {
+                    return jar.getInputStream(jar.getEntry(path));
+                }
+            };
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package minibroker.testing;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Gives a test class a cluster of its own, which its {@code @Nested} classes share. Parameters and fields of the type {@link
+ * TestCluster} get it, and Spring gets its address as {@code spring.kafka.bootstrap-servers}.
+ *
+ * <p>After each test, all faults end, but records and groups stay. After the last test, the cluster is deleted.
+ */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@Documented
+@Inherited
+@ExtendWith(ClusterExtension.class)
+public @interface WithCluster {
+    /** One or three. With three, each partition has three replicas, and {@code acks=all} needs two of them. */
+    int brokers() default 1;
+
+    /** The topics that exist before the first test. {@link TestCluster#createTopic} creates one with settings. */
+    String[] topics() default {};
+
+    /** How many partitions each of {@link #topics} has. */
+    int partitions() default 1;
+
+    /** Lines of server.properties, such as {@code "auto.create.topics.enable=false"}. */
+    String[] settings() default {};
+
+    /** The port of the first broker; the others add 100 and 200. By default, all get free ports. */
+    int port() default 0;
+
+    /** An image of Apache Kafka, such as {@code "apache/kafka:4.4.0"}, which Testcontainers runs in place of mini-broker. */
+    String image() default "";
+}

@@ -1,0 +1,129 @@
+package minibroker.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.utils.AppInfoParser;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
+import shop.Orders;
+
+@DisplayName("@WithCluster")
+class WithClusterTest {
+    @Test
+    @DisplayName("is tested here with a client whose classes the broker could not use")
+    void oldClient() {
+        assertThat(AppInfoParser.getVersion()).startsWith("3.9.");
+    }
+
+    @Test
+    @DisplayName("gives a class one cluster, ends its faults after each test, and deletes it in the end")
+    void lifeOfACluster() {
+        var summary = run(Used.class);
+
+        assertThat(summary.getFailures()).extracting(TestExecutionSummary.Failure::getException).isEmpty();
+        assertThat(summary.getTestsSucceededCount()).isEqualTo(3);
+        assertThat(Used.data).doesNotExist();
+        assertThat(Used.ofClass).isNull();
+    }
+
+    @Test
+    @DisplayName("opens a fixed port, says so if that is taken, and frees it again")
+    void fixedPort() throws IOException {
+        int port;
+        try (var taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            port = taken.getLocalPort();
+            assertThatThrownBy(() -> Clusters.start(1, port, Map.of(), "")).hasMessageContaining("cannot listen on port " + port);
+        }
+        for (int round = 0; round < 2; round++) {
+            try (var cluster = Clusters.start(1, port, Map.of(), "")) {
+                assertThat(cluster.bootstrapServers()).isEqualTo("127.0.0.1:" + port);
+            }
+        }
+    }
+
+    @Test
+    @DisplayName("names what is wrong with it")
+    void mistakes() {
+        assertThat(run(NoValue.class).getFailures().get(0).getException()).hasMessageContaining("\"name=value\"");
+        assertThat(run(BadTopic.class).getFailures().get(0).getException()).hasMessageContaining("\"two words\"");
+        assertThatThrownBy(() -> Clusters.start(2, Map.of())).hasMessageContaining("one broker or three");
+        assertThatThrownBy(() -> Clusters.start(1, Map.of("num.partitions", "many"))).hasMessageContaining("num.partitions");
+        assertThatThrownBy(() -> Clusters.start(1, Map.of("log.dirs", "mine"))).hasMessageContaining("remove the setting");
+        assertThatThrownBy(() -> Clusters.start(1, 0, Map.of(), "apache/kafka")).hasMessageContaining("testcontainers-kafka");
+    }
+
+    private static TestExecutionSummary run(Class<?> tests) {
+        var listener = new SummaryGeneratingListener();
+        var request = LauncherDiscoveryRequestBuilder.request().selectors(DiscoverySelectors.selectClass(tests)).build();
+        LauncherFactory.create().execute(request, listener);
+        return listener.getSummary();
+    }
+
+    @WithCluster(topics = "orders", partitions = 2, settings = "num.partitions = 5")
+    @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+    static class Used {
+        static TestCluster ofClass;
+        static Path data;
+        TestCluster ofTest;
+
+        @Test
+        @Order(1)
+        void leavesFaults(TestCluster cluster) throws Exception {
+            assertThat(cluster).isSameAs(ofClass).isSameAs(ofTest);
+            try (var admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+                data = Path.of(admin.describeLogDirs(List.of(1)).allDescriptions().get().get(1).keySet().iterator().next());
+            }
+            assertThat(data).exists();
+            cluster.next(1000, "Produce").failWith("INVALID_RECORD");
+            cluster.kill(1);
+        }
+
+        @Test
+        @Order(2)
+        void findsNone() throws Exception {
+            try (var producer = Orders.producer(ofTest, Map.of())) {
+                producer.send(new ProducerRecord<>("orders", "mangoes")).get();
+                assertThat(producer.partitionsFor("orders")).hasSize(2);
+                assertThat(producer.partitionsFor("created-on-demand")).hasSize(5);
+            }
+        }
+
+        @Nested
+        class Inside {
+            @Test
+            void shares(TestCluster cluster) {
+                assertThat(cluster).isSameAs(ofClass);
+            }
+        }
+    }
+
+    @WithCluster(settings = "num.partitions")
+    static class NoValue {
+        @Test
+        void neverRuns() {}
+    }
+
+    @WithCluster(topics = "two words")
+    static class BadTopic {
+        @Test
+        void neverRuns() {}
+    }
+}
