@@ -50,7 +50,7 @@ class CleanablePartCheck {
     @Must("gap")
     void young() {
         expectCount(List.of(old(10), young(20), old(30), old(40)), ALL, 1,
-            "The second segment is too young. What comes after it must wait, because a compaction reads the log without gaps.");
+            "The second segment is too young. What comes after it must wait, because a compaction cannot skip a segment.");
         expectCount(List.of(young(10), old(20), old(30)), ALL, 0, "The first segment is too young, so nothing can be compacted.");
     }
 

@@ -33,11 +33,13 @@ final class Fencing {
     }
     // lesson-member::step3[]
 
+    // tag::member[]
     private static Errors memberError(GroupMetadata group, String memberId, int generation) {
         if (!group.members().containsKey(memberId)) {
             return Errors.UNKNOWN_MEMBER_ID;
         }
         return generation == group.generation() ? Errors.NONE : Errors.ILLEGAL_GENERATION;
     }
+    // end::member[]
     // end::step3
 }

@@ -47,6 +47,7 @@ final class Availability {
      *
      * @param partitions how many partitions the topic of the groups has
      */
+    // tag::of[]
     Errors of(String groupId, int partitions) {
         // lesson::step3[todo="which partition stores the group? Does this broker lead it, and has it read everything?"]
         var canAnswer = isLoaded.get(CoordinatorTopic.partitionFor(groupId, partitions));
@@ -56,4 +57,5 @@ final class Availability {
         return canAnswer ? Errors.NONE : Errors.COORDINATOR_LOAD_IN_PROGRESS;
         // end::step3
     }
+    // end::of[]
 }
