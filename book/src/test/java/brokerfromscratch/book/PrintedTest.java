@@ -33,7 +33,7 @@ class PrintedTest {
     private static final Path WORK = ROOT.resolve("book/target/printed");
     private static final boolean UPDATE = !System.getProperty("book.update", "no").equals("no");
     /** All pages take five minutes, so the build runs the front pages, the lab with which most people begin, and a cluster. */
-    private static final String IN_THE_BUILD = "^README|^book/(?!chapters)|02-segments|19-high-availability";
+    private static final String IN_THE_BUILD = "^README|^book/(?!chapters|parts)|02-segments|19-high-availability";
     private static final Pattern ONLY =
         Pattern.compile(System.getProperty("book.only", Boolean.getBoolean("long") ? "." : IN_THE_BUILD));
 
