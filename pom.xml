@@ -80,6 +80,7 @@
     <asciidoctorj.plantuml.version>1.2026.2</asciidoctorj.plantuml.version>
     <asciidoctorj.revealjs.version>5.1.0</asciidoctorj.revealjs.version>
     <asciidoctorj.pdf.version>2.3.23</asciidoctorj.pdf.version>
+    <asciidoctorj.epub3.version>2.2.0</asciidoctorj.epub3.version>
     <jackson.version>2.20.1</jackson.version>
   </properties>
 
@@ -434,6 +435,11 @@
         <groupId>org.asciidoctor</groupId>
         <artifactId>asciidoctorj-pdf</artifactId>
         <version>${asciidoctorj.pdf.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.asciidoctor</groupId>
+        <artifactId>asciidoctorj-epub3</artifactId>
+        <version>${asciidoctorj.epub3.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

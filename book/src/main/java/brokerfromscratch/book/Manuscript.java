@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * All pages of the book as one document, for the PDF. It does not contain the README files of labs.
+ * All pages of the book as one document, for the PDF and the EPUB. It does not contain the README files of labs.
  *
  * <pre>
  *   Before you start        the front page, the outline, the pages before the start
@@ -26,8 +26,8 @@ final class Manuscript {
         this.pages = sources.pages().stream().filter(page -> page.startsWith("book")).collect(Collectors.toSet());
     }
 
-    /** Copies the adapted pages to {@code work}, and returns the file that includes all of them. */
-    Path writeTo(Path work) throws IOException {
+    /** Copies the adapted pages to {@code work}, and returns the file that includes all of them, and then {@code end}. */
+    Path writeTo(Path work, String end) throws IOException {
         var glossary = Glossary.read(sources.root());
         for (var page : pages) {
             var copy = work.resolve(page);
@@ -35,7 +35,7 @@ final class Manuscript {
             var paper = new PaperPage(page, pages, sources, glossary);
             Files.writeString(copy, paper.of(Files.readString(sources.root().resolve(page))));
         }
-        return Files.writeString(work.resolve("book.adoc"), wholeBook());
+        return Files.writeString(work.resolve("book.adoc"), wholeBook() + end);
     }
 
     private String wholeBook() throws IOException {
@@ -46,7 +46,7 @@ final class Manuscript {
             whole.append(part(part.title(), chapters(part)));
         }
         whole.append(part("At the back", sources.appendices()));
-        return whole.append("[index]\n== Index\n").toString();
+        return whole.toString();
     }
 
     /** {@code Parts I and II}. */

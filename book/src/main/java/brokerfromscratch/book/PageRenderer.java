@@ -60,13 +60,14 @@ final class PageRenderer implements AutoCloseable {
     }
 
     /**
-     * One document as a PDF.
+     * Writes the whole book into one file.
      *
-     * @param drawn runs after all diagrams are drawn, before the PDF is written
+     * @param backend {@code pdf} or {@code epub3}
+     * @param drawn   runs after all diagrams are drawn, before the file is written
      */
-    void pdf(Path source, Map<String, Object> attributes, Path pdf, Runnable drawn) {
+    void book(String backend, Path source, Map<String, Object> attributes, Path file, Runnable drawn) {
         current = source;
-        asciidoctor.requireLibrary("asciidoctor-pdf");
+        asciidoctor.requireLibrary("asciidoctor-" + backend);
         asciidoctor.javaExtensionRegistry().treeprocessor(new PaperBlocks()).treeprocessor(new Treeprocessor() {
             @Override
             public Document process(Document document) {
@@ -74,8 +75,8 @@ final class PageRenderer implements AutoCloseable {
                 return document;
             }
         });
-        var options = options("pdf", true, attributes);
-        options.setToFile(pdf.toAbsolutePath().toString());
+        var options = options(backend, true, attributes);
+        options.setToFile(file.toAbsolutePath().toString());
         asciidoctor.convertFile(source.toFile(), options);
     }
 

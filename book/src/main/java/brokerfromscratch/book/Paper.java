@@ -42,12 +42,12 @@ final class Paper {
         var pictures = Files.createDirectories(work.resolve("pictures"));
         var sources = Sources.of(root);
         Pictures.copy(sources, pictures);
-        var manuscript = new Manuscript(sources).writeTo(work);
+        var manuscript = new Manuscript(sources).writeTo(work, "[index]\n== Index\n");
 
-        var colours = PaperPictures.of(pictures.resolve("picture.css"));
+        var colours = PaperPictures.of(pictures.resolve("picture.css"), "Noto Sans", "M+ 1mn");
         var draft = work.resolve("draft.pdf");
         try (var press = new PageRenderer(root, pictures, problems)) {
-            press.pdf(manuscript, attributes(), draft, () -> colours.prepare(pictures));
+            press.book("pdf", manuscript, attributes(), draft, () -> colours.prepare(pictures));
         }
         problems.exitIfAny();
         Files.move(draft, target.resolve("broker-from-scratch.pdf"), StandardCopyOption.REPLACE_EXISTING);

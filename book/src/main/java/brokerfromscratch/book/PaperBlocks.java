@@ -32,6 +32,10 @@ final class PaperBlocks extends Treeprocessor {
         if ("console".equals(node.getAttribute("language"))) {
             node.setAttribute("language", "text", true);
         }
+        // a diagram comes with an absolute path, and an EPUB finds only relative ones
+        if (node.getContext().equals("image")) {
+            node.setAttribute("target", node.getAttribute("target").toString().replaceFirst(".*[/\\\\]", ""), true);
+        }
         node.getBlocks().forEach(PaperBlocks::adapt);
     }
 

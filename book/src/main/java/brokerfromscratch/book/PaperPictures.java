@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Adapts pictures for the PDF. In the site, their colours and fonts are variables of the page's style sheet. The PDF renderer
- * does not support variables, so each picture gets a style sheet with fixed values.
+ * Adapts pictures for the PDF and the EPUB. In the site, their colours and fonts are variables of the page's style sheet.
+ * The other formats cannot use these variables, so each picture gets a style sheet with fixed values.
  *
  * @param values of the variables
  * @param rules  without variables
@@ -19,13 +19,12 @@ import java.util.regex.Pattern;
 record PaperPictures(Map<String, String> values, String rules) {
     private static final Pattern VARIABLE = Pattern.compile("(--pic-[a-z-]+): var\\(--[a-z-]+, ([^)]+)\\);");
     private static final Pattern USE = Pattern.compile("var\\((--pic-[a-z-]+)\\)");
-    private static final Map<String, String> FONTS = Map.of("--pic-text", "Noto Sans", "--pic-code", "M+ 1mn");
 
-    static PaperPictures of(Path css) throws IOException {
+    static PaperPictures of(Path css, String textFont, String codeFont) throws IOException {
         var text = Files.readString(css);
         var values = new LinkedHashMap<String, String>();
         VARIABLE.matcher(text).results().forEach(found -> values.put(found.group(1), found.group(2)));
-        values.putAll(FONTS);
+        values.putAll(Map.of("--pic-text", textFont, "--pic-code", codeFont));
         var rules = text.replaceAll("(?s):root \\{.*?\n}", "").replaceAll("(?m)^@media.*$", "").replaceAll("(?s)/\\*.*?\\*/", "")
             .replace("font: 14px ", "font-size: 14px; font-family: ").replace("font-weight: 650", "font-weight: bold");
         return new PaperPictures(values, withValues(rules, values));
@@ -54,7 +53,7 @@ record PaperPictures(Map<String, String> values, String rules) {
 
     private String diagram(String svg) {
         return withValues(Diagrams.withVariables(svg), values)
-            .replaceAll("font-family=(['\"])sans-serif['\"]", "font-family=$1Noto Sans$1")
-            .replaceAll("font-family=(['\"])monospace['\"]", "font-family=$1M+ 1mn$1");
+            .replaceAll("font-family=(['\"])sans-serif['\"]", "font-family=$1" + values.get("--pic-text") + "$1")
+            .replaceAll("font-family=(['\"])monospace['\"]", "font-family=$1" + values.get("--pic-code") + "$1");
     }
 }

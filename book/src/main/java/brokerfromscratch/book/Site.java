@@ -55,13 +55,14 @@ final class Site {
         for (var page : pages) {
             var file = site.resolve(page.target());
             Files.createDirectories(file.getParent());
+            var text = isOutline(page) ? navigation.outlineWithLinks(page) : page.html();
             Files.writeString(file, frame
                 .replace("{{title}}", Html.escaped(page.title()))
                 .replace("{{root}}", page.toRoot())
                 .replace("{{course}}", navigation.course(page))
                 .replace("{{on-this-page}}", navigation.onThisPage(page))
                 .replace("{{way-on}}", navigation.wayOn(page))
-                .replace("{{text}}", Listings.withPrompts(isOutline(page) ? navigation.outlineWithLinks(page) : page.html())));
+                .replace("{{text}}", Listings.withColumns(Listings.withPrompts(text))));
         }
     }
 

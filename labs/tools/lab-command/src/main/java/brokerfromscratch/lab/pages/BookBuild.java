@@ -19,8 +19,9 @@ final class BookBuild {
     /** Measured with a local repository that had only what the other commands need: 60.8 MB. */
     static final int DOWNLOAD_MB = 61;
 
-    /** What a PDF needs in addition, measured in the same way. */
+    /** What a PDF or an EPUB needs in addition, measured in the same way. */
     static final int PAPER_MB = 6;
+    static final int EPUB_MB = 6;
 
     private static final Pattern PROBLEM = Pattern.compile("(?:book|slides|labs|solutions)[/\\\\]\\S+(?::\\d+)?: .*");
     private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m");
@@ -38,8 +39,7 @@ final class BookBuild {
             return;
         }
         var again = Files.exists(reading.frontPage(repository));
-        terminal.say(again ? "A page has changed, so Maven builds the %s again." : firstTime(reading),
-            reading == Publication.PAPER ? "PDF" : reading.module());
+        terminal.say(again ? "A page has changed, so Maven builds the %s again." : firstTime(reading), reading.title());
         var began = System.nanoTime();
         build(reading);
         terminal.say("Built in %d s.", (System.nanoTime() - began) / 1_000_000_000);
@@ -47,7 +47,11 @@ final class BookBuild {
     }
 
     private static String firstTime(Publication reading) {
-        var megabytes = reading == Publication.PAPER ? DOWNLOAD_MB + PAPER_MB : DOWNLOAD_MB;
+        var megabytes = DOWNLOAD_MB + switch (reading) {
+            case BOOK, SLIDES -> 0;
+            case PAPER -> PAPER_MB;
+            case EPUB -> EPUB_MB;
+        };
         return "Maven builds the %s for the first time. It downloads what is missing: up to " + megabytes
             + " MB," + System.lineSeparator() + "which it keeps in its own folder (~/.m2).";
     }
@@ -75,8 +79,8 @@ final class BookBuild {
     private static List<String> command(Publication reading) {
         var command = new ArrayList<>(ChildProcess.maven());
         command.addAll(List.of("-B", "-q", "-Dlab.jars", "-pl", reading.module(), "-am", "package"));
-        if (reading == Publication.PAPER) {
-            command.add("-Ppaper");
+        if (reading == Publication.PAPER || reading == Publication.EPUB) {
+            command.add(reading == Publication.PAPER ? "-Ppaper" : "-Pepub");
         }
         return command;
     }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "book", description = {
     "Shows the book in your browser. With NN, it opens the chapter of that lab.",
     "It is built again if a page has changed. Only this machine can open it, and it needs no network.",
-    "With --all, it is also built as a PDF."})
+    "With --all, it is also built as a PDF, and with --epub for an e-book reader."})
 public final class BookCommand extends ReadCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "NN",
         description = "The chapter, for example 02.")
@@ -19,12 +19,18 @@ public final class BookCommand extends ReadCommand implements Callable<Integer> 
         description = "Build the PDF, too, and show where it is (downloads 6 MB more, once; half a minute).")
     private boolean all;
 
+    @Option(names = "--epub", description = "Build the EPUB, too, and show where it is.")
+    private boolean epub;
+
     @Override
     public Integer call() throws Exception {
         var chapters = namesIn(Repository.ofThisCommand().root().resolve("book/chapters"));
         var page = typed == null ? "index.html" : "chapters/" + chosen(typed, chapters, "chapter") + ".html";
         if (all) {
             make(Publication.PAPER);
+        }
+        if (epub) {
+            make(Publication.EPUB);
         }
         read(Publication.BOOK, page);
         return 0;

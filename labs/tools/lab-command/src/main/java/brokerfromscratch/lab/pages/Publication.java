@@ -10,11 +10,13 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 
-/** The book, its PDF, or the slides: where they are, and whether they are up to date. */
+/** The book, its PDF or EPUB, or the slides: where they are, and whether they are up to date. */
 enum Publication {
     BOOK("book", "book/target/site", "index.html"),
     /** All chapters as one PDF. */
     PAPER("book", "book/target", "broker-from-scratch.pdf"),
+    /** The same for an e-book reader. */
+    EPUB("book", "book/target", "broker-from-scratch.epub"),
     SLIDES("slides", "slides/target/decks", "index.html");
 
     /** Pages include code from the layers and from the labs' checks, so a change there is a change of the book. */
@@ -36,12 +38,21 @@ enum Publication {
         return module;
     }
 
+    /** Returns what messages call it. */
+    String title() {
+        return switch (this) {
+            case BOOK, SLIDES -> module;
+            case PAPER -> "PDF";
+            case EPUB -> "EPUB";
+        };
+    }
+
     /** The folder with the pages. */
     Path folder(Repository repository) {
         return repository.root().resolve(made);
     }
 
-    /** The first page, or the PDF. It exists after a build. */
+    /** The first page, or the only file. It exists after a build. */
     Path frontPage(Repository repository) {
         return folder(repository).resolve(first);
     }

@@ -45,13 +45,13 @@ abstract class ReadCommand {
         }
     }
 
-    /** Builds the PDF if necessary, and tells where it is. */
+    /** Builds the PDF or the EPUB if necessary, and tells where it is. */
     final void make(Publication reading) throws IOException, InterruptedException {
         var repository = Repository.ofThisCommand();
         var terminal = Terminal.ofThisProcess();
         requirePossiblePort();
         new BookBuild(repository, terminal).print(reading);
-        terminal.say("The PDF: %s", repository.show(reading.frontPage(repository)));
+        terminal.say("The %s: %s", reading.title(), repository.show(reading.frontPage(repository)));
     }
 
     private void serve(Path folder, String page, Terminal terminal) throws IOException, InterruptedException {

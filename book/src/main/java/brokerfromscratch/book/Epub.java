@@ -1,0 +1,41 @@
+package brokerfromscratch.book;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Map;
+
+/** Builds an EPUB from the same manuscript as the PDF: {@code Epub ROOT TARGET}. It has no index, because a reader can search. */
+final class Epub {
+    private static final Map<String, Object> ATTRIBUTES = Map.of(
+        "doctype", "book",
+        "toc", "",
+        "toclevels", "1",
+        "chapter-signifier", "",
+        "idprefix", "@",                                  // each page sets its own value
+        "imagesdir", "pictures",                          // also the folder inside of the EPUB, so it must be relative
+        "uuid", "broker-from-scratch",
+        "rouge-style", "bw");
+
+    private Epub() {}
+
+    public static void main(String[] arguments) throws IOException {
+        var root = Path.of(arguments[0]).toRealPath();
+        var work = Path.of(arguments[1]).toAbsolutePath().resolve("epub");
+        Trees.delete(work);
+        var pictures = Files.createDirectories(work.resolve("pictures"));
+        var sources = Sources.of(root);
+        Pictures.copy(sources, pictures);
+        var manuscript = new Manuscript(sources).writeTo(work, "");
+
+        var problems = new Problems();
+        var colours = PaperPictures.of(pictures.resolve("picture.css"), "sans-serif", "monospace");
+        var draft = work.resolve("draft.epub");
+        try (var press = new PageRenderer(root, pictures, problems)) {
+            press.book("epub3", manuscript, ATTRIBUTES, draft, () -> colours.prepare(pictures));
+        }
+        problems.exitIfAny();
+        Files.move(draft, work.resolveSibling("broker-from-scratch.epub"), StandardCopyOption.REPLACE_EXISTING);
+    }
+}
