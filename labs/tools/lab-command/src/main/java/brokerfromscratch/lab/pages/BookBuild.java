@@ -21,7 +21,7 @@ final class BookBuild {
 
     /** What a PDF or an EPUB needs in addition, measured in the same way. */
     static final int PAPER_MB = 6;
-    static final int EPUB_MB = 6;
+    static final int EPUB_MB = 14;
 
     private static final Pattern PROBLEM = Pattern.compile("(?:book|slides|labs|solutions)[/\\\\]\\S+(?::\\d+)?: .*");
     private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m");

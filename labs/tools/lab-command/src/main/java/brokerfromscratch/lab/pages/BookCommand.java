@@ -19,7 +19,7 @@ public final class BookCommand extends ReadCommand implements Callable<Integer> 
         description = "Build the PDF, too, and show where it is (downloads 6 MB more, once; half a minute).")
     private boolean all;
 
-    @Option(names = "--epub", description = "Build the EPUB, too, and show where it is.")
+    @Option(names = "--epub", description = "Build the EPUB, too, and show where it is (downloads 14 MB more, once).")
     private boolean epub;
 
     @Override
