@@ -15,4 +15,9 @@ pause(3)
 seconds(10)
 resume(3)
 
-// Now you: let broker 2 become the leader without a loss. You need copy(2).
+// The leader loses its power, and its last reading. With naive(), it would still lead.
+mine()
+send("a")
+reboot(1)
+
+// Now you: let broker 1 become the leader again without a loss. You need copy(1).

@@ -6,4 +6,4 @@ with: "List.of(fenced)"
 caughtBy: RegistrationCheck.leaves
 message: "the elections belong in the same list"
 breaks: "A fresh start. A broker that restarts gives up its old roles, and gets a new broker epoch."
-evidence: "In the last line, broker 3 has restarted, and still leads in the same epoch. It may have lost b in a power failure."
+evidence: "In the last line, broker 3 has restarted, and still leads in the same epoch. It has lost b in the power failure."

@@ -64,7 +64,8 @@ public final class ClusterByHand {
     public boolean send(String reading) {
         var isStored = isRunning(partition().leader()) && partition().isr().stream().allMatch(this::isRunning);
         if (isStored) {
-            partition().isr().forEach(id -> logs.get(id).add(reading));
+            logs.get(partition().leader()).add(reading);
+            partition().isr().forEach(this::copyLog);
             acknowledged.add(reading);
         }
         return isStored;
@@ -74,11 +75,15 @@ public final class ClusterByHand {
     public boolean copy(int broker) {
         var canCopy = isRunning(known(broker)) && isRunning(partition().leader());
         if (canCopy) {
-            logs.put(broker, new ArrayList<>(logs.get(partition().leader())));
+            copyLog(broker);
             var isr = BROKERS.stream().filter(id -> id == broker || partition().isr().contains(id)).toList();
             image = image.with(partition().withIsr(isr));
         }
         return canCopy;
+    }
+
+    private void copyLog(int broker) {
+        logs.put(broker, new ArrayList<>(logs.get(partition().leader())));
     }
 
     /** Lets a broker be silent. Its connections stay open. */
@@ -96,10 +101,17 @@ public final class ClusterByHand {
         }
     }
 
-    /** Replaces the process of a broker so quickly that the controller notices no silence. */
+    /**
+     * Cuts the power of a broker, and starts it again so quickly that the controller notices no silence. The broker loses its last
+     * reading, which was not on its disk yet.
+     */
     public void reboot(int broker) {
+        var log = logs.get(known(broker));
+        if (!log.isEmpty()) {
+            log.remove(log.size() - 1);
+        }
         if (!isNaive) {
-            commit(new BrokerRegistration(known(broker), image, topic -> false).leave());
+            commit(new BrokerRegistration(broker, image, topic -> false).leave());
         }
         resume(broker);
     }

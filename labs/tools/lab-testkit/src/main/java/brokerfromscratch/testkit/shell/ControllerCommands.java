@@ -10,7 +10,7 @@ public final class ControllerCommands {
         pause(2)   resume(2)                    broker 2 is silent, or continues
         seconds(10)                             time passes; the controller fences a broker after more than 9 seconds
         copy(2)                                 broker 2 copies the leader's log, and is in sync again
-        reboot(2)                               broker 2 restarts before the controller notices anything
+        reboot(2)                               broker 2 loses its power and its last reading, and is back before anybody notices
 
         """;
 
@@ -64,7 +64,7 @@ public final class ControllerCommands {
         show();
     }
 
-    /** Replaces the process of a broker. */
+    /** Cuts the power of a broker for a moment. */
     public static void reboot(int broker) {
         started().reboot(broker);
         show();
