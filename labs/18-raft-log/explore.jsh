@@ -1,7 +1,7 @@
 // Lab 18, by hand. Start it with:  ./lab jshell 18 --finished --script labs/18-raft-log/explore.jsh
 // or open the shell with  ./lab jshell 18 --finished  and type the lines one by one.
 
-// The moves that lose a committed record with naive(). Watch the bar of node 1.
+// The moves that lose a committed record with naive(). Watch what node 1 commits: it appears in parentheses.
 mine()
 elect(1)
 write("a")

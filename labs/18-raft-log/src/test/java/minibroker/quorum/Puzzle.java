@@ -15,7 +15,7 @@ final class Puzzle {
     private Puzzle() {}
 
     public static void main(String[] arguments) {
-        System.out.println("a2 is the record a of epoch 2, and * begins an epoch. A node has committed what is before its bar.");
+        System.out.println("a2 is the record a of epoch 2, and * begins an epoch. A node has committed what is in ( ).");
         System.out.println("Records in [ ] are in a snapshot. A record with ? is not on disk yet.");
         System.out.println();
         System.out.println(QuorumByHand.HEADING);

@@ -50,7 +50,7 @@ final class RandomMoves implements SeededStory<RandomMoves.Move> {
 
     private static void expectSafe(QuorumByHand nodes) {
         expect("the committed records", nodes.damage().orElse("safe")).toBe("safe",
-            "Find the move in which the bar has passed a record too early.");
+            "Find the move in which a record was committed too early: it appears in parentheses.");
     }
 
     @Override

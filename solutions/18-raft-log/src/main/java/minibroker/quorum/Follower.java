@@ -38,6 +38,7 @@ final class Follower {
     }
 
     /** Sends the next request, if there is a leader and everything received so far is on disk. */
+    // tag::fetch[]
     void fetch() {
         var end = rules.nextFetch();
         var leaderId = node.state().leaderId();
@@ -53,9 +54,11 @@ final class Follower {
             node.settle();
         });
     }
+    // end::fetch[]
 
     /** @param answer null if there is none */
     private void answered(int epoch, FetchAnswer answer, ByteBuffer records) {
+        // tag::answered[]
         var state = node.state();
         if (answer != null) {
             state.learn(answer.epoch(), answer.leaderId(), node.nowMs());
@@ -76,6 +79,7 @@ final class Follower {
             LOG.error("cannot store the records of the metadata leader; trying again", e);
             pause();
         }
+        // end::answered[]
     }
 
     /** Fetches the rest of a snapshot. If that fails, the next fetch begins again, perhaps with a newer one. */

@@ -12,8 +12,8 @@ import minibroker.election.OffsetAndEpoch;
 import minibroker.quorum.ReplicatedLog;
 
 /**
- * A log whose records are words: {@code a1} is the record a, written in epoch 1. Its text is {@code [a1] b1 | c2 d2?}: a1 is in a
- * snapshot, the bar is the high watermark, and d2 is not on disk yet.
+ * A log whose records are words: {@code a1} is the record a, written in epoch 1. Its text is {@code ([a1] b1) c2 d2?}: a1 is in
+ * a snapshot, a1 and b1 are committed, and d2 is not on disk yet. An empty log is a dash.
  */
 public final class MemoryLog implements ReplicatedLog {
     private static final Pattern NO_DIGITS = Pattern.compile("\\D+");
@@ -155,7 +155,11 @@ public final class MemoryLog implements ReplicatedLog {
             words.add((i == 0 && startOffset > firstOffset ? "[" : "") + records.get(i) + (i >= index(forcedEnd) ? "?" : "")
                     + (i + 1 == index(startOffset) ? "]" : ""));
         }
-        words.add(index(highWatermark), "|");
-        return String.join(" ", words);
+        var committed = index(highWatermark);
+        if (committed > 0) {
+            words.set(0, "(" + words.get(0));
+            words.set(committed - 1, words.get(committed - 1) + ")");
+        }
+        return words.isEmpty() ? "-" : String.join(" ", words);
     }
 }

@@ -17,7 +17,7 @@ import minibroker.quorum.LogMatch;
  */
 public final class QuorumByHand {
     /** The titles of the columns of {@link #toString}. */
-    public static final String HEADING = "%-21s %-21s %s".formatted("node 1", "node 2", "node 3");
+    public static final String HEADING = "%-17s %-17s %s".formatted("node 1", "node 2", "node 3");
 
     private static final List<Integer> NODES = List.of(1, 2, 3);
     private static final String NO_LEADER = "there is no leader yet: elect(1)";
@@ -37,7 +37,9 @@ public final class QuorumByHand {
     /** Makes a node the leader of the next epoch, unless both others have more complete logs. */
     public String elect(int node) {
         var end = log(node).end();
-        if (logs.stream().filter(voter -> end.compareTo(voter.end()) >= 0).count() < 2) {
+        var votes = NODES.stream().filter(voter -> voter != node && end.compareTo(log(voter).end()) >= 0)
+                .map(String::valueOf).toList();
+        if (votes.isEmpty()) {
             return node + " gets no vote: the other logs are more complete";
         }
         leader = node;
@@ -45,7 +47,7 @@ public final class QuorumByHand {
         state = isNaive ? null : new LeaderState(node, NODES, end.offset(), 0);
         Arrays.fill(endOffsets, 0);
         append("*");
-        return node + " leads epoch " + epoch;
+        return "%d leads epoch %d: %s voted for it".formatted(node, epoch, String.join(" and ", votes));
     }
 
     /** Lets the leader append a record. */
@@ -158,6 +160,6 @@ public final class QuorumByHand {
     /** Returns the three logs in one line. */
     @Override
     public String toString() {
-        return logs.stream().map(log -> "%-21s ".formatted(log)).collect(Collectors.joining());
+        return logs.stream().map(log -> "%-17s ".formatted(log)).collect(Collectors.joining());
     }
 }
