@@ -7,5 +7,5 @@ caughtBy: TransactionStateMachineCheck.timeout
 message: "commits that half"
 breaks: "All or nothing. What a program sends in one transaction is never partly committed and partly aborted."
 evidence: |
-  On Tuesday, the timeout aborted the alarm. A did not notice, because its epoch was still valid. Its reading began a new
+  On Tuesday, the timeout aborted the alarm. A did not notice, because its epoch was still valid. Its ticket began a new
   transaction, which was committed without the alarm.

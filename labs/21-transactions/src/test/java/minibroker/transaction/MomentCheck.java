@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 @Moment
 @DisplayName("A monitor is taken for dead, and comes back")
 class MomentCheck {
-    private static final String INPUT = "sensors";
-    private static final List<String> OUTPUTS = List.of("alarms", "readings");
+    private static final String INPUT = "readings";
+    private static final List<String> OUTPUTS = List.of("alarms", "tickets");
     private static final List<String> CONTAINERS = List.of("container 3", "container 7", "container 1");
     private static final Map<String, String> FEW_PARTITIONS =
         Map.of("transaction.state.log.num.partitions", "1", "offsets.topic.num.partitions", "1");
@@ -34,7 +34,7 @@ class MomentCheck {
         try (var cluster = InJvmCluster.start(FEW_PARTITIONS); var clients = Clients.of(cluster)) {
             createTopics(clients);
             var old = Monitor.start(clients);
-            System.out.println("Monitor A writes the alarm, the reading and its offset for " + old.process() + ", and commits.");
+            System.out.println("Monitor A writes the alarm, the ticket and its offset for " + old.process() + ", and commits.");
             old.producer().commitTransaction();
             System.out.println("It writes the same for " + old.process() + ", and freezes before the commit.");
 
@@ -64,9 +64,9 @@ class MomentCheck {
         for (var topic : OUTPUTS) {
             clients.createTopic(topic, 1);
         }
-        var sensors = clients.producer();
-        CONTAINERS.forEach(container -> sensors.send(new ProducerRecord<>(INPUT, container)));
-        sensors.flush();
+        var gateway = clients.producer();
+        CONTAINERS.forEach(container -> gateway.send(new ProducerRecord<>(INPUT, container)));
+        gateway.flush();
     }
 
     /** Returns a consumer that begins at the committed offset of its group. */

@@ -81,7 +81,7 @@ class PendingCommitsCheck {
     private void add(long producerId, long offset) {
         calls.add("add(%s, %d)".formatted(NAMES.get(producerId), offset));
         var value = new OffsetAndMetadata(offset, -1, "", 0);
-        commits.add(producerId, new OffsetCommit("monitors", new TopicPartition("sensors", 0), value));
+        commits.add(producerId, new OffsetCommit("monitors", new TopicPartition("readings", 0), value));
     }
 
     private void expectEnd(long producerId, boolean isCommit, String expected, String suspicion) {

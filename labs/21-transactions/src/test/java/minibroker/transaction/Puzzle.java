@@ -28,7 +28,7 @@ final class Puzzle {
 
     private void commit() {
         send("A", "alarms");
-        send("A", "readings");
+        send("A", "tickets");
         end("A", true);
         showLogs();
     }
@@ -38,7 +38,7 @@ final class Puzzle {
         System.out.println("  A pauses for longer than its timeout");
         transaction = TransactionStateMachine.timedOut(transaction);
         writeMarkers();
-        if (send("A", "readings")) {
+        if (send("A", "tickets")) {
             end("A", true);
         }
         showLogs();

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Decide a transaction")
 class TransactionStateMachineCheck {
     private static final TopicPartition ALARMS = new TopicPartition("alarms", 0);
-    private static final TopicPartition READINGS = new TopicPartition("readings", 0);
-    private static final TopicPartition MORE_READINGS = new TopicPartition("readings", 5);
+    private static final TopicPartition TICKETS = new TopicPartition("tickets", 0);
+    private static final TopicPartition MORE_TICKETS = new TopicPartition("tickets", 5);
     private static final List<TransactionState> IDLE = List.of(EMPTY, COMPLETE_COMMIT, COMPLETE_ABORT);
     private static final List<TransactionState> PREPARED = List.of(PREPARE_COMMIT, PREPARE_ABORT);
     private static final int EPOCH = 3;
@@ -36,7 +36,7 @@ class TransactionStateMachineCheck {
     @Must("commit")
     void begins() {
         for (var state : IDLE) {
-            add(in(state), EPOCH, ALARMS, READINGS).gives(in(ONGOING), NONE,
+            add(in(state), EPOCH, ALARMS, TICKETS).gives(in(ONGOING), NONE,
                 "No transaction is open, so this one begins. A producer starts once, and then has many transactions.");
             add(in(state), EPOCH).gives(in(ONGOING).withoutPartitions(), NONE, "An empty list begins a transaction, too.");
         }
@@ -46,7 +46,7 @@ class TransactionStateMachineCheck {
     @DisplayName("a transaction collects all its partitions")
     @Must("commit")
     void collects() {
-        add(in(ONGOING), EPOCH, READINGS, MORE_READINGS).gives(in(ONGOING).withMorePartitions(List.of(MORE_READINGS)), NONE,
+        add(in(ONGOING), EPOCH, TICKETS, MORE_TICKETS).gives(in(ONGOING).withMorePartitions(List.of(MORE_TICKETS)), NONE,
             "A producer adds its partitions one after the other. A partition that you forget never gets its marker.");
     }
 
@@ -84,9 +84,9 @@ class TransactionStateMachineCheck {
     @Must("fence")
     void fencedAdd() {
         for (var state : TransactionState.values()) {
-            add(in(state), EPOCH - 1, MORE_READINGS).changesNothing(PRODUCER_FENCED,
+            add(in(state), EPOCH - 1, MORE_TICKETS).changesNothing(PRODUCER_FENCED,
                 "This is the zombie. Look at the epoch before you look at the state.");
-            add(in(state), EPOCH + 1, MORE_READINGS).changesNothing(PRODUCER_FENCED,
+            add(in(state), EPOCH + 1, MORE_TICKETS).changesNothing(PRODUCER_FENCED,
                 "Unlike in lab 20, a producer cannot raise its own epoch. Only the current one is valid.");
         }
     }
@@ -163,7 +163,7 @@ class TransactionStateMachineCheck {
     }
 
     private static Transaction in(TransactionState state) {
-        return new Transaction(EPOCH, state, IDLE.contains(state) ? Set.of() : Set.of(ALARMS, READINGS));
+        return new Transaction(EPOCH, state, IDLE.contains(state) ? Set.of() : Set.of(ALARMS, TICKETS));
     }
 
     private static Call start(Transaction now) {

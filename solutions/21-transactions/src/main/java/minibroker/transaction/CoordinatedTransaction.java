@@ -69,9 +69,11 @@ final class CoordinatedTransaction {
 
     /** Does all that is possible now: completes a prepared transaction, and decides the requests that wait. */
     void proceed() {
+        // tag::proceed[]
         if (!isDropped && !isWriting && !isCompleting && stored.state().isPrepared()) {
             complete();
         }
+        // end::proceed[]
         for (int left = waiting.size(); left > 0 && !isWriting && !waiting.isEmpty(); left--) {
             decide(waiting.remove());
         }
@@ -135,6 +137,7 @@ final class CoordinatedTransaction {
         });
     }
 
+    // tag::complete[]
     private void complete() {
         if (isInDoubt) {
             write(stored, error -> {});
@@ -143,6 +146,7 @@ final class CoordinatedTransaction {
             shared.markers().send(stored, shared.log().coordinatorEpoch(transactionalId), () -> !isDropped, this::markersWritten);
         }
     }
+    // end::complete[]
 
     /** Nothing waits for the commit of this record. If it is lost, so are all later ones, and the markers are written again. */
     private void markersWritten() {

@@ -180,7 +180,9 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
     /** Completes the transactions that the last coordinator has prepared. */
     @Override
     public void loaded(Predicate<String> keys) {
+        // tag::loaded[]
         transactionsOf(keys).forEach(CoordinatedTransaction::proceed);
+        // end::loaded[]
         if (!isCleaningUp) {
             isCleaningUp = true;
             cleanUpRegularly();
