@@ -23,6 +23,7 @@ public final class Store {
     }
 
     /** Changes a row, and sends the change to the changelog. The value null deletes the row. */
+    // tag::changes[]
     public void put(String key, String value) {
         // lesson::step2[todo="change the row, and send the change"]
         apply(key, value);
@@ -36,6 +37,7 @@ public final class Store {
         changelogs.replay(changelog, this::apply);
         // end::step2
     }
+    // end::changes[]
 
     // lesson-member::step2[]
     private void apply(String key, String value) {
