@@ -25,16 +25,19 @@ final class ClusterView {
     private final short version;
 
     ClusterView(MetadataImage image, ApiContext context) {
-        this(image, context, -1, Set.of());
+        this(image, context, -1, Set.of(), context.apiVersion());
     }
 
-    /** @param offlineHere partitions that are offline on this broker, {@code nodeId}, because of a disk error */
-    ClusterView(MetadataImage image, ApiContext context, int nodeId, Set<TopicIdPartition> offlineHere) {
+    /**
+     * @param offlineHere partitions that are offline on this broker, {@code nodeId}, because of a disk error
+     * @param version the version of Metadata in which topics are described
+     */
+    ClusterView(MetadataImage image, ApiContext context, int nodeId, Set<TopicIdPartition> offlineHere, short version) {
         this.image = image;
         this.nodeId = nodeId;
         this.offlineHere = offlineHere;
         this.listenerName = context.listenerName();
-        this.version = context.apiVersion();
+        this.version = version;
     }
 
     /** Returns the brokers that the client can reach. */

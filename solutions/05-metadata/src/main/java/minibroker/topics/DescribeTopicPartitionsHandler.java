@@ -17,6 +17,7 @@ import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.Descr
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.DescribeTopicPartitionsResponseTopic;
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.DescribeTopicPartitionsRequest;
@@ -64,7 +65,7 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler {
     }
 
     private DescribeTopicPartitionsResponseData page(ApiContext context, NavigableSet<String> names, Cursor from, int limit) {
-        var view = new ClusterView(metadata.image(), context, metadata.nodeId(), offline);
+        var view = new ClusterView(metadata.image(), context, metadata.nodeId(), offline, ApiKeys.METADATA.latestVersion());
         var page = new DescribeTopicPartitionsResponseData();
         var room = limit;
         for (var name : names) {

@@ -57,7 +57,7 @@ public final class MetadataHandler implements ApiHandler {
             reply.reply(request.getErrorResponse(0, new InvalidRequestException(problem.get())));
             return;
         }
-        var view = new ClusterView(metadata.image(), context, metadata.nodeId(), offline);
+        var view = new ClusterView(metadata.image(), context, metadata.nodeId(), offline, context.apiVersion());
         var topics = topics(request, context, view);
         var clusterOperations = request.data().includeClusterAuthorizedOperations()
                 ? AuthorizedOperations.onCluster(context)

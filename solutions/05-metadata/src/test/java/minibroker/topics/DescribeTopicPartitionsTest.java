@@ -68,6 +68,20 @@ class DescribeTopicPartitionsTest {
                 tuple("ships", Errors.UNKNOWN_TOPIC_OR_PARTITION.code()));
     }
 
+    @Test
+    @DisplayName("lists a replica whose broker is down, so that tools see the partition as under-replicated")
+    void brokerIsDown() {
+        var id = new Uuid(8, 8);
+        desk.commit(new TopicRecord("ships", id));
+        desk.commit(new PartitionRecord(id, 0, List.of(1, 2), List.of(1), 1, 0, 0));
+
+        var partition = ask().topics().find("ships").partitions().get(0);
+
+        assertThat(partition.replicaNodes()).containsExactly(1, 2);
+        assertThat(partition.isrNodes()).containsExactly(1);
+        assertThat(partition.offlineReplicas()).containsExactly(2);
+    }
+
     private void create(String name, int partitions) {
         var id = new Uuid(7, partitions);
         desk.commit(new TopicRecord(name, id));
