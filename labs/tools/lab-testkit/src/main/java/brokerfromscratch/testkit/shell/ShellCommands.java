@@ -58,6 +58,8 @@ public final class ShellCommands {
         next("Produce").loseResponse()                       carries the next one out, and loses its response
         repair()                                ends all faults, and starts the brokers that are down
         metrics()   metrics("Produce", "Time")  returns each broker's main metrics, or those with these words in their names
+        trace()   trace("off")                  prints the requests of clients and their responses, as they happen
+        trace("Produce")   trace("heartbeats")  only these requests; also the heartbeats. trace("all") leaves out nothing
         replicas("readings")                    returns a row for each replica; add .where(row -> !row.inSync()) to filter
         group("monitors")   transactions()      return a group's partitions with member and lag; all transactions
         console()                               opens this cluster in your browser

@@ -1,0 +1,53 @@
+package brokerfromscratch.testkit.shell;
+
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/** The command of JShell that shows what clients and brokers say to each other. */
+public final class TraceCommands {
+    private static final Set<ApiKeys> HEARTBEATS = EnumSet.of(ApiKeys.HEARTBEAT, ApiKeys.CONSUMER_GROUP_HEARTBEAT);
+
+    private static Runnable stop = () -> {};
+
+    private TraceCommands() {}
+
+    /**
+     * Prints the requests of all clients and their responses from now on, in place of an earlier trace. It ends with the cluster.
+     *
+     * @param words none for all requests but the routine ones; names of requests, such as {@code Produce}, for only those;
+     *     {@code heartbeats} to add those; {@code all} to add each Fetch and ApiVersions, too; or {@code off}
+     */
+    public static void trace(String... words) {
+        if (words.length == 1 && words[0].equalsIgnoreCase("off")) {
+            stop.run();
+            stop = () -> {};
+            return;
+        }
+        var cluster = FaultCommands.linked();
+        var named = EnumSet.noneOf(ApiKeys.class);
+        var added = EnumSet.noneOf(ApiKeys.class);
+        for (var word : words) {
+            switch (word.toLowerCase(Locale.ROOT)) {
+                case "all" -> Collections.addAll(added, ApiKeys.values());
+                case "heartbeats" -> added.addAll(HEARTBEATS);
+                default -> named.add(kind(word));
+            }
+        }
+        var always = EnumSet.copyOf(named);
+        always.remove(ApiKeys.FETCH);                     // an idle consumer sends two in each second
+        always.addAll(added);
+        stop.run();
+        stop = cluster.observe(new TracePrinter(named.isEmpty() ? EnumSet.allOf(ApiKeys.class) : named, always,
+            new TopicNames(cluster), ShellCommands.out()));
+    }
+
+    private static ApiKeys kind(String word) {
+        return Stream.of(ApiKeys.values()).filter(kind -> kind.name.equalsIgnoreCase(word.replace("_", ""))).findFirst()
+            .orElseThrow(() -> new IllegalArgumentException("there is no request \"" + word
+                + "\". Try trace(), trace(\"Produce\", \"Fetch\"), trace(\"heartbeats\"), trace(\"all\") or trace(\"off\")"));
+    }
+}

@@ -1,0 +1,116 @@
+package brokerfromscratch.testkit.shell;
+
+import brokerfromscratch.testkit.RawConnection;
+import brokerfromscratch.testkit.faults.Call;
+import brokerfromscratch.testkit.faults.Observer;
+import brokerfromscratch.testkit.story.RequestWords;
+import java.io.PrintStream;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
+import org.apache.kafka.common.requests.ConsumerGroupHeartbeatResponse;
+import org.apache.kafka.common.requests.FetchResponse;
+
+/**
+ * Prints a line for each request, response and fault. Clients send routine requests even when nothing happens, so such a request
+ * is printed later, together with its response, and only if that is news. Thread-safe.
+ *
+ * <pre>
+ *   producer-1 &gt; 2  Produce v13: acks=-1, readings-0: 1 record, sequence 0
+ *              &lt; 2  readings-0: stored at 0
+ * </pre>
+ */
+final class TracePrinter implements Observer {
+    private static final Set<ApiKeys> ROUTINE =
+        EnumSet.of(ApiKeys.API_VERSIONS, ApiKeys.FETCH, ApiKeys.HEARTBEAT, ApiKeys.CONSUMER_GROUP_HEARTBEAT);
+    private static final Set<String> OBSERVERS = Set.of(ShellCommands.OBSERVER_ID, RawConnection.CLIENT_ID, "console");
+    /** Kafka Streams puts one into the id of each of its clients. */
+    private static final Pattern UUID = Pattern.compile("-\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    private static final int MAX_WORDS_LENGTH = 400;
+
+    private final Set<ApiKeys> kinds;
+    private final Set<ApiKeys> always;
+    private final TopicNames names;
+    private final PrintStream out;
+    private final Set<Call> printed = Collections.newSetFromMap(new WeakHashMap<>());       // some never get a response
+    private Call last;                                                                      // of the last line
+
+    /** @param always kinds that are printed even if they are routine, or not among {@code kinds} */
+    TracePrinter(Set<ApiKeys> kinds, Set<ApiKeys> always, TopicNames names, PrintStream out) {
+        this.kinds = kinds;
+        this.always = always;
+        this.names = names;
+        this.out = out;
+    }
+
+    @Override
+    public synchronized void request(Call call) {
+        if (isWanted(call) && !isRoutine(call)) {
+            printRequest(call);
+        }
+    }
+
+    @Override
+    public synchronized void response(Call call, AbstractResponse response) {
+        if (isWanted(call) && (printed.contains(call) || !isRoutine(call) || isNews(response))) {
+            printRequest(call);
+            print(call, '<', RequestWords.ofResponse(response));
+        }
+    }
+
+    @Override
+    public synchronized void fault(Call call, String what) {
+        if (isWanted(call)) {
+            printRequest(call);
+            print(call, '!', what);
+        }
+    }
+
+    private boolean isWanted(Call call) {
+        var kind = call.header().apiKey();
+        return (kinds.contains(kind) || always.contains(kind)) && !OBSERVERS.contains(client(call));
+    }
+
+    /** With {@code group.protocol=consumer}, a member also joins, leaves and reports its partitions by heartbeats. */
+    private boolean isRoutine(Call call) {
+        var isChange = call.request() instanceof ConsumerGroupHeartbeatRequest beat
+            && (beat.data().memberEpoch() <= 0 || beat.data().topicPartitions() != null);
+        return ROUTINE.contains(call.header().apiKey()) && !always.contains(call.header().apiKey()) && !isChange;
+    }
+
+    private static boolean isNews(AbstractResponse response) {
+        if (!RequestWords.errors(response).isEmpty()) {
+            return true;
+        } else if (response instanceof FetchResponse fetch) {
+            return fetch.data().responses().stream().flatMap(topic -> topic.partitions().stream())
+                .anyMatch(partition -> FetchResponse.recordsSize(partition) > 0);
+        }
+        return response instanceof ConsumerGroupHeartbeatResponse beat && beat.data().assignment() != null;
+    }
+
+    private void printRequest(Call call) {
+        if (printed.add(call)) {
+            print(call, '>', RequestWords.ofRequest(call.header(), call.request().data()));
+        }
+    }
+
+    /** A line that continues the one above it does not repeat the client. */
+    private void print(Call call, char sign, String words) {
+        var client = UUID.matcher(client(call)).replaceAll("");
+        var named = names.insertInto(words);
+        var line = "%-10s %c %d  %s".formatted(call == last ? " ".repeat(client.length()) : client, sign, call.broker(),
+            named.length() <= MAX_WORDS_LENGTH ? named : named.substring(0, MAX_WORDS_LENGTH) + " ...");
+        out.print(line.replaceAll("\\p{Cc}", "?") + System.lineSeparator());       // one write, so that lines stay whole
+        last = call;
+    }
+
+    private static String client(Call call) {
+        return Objects.toString(call.header().clientId(), "");
+    }
+}
