@@ -4,6 +4,7 @@ import brokerfromscratch.testkit.outside.Brokers;
 import brokerfromscratch.testkit.outside.StockClients;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.CloseOptions;
@@ -16,8 +17,14 @@ public final class GroupReader {
     private final List<String> values = new ArrayList<>();
 
     public GroupReader(Brokers brokers, String name, String topic) {
-        consumer = new StockClients(brokers).consumer(name,
-            Map.of("group.id", "monitor", "enable.auto.commit", true, "auto.commit.interval.ms", 200));
+        this(brokers, name, topic, Map.of());
+    }
+
+    /** @param more more settings of the consumer */
+    public GroupReader(Brokers brokers, String name, String topic, Map<String, Object> more) {
+        var settings = new HashMap<>(more);
+        settings.putAll(Map.of("group.id", "monitor", "enable.auto.commit", true, "auto.commit.interval.ms", 200));
+        consumer = new StockClients(brokers).consumer(name, settings);
         consumer.subscribe(List.of(topic));
     }
 

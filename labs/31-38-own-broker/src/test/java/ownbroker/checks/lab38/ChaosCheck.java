@@ -7,6 +7,7 @@ import brokerfromscratch.testkit.outside.Ledger;
 import brokerfromscratch.testkit.outside.OnBrokers;
 import java.util.HashSet;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,8 @@ class ChaosCheck {
     void nothingLost(Brokers brokers, Caller caller) {
         var readings = Topic.create(brokers, caller, "readings", 3);
         var ledger = new Ledger(brokers, "readings", 3);
-        var reader = new GroupReader(brokers, "monitor", "readings");
+        // if its JoinGroup goes to the paused node, a consumer waits for the response five seconds longer than this
+        var reader = new GroupReader(brokers, "monitor", "readings", Map.of("max.poll.interval.ms", 4_000));
         ledger.flow();
         keepUp(brokers, ledger, reader, "All three nodes run.");
 
