@@ -4,7 +4,10 @@ import brokerfromscratch.testkit.check.CheckFailure;
 import java.util.ArrayList;
 import java.util.LinkedList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractResponse;
 
@@ -28,6 +31,7 @@ final class Transcript {
 
     private final Referee referee;
     private final LinkedList<Line> lines = new LinkedList<>();
+    private final Map<String, Line> lastOfClient = new TreeMap<>();
     private Exchange blamed;
     private CheckFailure failure;
 
@@ -47,6 +51,9 @@ final class Transcript {
     private void add(Line line) {
         if (failure == null) {
             lines.add(line);
+            if (line.exchange != null) {
+                lastOfClient.put(line.exchange.header.clientId(), line);
+            }
         }
         if (lines.size() > KEPT) {
             lines.removeFirst();
@@ -105,10 +112,17 @@ final class Transcript {
         var older = shown.subList(0, first).stream().filter(words -> words.get(words.size() - 1).startsWith("WRONG"));
         var all = new ArrayList<>(older.flatMap(List::stream).toList());
         if (first > 0) {
+            waitingClients().filter(words -> !shown.subList(first, shown.size()).contains(words)).forEach(all::addAll);
             all.add("...");
         }
         shown.subList(first, shown.size()).forEach(all::addAll);
         return all;
+    }
+
+    /** Returns the requests for which a client still waits, because the lines of a busy client would hide them. */
+    private Stream<List<String>> waitingClients() {
+        return lastOfClient.values().stream().filter(line -> failure == null && !line.exchange.isAnswered())
+            .filter(line -> !line.exchange.isClosed).map(Line::inWords);
     }
 
     /** Each connection of a stock client begins with it. */
