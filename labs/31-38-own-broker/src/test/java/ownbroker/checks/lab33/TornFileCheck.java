@@ -8,12 +8,11 @@ import brokerfromscratch.testkit.outside.Caller;
 import brokerfromscratch.testkit.outside.OnBrokers;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import ownbroker.checks.DataFiles;
 import ownbroker.checks.Topic;
 
 @Step(2)
@@ -61,18 +60,13 @@ class TornFileCheck {
     }
 
     private static void damageLastBatch(Path folder, Damage damage) throws IOException {
-        var damaged = 0;
-        try (var all = Files.walk(folder)) {
-            for (var path : all.filter(Files::isRegularFile).toList()) {
-                var position = Files.readString(path, StandardCharsets.ISO_8859_1).lastIndexOf(LAST);
-                if (position >= 0) {
-                    try (var file = new RandomAccessFile(path.toFile(), "rw")) {
-                        damage.at(file, position);
-                    }
-                    damaged++;
-                }
+        var places = DataFiles.lastPositionsOf(LAST, folder);
+        for (var place : places.entrySet()) {
+            try (var file = new RandomAccessFile(place.getKey().toFile(), "rw")) {
+                damage.at(file, place.getValue());
             }
         }
+        var damaged = places.size();
         expect("the number of files in log.dirs that contain the value of the last record", damaged).toSatisfy(damaged > 0,
             "at least 1", "This check finds the last write by these bytes. So store a batch as it arrives, without an encoding.");
     }

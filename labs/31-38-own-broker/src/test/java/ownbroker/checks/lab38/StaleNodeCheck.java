@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import ownbroker.checks.DataFiles;
 import ownbroker.checks.Quorum;
 import ownbroker.checks.Requests;
 import ownbroker.checks.Topic;
@@ -17,6 +18,8 @@ import ownbroker.checks.Topic;
 @OnBrokers(3)
 @DisplayName("A node that returns with an old journal")
 class StaleNodeCheck {
+    private static final int ATTEMPTS = 3;
+
     @Test
     @DisplayName("does not become a leader that lacks acknowledged records")
     void behind(Brokers brokers, Caller caller) {
@@ -47,14 +50,7 @@ class StaleNodeCheck {
     void diverged(Brokers brokers, Caller caller) {
         var readings = Topic.create(brokers, caller, "readings", 1);
         var ledger = new Ledger(brokers, "readings", 1);
-        ledger.write(5, "All three nodes run.");
-        var old = readings.leader();
-        var others = brokers.othersThan(old);
-        others.forEach(brokers::kill);
-        for (int i = 0; i < 3; i++) {
-            caller.tryNode(old, Requests.produce("readings", 0, Requests.batch("never committed " + i)), Duration.ofMillis(200));
-        }
-        brokers.kill(old);
+        var others = brokers.othersThan(killLeaderWithEntryOfItsOwn(brokers, caller, readings, ledger));
 
         brokers.start(others);
         new Quorum(brokers, caller).awaitAgreement("Two of three nodes are a majority.");
@@ -70,5 +66,25 @@ class StaleNodeCheck {
         brokers.note("only the old leader has all readings, so it must lead again");
         ledger.write(1, "Two of three nodes are a majority.");
         ledger.verify(why);
+    }
+
+    /**
+     * Kills the followers, writes to the leader, kills it, and returns its id. A leader that notices early that it is alone
+     * stores nothing. That is correct, but proves nothing here, so it gets a few tries.
+     */
+    private static int killLeaderWithEntryOfItsOwn(Brokers brokers, Caller caller, Topic readings, Ledger ledger) {
+        for (int attempt = 1; true; attempt++) {
+            ledger.write(5, "All three nodes run.");
+            var leader = readings.leader();
+            var value = "never committed " + attempt;
+            brokers.othersThan(leader).forEach(brokers::kill);
+            caller.send(leader, Requests.produce("readings", 0, Requests.batch(value)));
+            if (brokers.happensWithin(Duration.ofSeconds(2), () -> DataFiles.contain(value, brokers.data(leader)))
+                    || attempt == ATTEMPTS) {
+                brokers.kill(leader);
+                return leader;
+            }
+            brokers.startAll();
+        }
     }
 }
