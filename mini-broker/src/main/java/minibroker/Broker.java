@@ -176,6 +176,11 @@ public final class Broker {
         return context.metrics().copy();
     }
 
+    /** Measures requests from now on, and not only after the first call of {@link #metrics}. */
+    void expectReaderOfMetrics() {
+        context.metrics().expectReader();
+    }
+
     /** Returns the duration of the longest turn of the event loop so far, in nanoseconds. */
     public long longestTurnNanos() {
         return context.loop().longestTurnNanos();

@@ -86,6 +86,9 @@ final class BrokerRunner {
     private void started(Broker broker) {
         var address = broker.address().getHostString() + ":" + broker.address().getPort();
         jmx = new JmxPublisher(this::metrics, sharesJvm ? ",broker=\"" + address + "\"" : "");
+        if (sharesJvm || JmxPublisher.hasReader()) {     // the program around an embedded broker may ask at any time
+            broker.expectReaderOfMetrics();
+        }
         ready.complete(broker);
         jmx.start();
     }

@@ -42,6 +42,11 @@ final class JmxPublisher implements AutoCloseable {
         this.moreKeys = moreKeys;
     }
 
+    /** Returns true if something in this JVM has started JMX. */
+    static boolean hasReader() {
+        return !MBeanServerFactory.findMBeanServer(null).isEmpty();
+    }
+
     void start() {
         var thread = new Thread(this::run, "minibroker-metrics");
         thread.setDaemon(true);
@@ -55,7 +60,7 @@ final class JmxPublisher implements AutoCloseable {
                 if (closed.await(FRESH_MS, TimeUnit.MILLISECONDS)) {
                     return;
                 }
-            } while (MBeanServerFactory.findMBeanServer(null).isEmpty());
+            } while (!hasReader());
             do {
                 refresh();
             } while (!closed.await(NEW_NAMES_MS, TimeUnit.MILLISECONDS));

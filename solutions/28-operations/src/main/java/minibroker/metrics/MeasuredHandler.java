@@ -16,8 +16,9 @@ import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 
 /**
- * Wraps a handler, and measures its requests for {@link RequestMetrics}. Fetches of consumers and of followers are timed apart,
- * but as in Kafka their errors are counted together. Loop thread only. Kafka: {@code RequestChannel.Request}.
+ * Wraps a handler, and measures its requests for {@link RequestMetrics} as soon as the metrics have a reader. Fetches of
+ * consumers and of followers are timed apart, but as in Kafka their errors are counted together. Loop thread only. Kafka:
+ * {@code RequestChannel.Request}.
  */
 public final class MeasuredHandler implements ApiHandler {
     private final ApiHandler handler;
@@ -25,8 +26,8 @@ public final class MeasuredHandler implements ApiHandler {
     private final RequestMetrics ofApi;
 
     /** What the handlers of one broker have in common. */
-    private record Shared(Environment env, Supplier<MetadataImage> image, TopicMetrics topics, RequestMetrics consumers,
-            RequestMetrics followers) {}
+    private record Shared(Metrics metrics, Environment env, Supplier<MetadataImage> image, TopicMetrics topics,
+            RequestMetrics consumers, RequestMetrics followers) {}
 
     private MeasuredHandler(ApiHandler handler, Shared shared, RequestMetrics ofApi) {
         this.handler = handler;
@@ -37,7 +38,7 @@ public final class MeasuredHandler implements ApiHandler {
     /** Wraps each handler that is in {@code table} at this moment. */
     public static void wrapAll(RequestTable table, Metrics metrics, Environment env, Supplier<MetadataImage> image,
             TopicMetrics topics) {
-        var shared = new Shared(env, image, topics, added(metrics, "FetchConsumer"), added(metrics, "FetchFollower"));
+        var shared = new Shared(metrics, env, image, topics, added(metrics, "FetchConsumer"), added(metrics, "FetchFollower"));
         for (var api : ApiKeys.values()) {
             try {
                 table.wrap(api, handler -> new MeasuredHandler(handler, shared, added(metrics, api.name)));
@@ -55,6 +56,14 @@ public final class MeasuredHandler implements ApiHandler {
 
     @Override
     public void handle(ApiContext context, AbstractRequest request, Responder reply) {
+        if (shared.metrics().hasReader()) {
+            measure(context, request, reply);
+        } else {
+            handler.handle(context, request, reply);
+        }
+    }
+
+    private void measure(ApiContext context, AbstractRequest request, Responder reply) {
         var measured = new Measurement(timesOf(request), reply);
         measured.times.countRequest(context.apiVersion(), measured.beganNanos);
         try {

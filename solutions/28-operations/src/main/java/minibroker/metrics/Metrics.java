@@ -22,6 +22,7 @@ import minibroker.runtime.Clock;
 public final class Metrics {
     private final Clock clock;
     private final List<Consumer<Copy>> sources = new ArrayList<>();
+    private boolean hasReader;
 
     /** The values of all metrics at one moment, while they are being collected. */
     public static final class Copy {
@@ -71,8 +72,18 @@ public final class Metrics {
         sources.add(source);
     }
 
+    /** Starts the measurements that cost time for each request. Otherwise, they start with the first {@link #copy}. */
+    public void expectReader() {
+        hasReader = true;
+    }
+
+    boolean hasReader() {
+        return hasReader;
+    }
+
     /** Returns the attributes of each metric, by its name. The result is immutable, so it may be passed to any thread. */
     public Map<String, Map<String, Number>> copy() {
+        expectReader();
         var copy = new Copy(clock.nanos());
         sources.forEach(source -> source.accept(copy));
         return Collections.unmodifiableMap(copy.values);
