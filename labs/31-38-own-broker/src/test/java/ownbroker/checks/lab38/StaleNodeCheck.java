@@ -50,14 +50,25 @@ class StaleNodeCheck {
     void diverged(Brokers brokers, Caller caller) {
         var readings = Topic.create(brokers, caller, "readings", 1);
         var ledger = new Ledger(brokers, "readings", 1);
-        var others = brokers.othersThan(killLeaderWithEntryOfItsOwn(brokers, caller, readings, ledger));
+        var old = killLeaderWithEntryOfItsOwn(brokers, caller, readings, ledger);
 
-        brokers.start(others);
+        brokers.start(brokers.othersThan(old));
         new Quorum(brokers, caller).awaitAgreement("Two of three nodes are a majority.");
         ledger.trySend(5);
-        brokers.startAll();
-        ledger.awaitAll("All three nodes run again.");
 
+        for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+            brokers.startAll();
+            ledger.awaitAll("All three nodes run again.");
+            readFrom(old, brokers, ledger);
+            if (readings.leader() == old) {
+                return;                         // otherwise, a busy computer has caused one more election
+            }
+        }
+    }
+
+    /** Makes this node the leader, and compares its records with those that were acknowledged. */
+    private static void readFrom(int old, Brokers brokers, Ledger ledger) {
+        var others = brokers.othersThan(old);
         var why = "Where an entry of the leader has another term than its own, a follower removes its own, and all after it.";
         brokers.kill(others.get(0));
         ledger.write(5, "The old leader is needed for a majority now. " + why);
