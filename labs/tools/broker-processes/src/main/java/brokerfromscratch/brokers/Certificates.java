@@ -48,7 +48,8 @@ public final class Certificates {
     }
 
     /**
-     * Returns the file with a key and a certificate for {@code CN=name}, which is valid for two years.
+     * Returns the file with a key and a certificate for {@code CN=name}, which is valid for two years. They replace
+     * earlier ones of that name.
      *
      * @param hosts the names of a broker, such as {@code dns:localhost} or {@code ip:127.0.0.1}; none for a client
      */
@@ -66,8 +67,24 @@ public final class Certificates {
         if (hosts.length > 0) {
             options.addAll(List.of("-ext", "san=" + String.join(",", hosts)));
         }
+        forget(name);
         keytool(name, "CN=" + name, options.toArray(String[]::new));
         return OwnerOnly.write(folder.resolve(name + ".pem"), pem(name, true));
+    }
+
+    /** keytool does not replace an entry. */
+    private void forget(String name) throws IOException {
+        try {
+            var all = load();
+            if (all.containsAlias(name)) {
+                all.deleteEntry(name);
+                try (var out = Files.newOutputStream(store())) {
+                    all.store(out, STORE_PASSWORD.toCharArray());
+                }
+            }
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot change " + store() + ": " + e.getMessage(), e);
+        }
     }
 
     /** Writes a key and its certificates as a store of type PKCS12 or JKS. With {@code name} null, it has only the authority. */
