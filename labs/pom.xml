@@ -39,6 +39,7 @@
     <module>24-stream-engine</module>
     <module>25-exactly-once</module>
     <module>26-kubernetes</module>
+    <module>27-security</module>
     <module>28-operations</module>
     <module>29-two-sites</module>
     <module>30-next-generation-groups</module>

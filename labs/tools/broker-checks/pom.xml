@@ -98,6 +98,7 @@
                 <source>../../24-stream-engine/src/test/java</source>
                 <source>../../25-exactly-once/src/test/java</source>
                 <source>../../26-kubernetes/src/test/java</source>
+                <source>../../27-security/src/test/java</source>
                 <source>../../28-operations/src/test/java</source>
                 <source>../../29-two-sites/src/test/java</source>
                 <source>../../30-next-generation-groups/src/test/java</source>

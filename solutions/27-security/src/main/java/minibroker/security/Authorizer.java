@@ -8,39 +8,36 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * Decides whether a user may do something. The first line that applies is the answer:
+ * Decides whether a user may do something. When the ACLs change, the broker creates a new authorizer.
  *
- * <pre>
- *   the user is a super user                        yes
- *   no ACL is about the resource, for any user      allowIfNoAcl
- *   an ACL denies it                                no
- *   an ACL allows it, or something that implies it  yes
- *   otherwise                                       no
- * </pre>
- *
- * <p>It is asked for each partition of each request, and a cluster can have many thousands of ACLs. When they change, the broker
- * creates a new authorizer. Kafka: {@code StandardAuthorizerData}.
+ * <p><b>Invariant:</b> a user who is no super user can do only what an ACL allows and no ACL denies, in whatever order the ACLs
+ * come. The one exception is a resource that no ACL is about, for any user. Kafka: {@code StandardAuthorizerData}.
  */
 public final class Authorizer {
+    // lesson-member::step1[]
+    // tag::index[]
     /** What an ACL is about. */
     private record Resources(ResourceType type, PatternType patternType, String name) {}
 
     private final Map<Resources, List<Acl>> byResources = new LinkedHashMap<>();
     private final SortedSet<Integer> prefixLengths = new TreeSet<>();
+    // end::index[]
     private final Set<String> superUsers;
     private final boolean allowIfNoAcl;
+    // end::step1
 
     /**
-     * @param superUsers   such as {@code User:admin}
-     * @param allowIfNoAcl the setting {@code allow.everyone.if.no.acl.found}
+     * @param acls         all ACLs of the cluster, in any order
+     * @param superUsers   those who may do everything, such as {@code User:admin}
+     * @param allowIfNoAcl the answer for a resource that no ACL is about: {@code allow.everyone.if.no.acl.found}
      */
     public Authorizer(Collection<Acl> acls, Set<String> superUsers, boolean allowIfNoAcl) {
+        // lesson::step1[todo="keep what you will need for the decisions"]
         this.superUsers = superUsers;
         this.allowIfNoAcl = allowIfNoAcl;
         for (var acl : acls) {
@@ -50,10 +47,13 @@ public final class Authorizer {
                 prefixLengths.add(acl.name().length());
             }
         }
+        // end::step1
     }
 
-    /** Returns true if the action is allowed. */
+    /** Returns true if the action is allowed. The broker asks this for nearly every request. */
+    // tag::allows[]
     public boolean allows(Action action) {
+        // lesson::step1[todo="which ACLs have a say here, and which of them wins?"]
         if (superUsers.contains(action.user())) {
             return true;
         }
@@ -61,10 +61,15 @@ public final class Authorizer {
         if (acls.isEmpty()) {
             return allowIfNoAcl;
         }
-        return acls.stream().noneMatch(acl -> denies(acl, action)) && acls.stream().anyMatch(acl -> grants(acl, action));
+        var answers = acls.stream().filter(acl -> applies(acl, action)).map(Acl::permission).toList();
+        return answers.contains(AclPermissionType.ALLOW) && !answers.contains(AclPermissionType.DENY);
+        // end::step1
     }
+    // end::allows[]
+    // lesson-member::step1[]
 
     /** Looks up the name, the wildcard and the prefixes of the name, so the time does not depend on the number of other ACLs. */
+    // tag::about[]
     private List<Acl> aclsAbout(ResourceType type, String name) {
         var acls = new ArrayList<>(find(type, PatternType.LITERAL, name));
         acls.addAll(find(type, PatternType.LITERAL, Acl.ANY));
@@ -73,34 +78,17 @@ public final class Authorizer {
         }
         return acls;
     }
+    // end::about[]
 
     private List<Acl> find(ResourceType type, PatternType patternType, String name) {
         return byResources.getOrDefault(new Resources(type, patternType, name), List.of());
     }
 
-    /** A denial implies nothing: a user who must not read a topic may still be allowed to describe it. */
-    private static boolean denies(Acl acl, Action action) {
-        return acl.permission() == AclPermissionType.DENY && names(acl, action.operation()) && isFor(acl, action);
+    // tag::applies[]
+    private static boolean applies(Acl acl, Action action) {
+        var isForUser = acl.user().equals(action.user()) || acl.user().equals(Acl.ANY_USER);
+        return isForUser && acl.coversHost(action.host()) && Operations.covers(acl, action.operation());
     }
-
-    private static boolean grants(Acl acl, Action action) {
-        return acl.permission() == AclPermissionType.ALLOW
-                && (names(acl, action.operation()) || implies(acl.operation(), action.operation())) && isFor(acl, action);
-    }
-
-    private static boolean names(Acl acl, AclOperation operation) {
-        return acl.operation() == operation || acl.operation() == AclOperation.ALL;
-    }
-
-    private static boolean implies(AclOperation granted, AclOperation wanted) {
-        return switch (granted) {
-            case READ, WRITE, DELETE, ALTER -> wanted == AclOperation.DESCRIBE;
-            case ALTER_CONFIGS -> wanted == AclOperation.DESCRIBE_CONFIGS;
-            default -> false;
-        };
-    }
-
-    private static boolean isFor(Acl acl, Action action) {
-        return (acl.user().equals(action.user()) || acl.user().equals(Acl.ANY_USER)) && acl.coversHost(action.host());
-    }
+    // end::applies[]
+    // end::step1
 }

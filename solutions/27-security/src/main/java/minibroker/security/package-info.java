@@ -2,7 +2,7 @@
  * Layer 27: who may connect, and what they may do.
  *
  * <pre>
- *   socket ──▶ TLS (layer 00) ──▶ LoginHandler ──▶ RequestServer ──▶ QuotaHandler ──▶ the handler of the request
+ *   socket ──▶ TLS (layer 00) ──▶ LoginHandler ──▶ RequestServer ──▶ ThrottleHandler ─▶ the handler of the request
  *                   │                  │                                  │                 │ context.allows(…)
  *                   │ certificate      │ password                         │                 ▼
  *                   └──────────────────┴──────▶ Caller: user and host ◀───┘             Authorizer

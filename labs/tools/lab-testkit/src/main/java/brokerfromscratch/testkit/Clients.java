@@ -40,6 +40,7 @@ public final class Clients implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final String bootstrapServers;
+    private final Map<String, Object> common = new HashMap<>();
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private Admin admin;                    // used by createTopic; null until then
 
@@ -54,6 +55,12 @@ public final class Clients implements AutoCloseable {
     /** Returns clients for a broker that was not started by this test kit. */
     public static Clients of(String bootstrapServers) {
         return new Clients(bootstrapServers);
+    }
+
+    /** Adds settings to all clients that are created from now on, for example a login. */
+    public Clients with(Map<String, ?> settings) {
+        common.putAll(settings);
+        return this;
     }
 
     // ---- writing ----
@@ -203,6 +210,7 @@ public final class Clients implements AutoCloseable {
         settings.put("request.timeout.ms", REQUEST_TIMEOUT_MS);
         settings.put("reconnect.backoff.ms", 20);
         settings.put("reconnect.backoff.max.ms", 200);
+        settings.putAll(common);
         return settings;
     }
 

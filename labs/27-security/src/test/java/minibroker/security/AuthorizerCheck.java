@@ -1,0 +1,194 @@
+package minibroker.security;
+
+import static brokerfromscratch.testkit.check.Expect.expect;
+import static brokerfromscratch.testkit.security.AclWords.acls;
+import static brokerfromscratch.testkit.security.AclWords.action;
+
+import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@Step(1)
+@DisplayName("Decide who may do what")
+class AuthorizerCheck {
+    private static final String READS = "monitor READ topic readings";
+
+    @Test
+    @DisplayName("an ACL allows its user its operation on its topic")
+    @Must("allow")
+    void allows() {
+        closed("ALLOW " + READS).allow(READS, "This ACL fits in every part. Are the strings compared with equals?");
+        closed("ALLOW * READ topic readings").allow(READS, "The user of this ACL is Acl.ANY_USER, which stands for everybody.");
+        closed("ALLOW monitor ALL topic readings").allow(READS, "Operations.covers knows that ALL includes READ.");
+        closed("ALLOW " + READS).allow("monitor DESCRIBE topic readings", "Operations.covers knows that READ includes DESCRIBE.");
+    }
+
+    @Test
+    @DisplayName("it allows nothing to other users, and no other operation")
+    @Must("allow")
+    void nothingElse() {
+        closed().refuse(READS, "No ACL allows this.");
+        closed("ALLOW " + READS).refuse("billing READ topic readings", "The ACL is for another user.")
+                .refuse("monitor-2 READ topic readings", "The name of a user is never a prefix.")
+                .refuse("Monitor READ topic readings", "Upper and lower case make two users.")
+                .refuse("monitor WRITE topic readings", "The ACL is for another operation.");
+        closed("ALLOW monitor WRITE topic readings", "ALLOW billing READ topic readings")
+                .refuse(READS, "One ACL has the user, and another has the operation. All parts must fit in the same ACL.");
+    }
+
+    @Test
+    @DisplayName("an ACL with a host counts only for clients from there")
+    @Must("allow")
+    void hosts() {
+        closed("ALLOW " + READS + " from 10.0.0.0/8")
+                .allow(READS + " from 10.1.2.3", "The address is in that range. acl.coversHost knows about ranges.")
+                .refuse(READS + " from 192.168.0.7", "The client comes from another network.");
+        closed("ALLOW " + READS, "DENY " + READS + " from 192.168.0.7")
+                .allow(READS + " from 10.1.2.3", "The denial is for another host.");
+    }
+
+    @Test
+    @DisplayName("a literal name fits one resource of one type, and * fits all of that type")
+    @Must("resource")
+    void literals() {
+        closed("ALLOW " + READS).refuse("monitor READ topic readings-2", "A literal name is not a prefix.")
+                .refuse("monitor READ topic Readings", "Upper and lower case make two topics.")
+                .refuse("monitor READ group readings", "The ACL is about a topic. A group of the same name is another resource.");
+        closed("ALLOW monitor READ group monitors").refuse("monitor READ group *", "Only in an ACL does * stand for all names.");
+        closed("ALLOW monitor READ topic *").allow(READS, "The literal name Acl.ANY stands for all topics.")
+                .refuse("monitor READ group monitors", "The ACL is about all topics, but not about groups.");
+        closed("ALLOW monitor READ topic read*").refuse(READS, "A * stands for all names only if it is the whole name.");
+    }
+
+    @Test
+    @DisplayName("a prefix fits all names that begin with it")
+    @Must("resource")
+    void prefixes() {
+        closed("ALLOW billing READ topics billing.")
+                .allow("billing READ topic billing.invoices", "The name begins with the prefix.")
+                .allow("billing READ topic billing.", "A name also begins with itself.")
+                .refuse("billing READ topic billing", "The name is shorter than the prefix.")
+                .refuse("billing READ topic old.billing.invoices", "The prefix is in the name, but not at its beginning.")
+                .refuse("billing READ topic billing-invoices", "A prefix is plain text, and its dot is a dot.")
+                .refuse("billing READ group billing.invoices", "The ACL is about topics.");
+        closed("ALLOW monitor READ topics *").refuse(READS, "As a prefix, * is an ordinary character.");
+    }
+
+    @Test
+    @DisplayName("all ACLs about a resource count, not only the closest one")
+    @Must("resource")
+    void allCount() {
+        for (var wide : List.of("ALLOW monitor READ topic *", "ALLOW monitor READ topics r", "ALLOW " + READS)) {
+            for (var other : List.of("ALLOW ships WRITE topic readings", "ALLOW ships WRITE topics read")) {
+                inBothOrders(wide, other).forEach(rules -> rules.allow(READS,
+                        "The ACL for the ships is about the same topic, but it takes nothing away from the monitor."));
+            }
+        }
+    }
+
+    @Test
+    @DisplayName("a denial wins, wherever it stands and however general it is")
+    @Must("deny")
+    void denialWins() {
+        closed("DENY " + READS).refuse(READS, "This ACL fits, but its permission is DENY.");
+        inBothOrders("ALLOW " + READS, "DENY " + READS).forEach(rules -> rules.refuse(READS,
+                "ACLs have no order. An ALLOW is the answer only when you have seen that no ACL denies."));
+        for (var wide : List.of("DENY * READ topic readings", "DENY monitor ALL topic readings", "DENY monitor READ topic *",
+                "DENY monitor READ topics r")) {
+            inBothOrders("ALLOW " + READS, wide).forEach(rules -> rules.refuse(READS,
+                    "The denial is more general than the permission, and it still wins."));
+        }
+    }
+
+    @Test
+    @DisplayName("a denial counts only for its own user, operation and resource")
+    @Must("deny")
+    void otherDenials() {
+        for (var other : List.of("DENY ships READ topic readings", "DENY monitor WRITE topic readings",
+                "DENY monitor READ topic alarms", "DENY monitor READ group readings", "DENY monitor READ topics readings-")) {
+            inBothOrders("ALLOW " + READS, other).forEach(rules -> rules.allow(READS, "The denial is about something else."));
+            closed(other).refuse(READS, "Nothing denies this, but nothing allows it either.");
+        }
+    }
+
+    @Test
+    @DisplayName("a super user may do everything")
+    @Must("exceptions")
+    void superUsers() {
+        closed().allow("admin DELETE topic readings", "A super user needs no ACL.")
+                .allow("node CLUSTER_ACTION cluster kafka-cluster", "There can be several super users.")
+                .refuse("administrator DELETE topic readings", "This is not the name of a super user.");
+        closed("DENY * ALL topic *").allow("admin DELETE topic readings",
+                "Not even a denial applies to a super user. Otherwise one wrong ACL could lock everybody out for good.");
+    }
+
+    @Test
+    @DisplayName("allowIfNoAcl opens a resource only until any user has an ACL for it")
+    @Must("exceptions")
+    void withoutAcl() {
+        open().allow(READS, "No ACL is about this topic, so allowIfNoAcl is the answer.");
+        open("ALLOW billing READ topic invoices").allow(READS, "There are ACLs, but none is about this topic.")
+                .allow("monitor READ group invoices", "The ACL is about a topic, and none is about this group.")
+                .refuse("monitor READ topic invoices", "An ACL is about this topic, so it is closed, also to all other users.")
+                .refuse("billing WRITE topic invoices", "An ACL is about this topic, so other operations are closed, too.");
+        for (var acl : List.of("ALLOW billing READ topics read", "ALLOW billing READ topic *", "DENY ships READ topic readings",
+                "ALLOW " + READS + " from 192.168.0.7")) {
+            open(acl).refuse(READS, "This ACL is about the topic, too. So only what an ACL allows is allowed.");
+        }
+    }
+
+    @Test
+    @DisplayName("an answer does not depend on earlier questions, or on another authorizer")
+    @Must("allow")
+    void noMemory() {
+        var before = closed("ALLOW " + READS, "ALLOW ships WRITE topic *");
+        var after = closed();
+        for (int round = 0; round < 2; round++) {
+            before.allow("ships WRITE topic readings", "The second ACL allows this.").allow(READS, "The first ACL allows this.");
+            after.refuse(READS, "Another authorizer has an ACL for this, but this one has none. Is a field static?");
+        }
+    }
+
+    private static Rules closed(String... lines) {
+        return new Rules(false, lines);
+    }
+
+    private static Rules open(String... lines) {
+        return new Rules(true, lines);
+    }
+
+    private static List<Rules> inBothOrders(String one, String other) {
+        return List.of(closed(one, other), closed(other, one));
+    }
+
+    /** An authorizer. A wrong answer is reported with the expression that repeats it in JShell. */
+    private static final class Rules {
+        private final Authorizer authorizer;
+        private final String expression;
+
+        Rules(boolean allowIfNoAcl, String... lines) {
+            authorizer = new Authorizer(new ArrayList<>(acls(lines)), Set.of("User:admin", "User:node"), allowIfNoAcl);
+            expression = "new Authorizer(acls(%s), Set.of(\"User:admin\", \"User:node\"), %s)".formatted(
+                    Stream.of(lines).map("\"%s\""::formatted).collect(Collectors.joining(", ")), allowIfNoAcl);
+        }
+
+        Rules allow(String action, String why) {
+            return answer(action, true, why);
+        }
+
+        Rules refuse(String action, String why) {
+            return answer(action, false, why);
+        }
+
+        private Rules answer(String action, boolean expected, String why) {
+            expect(expression + ".allows(action(\"" + action + "\"))", authorizer.allows(action(action))).toBe(expected, why);
+            return this;
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package minibroker.security;
+
+import static brokerfromscratch.testkit.check.Expect.expect;
+
+import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.Step;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@Step(3)
+@DisplayName("Slow down a greedy client")
+class TokenBucketCheck {
+    private static final long YEAR_MS = 365L * 24 * 60 * 60 * 1000;
+
+    @Test
+    @DisplayName("the bucket fills at its rate, in each millisecond")
+    @Must("fill")
+    void fills() {
+        holds(bucket(2_000), 0, 3_000, 5_000, "Three seconds bring 3,000 bytes.");
+        holds(bucket(2_000), 0, 1, 2_001, "A busy client comes many times a second. Does a division of integers lose that time?");
+        holds(new TokenBucket(300, 3_000, 0, 0), 0, 1, 0.3, "Parts of a byte count, or it never fills for a busy client.");
+        holds(new TokenBucket(1_000, 10_000, 0, -YEAR_MS), 0, 2_000 - YEAR_MS, 2_000, "Only the time since atMs counts.");
+    }
+
+    @Test
+    @DisplayName("the new bucket has the new time, and the old rate and capacity")
+    @Must("fill")
+    void remembersTheTime() {
+        var after = bucket(2_000).take(0, 3_000);
+
+        expect("atMs after take(0, 3000)", after.atMs()).toBe(3_000L, "Or the next request counts the same seconds again.");
+        expect("the rate", after.bytesPerSecond()).toBe(1_000L, "A request does not change the quota.");
+        expect("the capacity", after.capacity()).toBe(10_000.0, "A request does not change the quota.");
+    }
+
+    @Test
+    @DisplayName("a pause saves no more than the capacity")
+    @Must("capacity")
+    void capacity() {
+        holds(bucket(2_000), 0, 60_000, 10_000, "A client that was silent all night could flood the broker in the morning.");
+        holds(bucket(2_000), 4_000, 60_000, 6_000, "The bucket was full before the request came, and the rest has overflowed.");
+        holds(new TokenBucket(1_000, 10_000, 20_000, 0), 0, 0, 10_000, "A bucket has too much when its quota was lowered.");
+        holds(new TokenBucket(5_000_000_000L, 5e10, 0, 0), 0, YEAR_MS, 5e10, "The product of these two is too large for a long.");
+    }
+
+    @Test
+    @DisplayName("a request takes all its bytes, and what is missing becomes a debt")
+    @Must("debt")
+    void debt() {
+        holds(bucket(2_000), 500, 0, 1_500, "The request takes 500 of 2,000 bytes.");
+        holds(bucket(2_000), 5_000, 0, -3_000, "Without a debt, a large request is as cheap as a small one.");
+        holds(bucket(-3_000), 500, 1_000, -2_500, "One second pays 1,000 bytes of the debt, and the request adds 500.");
+        holds(bucket(0), 3_000_000_000L, 0, -3e9, "A debt has no limit, and can be too large for an int.");
+    }
+
+    @Test
+    @DisplayName("a client waits until its debt is paid, and no longer")
+    @Must("wait")
+    void waits() {
+        waits(bucket(2_000), 0, "There is no debt.");
+        waits(bucket(0), 0, "An empty bucket is no debt.");
+        waits(bucket(-3_000), 3_000, "3,000 bytes flow in within three seconds, and the result is in milliseconds.");
+        waits(bucket(-250), 250, "A wait can be a part of a second.");
+        waits(new TokenBucket(300, 3_000, -600, 7_000), 2_000, "The result is a duration: 600 bytes at 300 a second.");
+        waits(new TokenBucket(5_000_000, 5e7, -1e7, 0), 2_000, "Ten million times 1,000 is too large for an int.");
+    }
+
+    /** Returns a bucket for 1,000 bytes a second, at the time 0. */
+    private static TokenBucket bucket(double bytes) {
+        return new TokenBucket(1_000, 10_000, bytes, 0);
+    }
+
+    private static void holds(TokenBucket before, long count, long nowMs, double expected, String why) {
+        var bytes = before.take(count, nowMs).bytes();
+        expect(expression(before) + ".take(" + count + "L, " + nowMs + "L).bytes()", bytes)
+                .toSatisfy(Math.abs(bytes - expected) < 0.001, String.valueOf(expected), why);
+    }
+
+    private static void waits(TokenBucket bucket, int expectedMs, String why) {
+        var waitMs = bucket.waitMs();
+        expect(expression(bucket) + ".waitMs()", waitMs)
+                .toSatisfy(Math.abs(waitMs - expectedMs) <= Math.min(1, expectedMs), String.valueOf(expectedMs), why);
+    }
+
+    private static String expression(TokenBucket bucket) {
+        return "new TokenBucket(" + bucket.bytesPerSecond() + "L, " + bucket.capacity() + ", " + bucket.bytes() + ", "
+                + bucket.atMs() + "L)";
+    }
+}

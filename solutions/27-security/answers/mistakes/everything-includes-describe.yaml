@@ -1,0 +1,8 @@
+seen: "each permission includes DESCRIBE"
+step: 2
+file: Operations.java
+replace: "default -> false;"
+with: "default -> wanted == AclOperation.DESCRIBE;"
+caughtBy: OperationsCheck.nothingElse
+message: "which nobody has allowed"
+breaks: "Only what is allowed. On a resource that any ACL is about, a user can do only what an ACL allows."

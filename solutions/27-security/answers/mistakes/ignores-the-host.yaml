@@ -1,0 +1,8 @@
+seen: "the host of an ACL is not compared"
+step: 1
+file: Authorizer.java
+replace: "acl.coversHost(action.host()) && "
+with: ""
+caughtBy: AuthorizerCheck.hosts
+message: "another network"
+breaks: "Only what is allowed. On a resource that any ACL is about, a user can do only what an ACL allows."

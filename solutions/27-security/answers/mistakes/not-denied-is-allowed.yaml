@@ -1,0 +1,8 @@
+seen: "an action is allowed if no ACL denies it"
+step: 1
+file: Authorizer.java
+replace: "answers.contains(AclPermissionType.ALLOW) && !answers.contains(AclPermissionType.DENY)"
+with: "!answers.contains(AclPermissionType.DENY)"
+caughtBy: AuthorizerCheck.nothingElse
+message: "The ACL is for another user"
+breaks: "Only what is allowed. On a resource that any ACL is about, a user can do only what an ACL allows."

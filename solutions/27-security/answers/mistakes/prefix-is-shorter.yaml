@@ -1,0 +1,8 @@
+seen: "a prefix fits only longer names"
+step: 1
+file: Authorizer.java
+replace: "headSet(name.length() + 1)"
+with: "headSet(name.length())"
+caughtBy: AuthorizerCheck.prefixes
+message: "A name also begins with itself"
+breaks: "A permission is enough. What an ACL allows and none denies is allowed, with the description that it needs."
