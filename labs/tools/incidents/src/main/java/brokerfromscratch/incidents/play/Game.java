@@ -5,6 +5,7 @@ import brokerfromscratch.incidents.scene.Measurements;
 import brokerfromscratch.incidents.scene.Scene;
 import brokerfromscratch.incidents.scene.Service;
 import brokerfromscratch.incidents.verdict.Verdict;
+import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
@@ -52,6 +53,15 @@ final class Game implements Mailbox.Commands {
         terminal.say("");
         terminal.say("Leave this terminal open, and work in another one. Ctrl-C ends the incident.");
         story.indented(TOOLS.formatted(scene.bootstrapServers()), terminal);
+        login(terminal);
+    }
+
+    private void login(Terminal terminal) {
+        if (Files.exists(scene.adminSettings())) {
+            terminal.say("");
+            terminal.say("This cluster asks who you are. To each of Kafka's tools, and to the console, add:");
+            terminal.say("  --command-config " + OperatingSystem.typed(repository.show(scene.adminSettings())));
+        }
     }
 
     Duration age() {
@@ -85,6 +95,7 @@ final class Game implements Mailbox.Commands {
         terminal.say("Each log is next to the settings. For your own clients: " + scene.bootstrapServers());
         terminal.say("For Prometheus: " + scene.brokers().stream()
             .map(broker -> scene.exporter().address(broker.settings().path()).toString()).collect(Collectors.joining(" ")));
+        login(terminal);
     }
 
     private void metrics(List<String> words, Terminal terminal) throws InterruptedException {

@@ -29,6 +29,7 @@ record MetricsTable(Measurements now, Terminal terminal) {
         Measurements.LAG,
         SecondSite.LAG,
         "kafka_consumer_time_between_poll_max",
+        "kafka_producer_connection_close_total",
         "kafka_producer_record_error_total",
         "kafka_producer_record_send_total");
 

@@ -160,6 +160,11 @@ public final class Scene implements AutoCloseable {
         return clientSettings;
     }
 
+    /** The file with the login for the reader's tools. It exists only if the cluster asks for one. */
+    public Path adminSettings() {
+        return folder.resolve("admin.properties");
+    }
+
     public synchronized Admin admin() {
         if (admin == null) {
             admin = Admin.create(clientSettings);
