@@ -6,6 +6,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
@@ -49,7 +50,18 @@ public final class ChildProcess {
 
     /** @param late the message of the exception if it takes longer than {@code seconds} */
     public static int run(List<String> command, int seconds, String late) throws IOException, InterruptedException {
-        var child = new ProcessBuilder(command).inheritIO().start();
+        return run(new ProcessBuilder(command), seconds, late);
+    }
+
+    /** Runs a program without a time limit, and with more variables in its environment. */
+    public static int run(List<String> command, Map<String, String> variables) throws IOException, InterruptedException {
+        var program = new ProcessBuilder(command);
+        program.environment().putAll(variables);
+        return run(program, Integer.MAX_VALUE, "");
+    }
+
+    private static int run(ProcessBuilder program, int seconds, String late) throws IOException, InterruptedException {
+        var child = program.inheritIO().start();
         var hook = new Thread(() -> end(child), "ending");
         Runtime.getRuntime().addShutdownHook(hook);
         if (!child.waitFor(seconds, TimeUnit.SECONDS)) {

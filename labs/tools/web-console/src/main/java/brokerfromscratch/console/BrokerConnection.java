@@ -1,23 +1,26 @@
 package brokerfromscratch.console;
 
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.network.NetworkSend;
+import org.apache.kafka.common.network.Selectable;
+import org.apache.kafka.common.network.Selector;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -26,7 +29,9 @@ import org.apache.kafka.common.requests.ListOffsetsResponse;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.utils.internals.LogContext;
 
 /**
  * Sends two requests of Kafka's public protocol to one particular broker. {@code Admin} cannot do that: it asks only leaders for
@@ -42,14 +47,22 @@ final class BrokerConnection implements AutoCloseable {
     private static final int MAX_RESPONSE_BYTES = 64 << 20;
 
     private final String address;
+    private final Login login;
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
-    private volatile Socket socket;
-    private Future<AbstractResponse> pending;
+    private Selector selector;                                       // only that thread uses it
+    private volatile String refusal;
+    private volatile Future<AbstractResponse> pending;
     private long failedMs = Events.nowMs();
     private boolean answers;
 
-    BrokerConnection(String address) {
+    BrokerConnection(String address, Login login) {
         this.address = address;
+        this.login = login;
+    }
+
+    /** Returns why a handshake of TLS or a login has failed, if one has. */
+    Optional<String> refusal() {
+        return Optional.ofNullable(refusal).map(why -> "cannot log in at " + address + ": " + why);
     }
 
     /** Returns true if the last request was answered. */
@@ -102,7 +115,7 @@ final class BrokerConnection implements AutoCloseable {
         pending = thread.submit(() -> exchange(request));
         try {
             return Optional.of(pending.get(WAIT_MS, TimeUnit.MILLISECONDS));
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (ExecutionException | TimeoutException | CancellationException e) {
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -111,34 +124,50 @@ final class BrokerConnection implements AutoCloseable {
     }
 
     private AbstractResponse exchange(AbstractRequest request) throws IOException {
+        connect();
         try {
-            connect();
+            pollUntil(() -> selector.isChannelReady(address));
             var header = new RequestHeader(request.apiKey(), request.version(), "console", 0);
-            var body = request.serializeWithHeader(header);
-            socket.getOutputStream().write(ByteBuffer.allocate(4 + body.remaining()).putInt(body.remaining()).put(body).array());
-            var in = new DataInputStream(socket.getInputStream());
-            var size = in.readInt();
-            if (size < 0 || size > MAX_RESPONSE_BYTES) {
-                throw new IOException("not a response of Kafka's protocol");
-            }
-            return AbstractResponse.parseResponse(ByteBuffer.wrap(in.readNBytes(size)), header);
+            selector.send(new NetworkSend(address, request.toSend(header)));
+            pollUntil(() -> !selector.completedReceives().isEmpty());
+            return AbstractResponse.parseResponse(selector.completedReceives().iterator().next().payload(), header);
         } catch (IOException | RuntimeException e) {
-            socket.close();
+            selector.close(address);
             throw e;
         }
     }
 
+    /** Kafka's own {@code Selector} does the handshake of TLS and the login, before it calls a connection ready. */
     private void connect() throws IOException {
-        if (socket == null || socket.isClosed()) {
-            socket = new Socket();
-            socket.setSoTimeout(SOCKET_TIMEOUT_MS);
-            socket.connect(new InetSocketAddress(Utils.getHost(address), Utils.getPort(address)), SOCKET_TIMEOUT_MS);
+        if (selector == null) {
+            selector = new Selector(MAX_RESPONSE_BYTES, Selector.NO_IDLE_TIMEOUT_MS, new Metrics(), Time.SYSTEM, "console",
+                Map.of(), false, login.channels(), new LogContext());
+        }
+        if (selector.channel(address) == null) {
+            selector.connect(address, new InetSocketAddress(Utils.getHost(address), Utils.getPort(address)),
+                Selectable.USE_DEFAULT_BUFFER_SIZE, Selectable.USE_DEFAULT_BUFFER_SIZE);
+        }
+    }
+
+    private void pollUntil(BooleanSupplier isDone) throws IOException {
+        var untilMs = Events.nowMs() + SOCKET_TIMEOUT_MS;
+        selector.clearCompletedReceives();
+        while (!isDone.getAsBoolean()) {
+            selector.poll(WAIT_MS);
+            var end = selector.disconnected().get(address);
+            if (end != null && end.exception() != null) {
+                refusal = Login.causes(end.exception());
+            }
+            if (end != null || Events.nowMs() > untilMs || Thread.currentThread().isInterrupted()) {
+                throw new IOException("no response from " + address);
+            }
         }
     }
 
     @Override
     public void close() {
-        thread.shutdownNow();
-        Utils.closeQuietly(socket, address);
+        thread.execute(() -> Utils.closeQuietly(selector, address));
+        thread.shutdown();
+        Optional.ofNullable(pending).ifPresent(request -> request.cancel(true));
     }
 }

@@ -10,7 +10,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Creates Kafka's ordinary clients, with short timeouts: with the defaults, they would wait 30 seconds for a paused broker. */
-record Clients(Supplier<String> bootstrapServers) {
+record Clients(Supplier<String> bootstrapServers, Login login) {
     /** The id of the clients that watch the cluster. JShell's trace leaves them out. */
     static final String ID = "console";
 
@@ -35,6 +35,7 @@ record Clients(Supplier<String> bootstrapServers) {
     private Map<String, Object> settings(Map<String, Object> more) {
         var settings = new HashMap<String, Object>(Map.of("bootstrap.servers", bootstrapServers.get(),
             "retry.backoff.max.ms", 200, "reconnect.backoff.max.ms", 500, "enable.metrics.push", false, "metric.reporters", ""));
+        login.addTo(settings);
         settings.putAll(more);
         return settings;
     }

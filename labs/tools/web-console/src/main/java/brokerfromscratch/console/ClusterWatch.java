@@ -21,6 +21,7 @@ final class ClusterWatch implements AutoCloseable {
     private static final long CONNECT_TIMEOUT_MS = 10_000;
 
     private final List<String> bootstrap;
+    private final Login login;
     private final Events events;
     private final Map<String, BrokerConnection> connections = new ConcurrentHashMap<>();
     private final SortedMap<Integer, String> addresses = new TreeMap<>();       // also of brokers that have left the metadata
@@ -29,8 +30,9 @@ final class ClusterWatch implements AutoCloseable {
     private List<PartitionMetadata> partitions = List.of();
     private volatile Cluster latest = new Cluster(List.of(), new TreeMap<>());
 
-    ClusterWatch(String bootstrapServers, Events events) {
+    ClusterWatch(String bootstrapServers, Login login, Events events) {
         this.bootstrap = Stream.of(bootstrapServers.split(",", -1)).map(String::strip).toList();
+        this.login = login;
         this.events = events;
         for (var address : bootstrap) {
             if (!address.matches(".+:\\d{1,5}") || Utils.getHost(address) == null || Utils.getPort(address) > 65_535) {
@@ -44,13 +46,18 @@ final class ClusterWatch implements AutoCloseable {
     void connect() throws InterruptedException {
         var beganMs = Events.nowMs();
         for (look(); latest.nodes().stream().noneMatch(Cluster.Node::answers); look()) {
-            if (Events.nowMs() - beganMs > CONNECT_TIMEOUT_MS) {
-                throw new Refusal(addresses.isEmpty()
-                    ? "no broker answers at " + Events.listed(bootstrap) + ". Is it running, and is this a PLAINTEXT listener?"
-                    : "no broker answers at " + Events.listed(addresses.values()) + ", the cluster's advertised.listeners");
+            var refusals = connections.values().stream().flatMap(connection -> connection.refusal().stream()).toList();
+            if (refusals.size() == connections.size() || Events.nowMs() - beganMs > CONNECT_TIMEOUT_MS) {
+                throw new Refusal(refusals.isEmpty() ? silence() : refusals.get(0));
             }
             Thread.sleep(200);
         }
+    }
+
+    private String silence() {
+        return "no broker answers at " + (addresses.isEmpty()
+            ? Events.listed(bootstrap) + ". Is it running? If it has TLS or logins, --command-config needs the settings for them"
+            : Events.listed(addresses.values()) + ", the cluster's advertised.listeners");
     }
 
     Cluster latest() {
@@ -129,7 +136,7 @@ final class ClusterWatch implements AutoCloseable {
     }
 
     private BrokerConnection connection(String address) {
-        return connections.computeIfAbsent(address, BrokerConnection::new);
+        return connections.computeIfAbsent(address, first -> new BrokerConnection(address, login));
     }
 
     @Override

@@ -66,7 +66,7 @@ final class Console implements AutoCloseable {
         for (var broker : three.brokers()) {
             broker.awaitReady();
         }
-        connect(three.bootstrapServers());
+        connect(three.bootstrapServers(), Login.NONE);
         topics.create(new NewTopic("readings", Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2))),
             new NewTopic("greetings", 3, (short) 3));
         setTraffic("readings", "all");
@@ -76,10 +76,10 @@ final class Console implements AutoCloseable {
     }
 
     /** Watches a running cluster. Nothing is written to it until the user asks for that. */
-    void connect(String bootstrapServers) throws InterruptedException {
-        cluster = own(new ClusterWatch(bootstrapServers, events));
+    void connect(String bootstrapServers, Login login) throws InterruptedException {
+        cluster = own(new ClusterWatch(bootstrapServers, login, events));
         cluster.connect();
-        clients = new Clients(cluster::bootstrapServers);
+        clients = new Clients(cluster::bootstrapServers, login);
         topics = new Topics(clients);
         controller = own(new ControllerWatch(clients, events));
         groups = own(new GroupWatch(clients, cluster::latest, events));

@@ -15,6 +15,8 @@ import java.util.concurrent.ExecutionException;
  *   PORT start FOLDER CLASS-PATH-OF-A-BROKER mini-broker.jar
  *   PORT connect BOOTSTRAP-SERVERS
  * </pre>
+ *
+ * <p>A client's properties for the login are in the variable LAB_CONSOLE_LOGIN, because other users can read a command line.
  */
 public final class ConsoleMain {
     private static final int PREFERRED_PORT = 8090;
@@ -27,7 +29,7 @@ public final class ConsoleMain {
         BrokerCleanup.exitWithParent();
         try {
             if (arguments[1].equals("connect")) {
-                console.connect(arguments[2]);
+                console.connect(arguments[2], Login.of(System.getenv().getOrDefault("LAB_CONSOLE_LOGIN", "")));
             } else {
                 console.start(Path.of(arguments[2]), BrokerJar.of(arguments[3]), Path.of(arguments[4]));
             }

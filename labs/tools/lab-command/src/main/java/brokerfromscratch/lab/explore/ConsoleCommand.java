@@ -5,9 +5,14 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.LearnerCode;
 import brokerfromscratch.lab.demo.DemoFolder;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -21,6 +26,10 @@ public final class ConsoleCommand implements Callable<Integer> {
         description = "Start no brokers, and show the cluster of this broker, which can be Apache Kafka. "
             + "Separate several addresses with commas.")
     private String bootstrap;
+
+    @Option(names = "--command-config", paramLabel = "FILE",
+        description = "With --bootstrap: a client's properties file, for a cluster with TLS or logins.")
+    private Path commandConfig;
 
     @Option(names = "--port", paramLabel = "P",
         description = "The port for the browser (default: 8090, or a free one if that is in use).")
@@ -41,6 +50,9 @@ public final class ConsoleCommand implements Callable<Integer> {
         if (mine && bootstrap != null) {
             throw new WrongUse("--mine starts brokers with your code, and --bootstrap starts none: choose one of them");
         }
+        if (commandConfig != null && bootstrap == null) {
+            throw new WrongUse("--command-config is for the login at a running cluster: name that with --bootstrap");
+        }
         if (noServe) {                                               // the script has built it before this command began
             System.out.println("The console is built. It needs no network from now on.");
             return 0;
@@ -49,7 +61,17 @@ public final class ConsoleCommand implements Callable<Integer> {
         var arguments = new ArrayList<>(List.of(port == null ? "default" : port.toString()));
         arguments.addAll(bootstrap == null ? newBrokers(repository) : List.of("connect", bootstrap));
         return ChildProcess.run(ChildProcess.java(repository.consoleJar().toString(),
-            List.of("--enable-native-access=ALL-UNNAMED"), "brokerfromscratch.console.ConsoleMain", arguments));
+            List.of("--enable-native-access=ALL-UNNAMED"), "brokerfromscratch.console.ConsoleMain", arguments),
+            Map.of("LAB_CONSOLE_LOGIN", login()));
+    }
+
+    /** Returns the properties of the client in ASCII, which every system can pass to a process. */
+    private String login() throws IOException {
+        var properties = new Properties();
+        properties.putAll(commandConfig == null ? Map.of() : PropertiesFile.read(commandConfig));
+        var text = new ByteArrayOutputStream();
+        properties.store(text, null);
+        return text.toString(StandardCharsets.US_ASCII);
     }
 
     private List<String> newBrokers(Repository repository) throws IOException, InterruptedException {
