@@ -2,6 +2,7 @@ package shop;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A consumer that loses its partitions between its work and its commit")
+@DisplayName("A consumer whose group rebalances between its work and its commit")
 @WithCluster(topics = "orders")
 class RebalanceTest {
     /** The code under test. */
@@ -52,19 +53,17 @@ class RebalanceTest {
         try (var producer = Orders.producer(cluster, Map.of())) {
             producer.send(new ProducerRecord<>("orders", "order-1", "mangoes")).get();
         }
-        // what the broker answers when the group has gone on without this member
-        cluster.next("OffsetCommit").failWith("UNKNOWN_MEMBER_ID");
+        cluster.next("OffsetCommit").failWith("REBALANCE_IN_PROGRESS");
         var shipping = new Shipping();
         var partition = new TopicPartition("orders", 0);
 
-        // with group.instance.id, the member that joins replaces the old one, so the broker does not wait for that
-        try (var consumer = Orders.consumer(cluster, Map.of("group.id", "shipping", "enable.auto.commit", false,
-                "group.instance.id", "shipping-1"))) {
+        try (var consumer = Orders.consumer(cluster, Map.of("group.id", "shipping", "enable.auto.commit", false))) {
             consumer.subscribe(List.of("orders"));
             await().atMost(Duration.ofSeconds(30)).pollInSameThread().until(() -> {
                 shipping.pollOnce(consumer);
                 return consumer.committed(Set.of(partition)).get(partition) != null;
             });
+            assertTrue(consumer.groupMetadata().generationId() > 1);
         }
 
         assertEquals(List.of("order-1", "order-1"), shipping.received);

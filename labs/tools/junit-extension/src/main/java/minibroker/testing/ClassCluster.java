@@ -1,12 +1,17 @@
 package minibroker.testing;
 
 import java.lang.reflect.Modifier;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
@@ -18,18 +23,16 @@ import org.junit.platform.commons.support.AnnotationSupport;
 final class ClassCluster implements AutoCloseable, ExtensionContext.Store.CloseableResource {
     private static final Map<Class<?>, ClassCluster> OPEN = new ConcurrentHashMap<>();
 
-    static {
-        // for a run that is stopped; the users of a cluster have shutdown hooks of their own
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> OPEN.values().forEach(ClassCluster::end), "end the clusters"));
-    }
-
     private final Class<?> owner;
+    private final WithCluster wanted;
     private final List<Runnable> beforeClose = new CopyOnWriteArrayList<>();
-    private volatile TestCluster cluster;               // null until it has started
-    private int runningTests;                           // guarded by this
+    private final Set<String> topics = new HashSet<>();             // guarded by this, like the next one
+    private int runningTests;
+    private volatile TestCluster cluster;                           // null until it has started
 
     private ClassCluster(Class<?> owner) {
         this.owner = owner;
+        this.wanted = AnnotationSupport.findAnnotation(owner, WithCluster.class).orElseThrow();
     }
 
     /** Returns the class whose cluster a test class uses: itself if it has the annotation, or else a class around it. */
@@ -51,19 +54,19 @@ final class ClassCluster implements AutoCloseable, ExtensionContext.Store.Closea
 
     synchronized TestCluster cluster() {
         if (cluster == null) {
-            cluster = start(AnnotationSupport.findAnnotation(owner, WithCluster.class).orElseThrow());
+            cluster = Clusters.start(wanted.brokers(), wanted.port(), byName(wanted.settings()), wanted.image());
         }
+        createTopics(name -> name.contains("${") ? null : name);
         return cluster;
     }
 
-    private static TestCluster start(WithCluster wanted) {
-        var started = Clusters.start(wanted.brokers(), wanted.port(), byName(wanted.settings()), wanted.image());
-        try {
-            List.of(wanted.topics()).stream().distinct().forEach(topic -> started.createTopic(topic, wanted.partitions()));
-            return started;
-        } catch (RuntimeException e) {
-            started.close();
-            throw e;
+    /** Creates the topics that are still missing. {@code resolve} replaces placeholders, or returns null if it cannot. */
+    synchronized void createTopics(UnaryOperator<String> resolve) {
+        for (var name : Stream.of(wanted.topics()).map(resolve).filter(Objects::nonNull).toList()) {
+            if (!topics.contains(name)) {
+                cluster.createTopic(name, wanted.partitions());
+                topics.add(name);
+            }
         }
     }
 
@@ -101,13 +104,9 @@ final class ClassCluster implements AutoCloseable, ExtensionContext.Store.Closea
             beforeClose.forEach(Runnable::run);
         } finally {
             OPEN.remove(owner, this);
-            end();
-        }
-    }
-
-    private void end() {
-        if (cluster != null) {
-            cluster.close();
+            if (cluster != null) {
+                cluster.close();
+            }
         }
     }
 }

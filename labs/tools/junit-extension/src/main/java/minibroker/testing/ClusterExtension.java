@@ -1,8 +1,11 @@
 package minibroker.testing;
 
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -43,9 +46,16 @@ final class ClusterExtension
         }
     }
 
+    /** JUnit refuses a parameter that two extensions support, so one that Spring fills is left to Spring. */
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType() == TestCluster.class;
+        var isForSpring = isAutowired(parameter.getParameter())
+            || parameter.getDeclaringExecutable() instanceof Constructor<?> constructor && isAutowired(constructor);
+        return parameter.getParameter().getType() == TestCluster.class && !isForSpring;
+    }
+
+    private static boolean isAutowired(AnnotatedElement element) {
+        return Stream.of(element.getAnnotations()).anyMatch(each -> each.annotationType().getSimpleName().equals("Autowired"));
     }
 
     @Override

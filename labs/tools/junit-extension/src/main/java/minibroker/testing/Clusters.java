@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Starts clusters without JUnit, or for more than one test class. Close them yourself. */
+/** Starts clusters without JUnit, or for more than one test class. What you do not close is closed when the JVM ends. */
 public final class Clusters {
     /** Tests should not wait for what only a large cluster needs. */
     private static final Map<String, String> FOR_TESTS = Map.of(
@@ -15,7 +15,8 @@ public final class Clusters {
         "broker.session.timeout.ms", "3000",
         "replica.lag.time.max.ms", "5000");
     private static final List<String> CHOSEN_BY_CLUSTER = List.of("node.id", "broker.id", "log.dir", "log.dirs", "listeners",
-        "advertised.listeners", "controller.quorum.voters", "controller.listener.names", "inter.broker.listener.name");
+        "advertised.listeners", "controller.quorum.voters", "controller.listener.names", "inter.broker.listener.name",
+        "listener.security.protocol.map");
     private static final int HIGHEST_PORT = 65_335;                 // the third broker adds 200
 
     private Clusters() {}
@@ -46,7 +47,7 @@ public final class Clusters {
         }
         CHOSEN_BY_CLUSTER.stream().filter(settings::containsKey).findFirst().ifPresent(name -> {
             throw new IllegalArgumentException("remove the setting " + name + ": the cluster chooses its ids, folders and "
-                + "addresses itself. For a fixed port, use @WithCluster(port = 9092)");
+                + "listeners itself. For a fixed port, use @WithCluster(port = 9092)");
         });
     }
 

@@ -1,7 +1,7 @@
 package minibroker.testing;
 
+import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
@@ -17,14 +17,20 @@ import org.springframework.test.context.TestExecutionListener;
  * it, so a project without Spring never loads it.
  */
 final class SpringSupport implements ContextCustomizerFactory, TestExecutionListener {
+    /** Each of these could send a test to the application's real cluster. The last one is that of {@code @EmbeddedKafka}. */
+    private static final List<String> PROPERTIES = List.of("spring.kafka.bootstrap-servers",
+        "spring.kafka.producer.bootstrap-servers", "spring.kafka.consumer.bootstrap-servers",
+        "spring.kafka.streams.bootstrap-servers", "spring.embedded.kafka.brokers");
+
     /** Spring shares a context between tests with equal customizers, so each cluster gets a context of its own. */
     private record AddressOf(Class<?> owner) implements ContextCustomizer {
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
             var cluster = ClassCluster.of(owner).cluster();
-            context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("mini-broker", Map.of(
-                "spring.kafka.bootstrap-servers", cluster.bootstrapServers(),
-                "spring.embedded.kafka.brokers", cluster.bootstrapServers())));         // as @EmbeddedKafka names it
+            var addresses = new HashMap<String, Object>();
+            PROPERTIES.forEach(name -> addresses.put(name, cluster.bootstrapServers()));
+            context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("mini-broker", addresses));
+            ClassCluster.of(owner).createTopics(context.getEnvironment()::resolveRequiredPlaceholders);
             context.getBeanFactory().registerSingleton("testCluster", cluster);
         }
     }

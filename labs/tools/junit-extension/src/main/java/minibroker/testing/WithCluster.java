@@ -23,7 +23,7 @@ public @interface WithCluster {
     /** One or three. With three, each partition has three replicas, and {@code acks=all} needs two of them. */
     int brokers() default 1;
 
-    /** The topics that exist before the first test. {@link TestCluster#createTopic} creates one with settings. */
+    /** The topics that exist before the first test. With Spring, a name can be a placeholder: {@code "${orders.topic}"}. */
     String[] topics() default {};
 
     /** How many partitions each of {@link #topics} has. */

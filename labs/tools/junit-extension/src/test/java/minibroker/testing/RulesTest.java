@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,17 @@ class RulesTest {
         }
 
         assertThat(Orders.storedIn(cluster, "rejected")).containsExactly("second");
+    }
+
+    @Test
+    @DisplayName("gives the error of a Fetch to each partition, where the application sees it")
+    void failsFetch() {
+        cluster.next("Fetch").failWith("TOPIC_AUTHORIZATION_FAILED");
+
+        try (var consumer = Orders.consumer(cluster, Map.of())) {
+            consumer.assign(List.of(new TopicPartition("late", 0)));
+            assertThatThrownBy(() -> consumer.poll(Duration.ofSeconds(30))).isInstanceOf(TopicAuthorizationException.class);
+        }
     }
 
     @Test

@@ -72,7 +72,8 @@ class WithClusterTest {
 
     private static TestExecutionSummary run(Class<?> tests) {
         var listener = new SummaryGeneratingListener();
-        var request = LauncherDiscoveryRequestBuilder.request().selectors(DiscoverySelectors.selectClass(tests)).build();
+        var request = LauncherDiscoveryRequestBuilder.request().selectors(DiscoverySelectors.selectClass(tests))
+            .configurationParameter("junit.jupiter.execution.parallel.enabled", "false").build();
         LauncherFactory.create().execute(request, listener);
         return listener.getSummary();
     }

@@ -20,6 +20,6 @@ public interface NextRequests {
     /** Lets each request reach its broker later. The requests after it on the same connection wait, too. */
     Fault delayBy(Duration delay);
 
-    /** Carries each request out, and then closes its connection in place of the response. */
+    /** Carries each request out, and then closes its connection in place of the response. With {@code acks=0}, there is none. */
     Fault loseResponse();
 }

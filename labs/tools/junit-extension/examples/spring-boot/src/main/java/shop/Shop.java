@@ -10,7 +10,7 @@ import org.springframework.kafka.annotation.KafkaListener;
 public class Shop {
     final BlockingQueue<String> orders = new LinkedBlockingQueue<>();
 
-    @KafkaListener(topics = "orders", groupId = "shop")
+    @KafkaListener(topics = "${shop.topic}", groupId = "shop")
     void receive(String order) {
         orders.add(order);
     }

@@ -13,14 +13,14 @@ import org.springframework.kafka.core.KafkaTemplate;
 
 @DisplayName("An application of Spring on three brokers")
 @SpringBootTest
-@WithCluster(brokers = 3, topics = "orders")
+@WithCluster(brokers = 3, topics = "${shop.topic}")
 class FailoverTest {
     @Autowired KafkaTemplate<String, String> template;
     @Autowired Shop shop;
 
     @Test
     @DisplayName("goes on when the leader is killed")
-    void goesOn(TestCluster cluster) throws Exception {
+    void goesOn(@Autowired TestCluster cluster) throws Exception {
         cluster.kill(cluster.leader("orders", 0));
 
         template.send("orders", "mangoes").get();

@@ -15,7 +15,8 @@ import minibroker.testing.TestCluster;
 
 /**
  * A cluster with a link in front of each broker, on which rules and observers see the requests of clients. The brokers advertise
- * the ports of the links, so a client never finds a way around them. Any thread may call it.
+ * the ports of the links, so a client never finds a way around them. It is closed at the latest when the JVM ends.
+ * Any thread may call it.
  */
 public final class LinkedCluster implements Cluster, TestCluster {
     private static final int BETWEEN_PORTS = 100;                   // as with lab run
@@ -27,6 +28,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
     private final List<Observer> observers = new CopyOnWriteArrayList<>();
     private final Set<Integer> paused = ConcurrentHashMap.newKeySet();
     private final Set<Integer> down = ConcurrentHashMap.newKeySet();
+    private final Thread atExit = new Thread(this::end, "close a cluster");
     private boolean needsRepair;                                    // guarded by this
     private volatile boolean isClosed;
 
@@ -50,6 +52,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
     /** Starts these brokers behind links. */
     public static LinkedCluster start(LinkedBrokers brokers, int port) {
         var cluster = new LinkedCluster(brokers);
+        Runtime.getRuntime().addShutdownHook(cluster.atExit);
         try {
             for (var id : brokers.brokerIds()) {
                 cluster.links.add(new Link(port == 0 ? 0 : port + BETWEEN_PORTS * (id - 1), () -> brokers.port(id),
@@ -203,7 +206,16 @@ public final class LinkedCluster implements Cluster, TestCluster {
     }
 
     @Override
-    public synchronized void close() {
+    public void close() {
+        end();
+        try {
+            Runtime.getRuntime().removeShutdownHook(atExit);
+        } catch (IllegalStateException exiting) {
+            // the hook runs, and finds nothing to do
+        }
+    }
+
+    private synchronized void end() {
         if (!isClosed) {
             isClosed = true;
             links.forEach(Link::close);

@@ -3,7 +3,13 @@ package brokerfromscratch.testkit.faults;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import minibroker.testing.Fault;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
 /** Says what happens to which requests, and counts them. Any thread may call it. */
@@ -16,6 +22,17 @@ final class Rule implements Fault {
     }
 
     record Fail(Errors error) implements Effect {
+        /** Kafka's own response for a Fetch names no partitions, and a consumer takes each such error for one of its session. */
+        AbstractResponse responseTo(AbstractRequest request) {
+            if (!(request instanceof FetchRequest fetch) || error.name().contains("FETCH_SESSION")) {
+                return request.getErrorResponse(0, error.exception());
+            }
+            var topics = fetch.data().topics().stream().map(topic -> new FetchableTopicResponse()
+                .setTopic(topic.topic()).setTopicId(topic.topicId()).setPartitions(topic.partitions().stream()
+                    .map(each -> FetchResponse.partitionResponse(each.partition(), error)).toList()));
+            return FetchResponse.of(new FetchResponseData().setResponses(topics.toList()));
+        }
+
         @Override
         public String words() {
             return "is answered with " + error.name() + " by a rule";

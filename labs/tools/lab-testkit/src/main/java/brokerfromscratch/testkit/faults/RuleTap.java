@@ -129,7 +129,7 @@ final class RuleTap implements Link.Tap {
 
     private void passError(Call call, Rule.Fail fail, Link.Lane lane) throws InterruptedException {
         try {
-            var error = call.request().getErrorResponse(0, fail.error().exception());
+            var error = fail.responseTo(call.request());
             var header = call.header().toResponseHeader();
             var bytes = RequestUtils.serialize(header.data(), header.headerVersion(), error.data(), call.header().apiVersion());
             tell(observer -> observer.response(call, error));
