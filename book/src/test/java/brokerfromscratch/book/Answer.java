@@ -1,5 +1,6 @@
 package brokerfromscratch.book;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -7,11 +8,24 @@ import java.util.regex.Pattern;
 final class Answer {
     private static final String ANY_LINES = "...";
     private static final Pattern IDENTITY = Pattern.compile("@[0-9a-f]{4,8}\\b");
+    private static final Pattern MEMBER = Pattern.compile("\\bmember [\\w-]{6}(?=[ ,]|$)");       // in a trace
+    private static final Pattern CLIENT = Pattern.compile("^\\S* +(?=[<>] \\d)");              // only some lines repeat it
 
     private Answer() {}
 
     static boolean agrees(List<String> printed, List<String> came, boolean varies) {
         return agrees(tidy(printed), 0, tidy(came), 0, varies);
+    }
+
+    /** Returns true if each printed line came, in any order and among any others. Digits may differ. */
+    static boolean isExcerpt(List<String> printed, List<String> came) {
+        var left = new ArrayList<>(tidy(came).stream().map(Answer::withoutClient).toList());
+        return tidy(printed).stream().filter(line -> !line.equals(ANY_LINES)).map(Answer::withoutClient)
+            .allMatch(line -> left.stream().filter(each -> isSame(line, each, true)).findFirst().map(left::remove).orElse(false));
+    }
+
+    private static String withoutClient(String line) {
+        return CLIENT.matcher(line).replaceFirst("");
     }
 
     /** Without the blank lines at both ends, and those that JShell puts behind an answer. */
@@ -54,7 +68,7 @@ final class Answer {
     /** An object's identity is never the same. */
     private static String plain(String line, boolean varies) {
         var plain = IDENTITY.matcher(line).replaceAll("@identity");
-        return varies ? plain.replaceAll("\\d+", "0").replaceAll(" +", " ") : plain;
+        return varies ? MEMBER.matcher(plain).replaceAll("member 0").replaceAll("\\d+", "0").replaceAll(" +", " ") : plain;
     }
 
     /** Both texts, below each other, from the first line that differs. */

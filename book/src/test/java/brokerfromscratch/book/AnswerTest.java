@@ -41,4 +41,13 @@ class AnswerTest {
         assertThat(Answer.agrees(List.of("s ==> Segment@1b2c3d"), List.of("s ==> Segment@7fe0a1"), false)).isTrue();
         assertThat(Answer.agrees(List.of("s ==> Segment@1b2c3d"), List.of("s ==> Log@7fe0a1"), false)).isFalse();
     }
+
+    @Test
+    @DisplayName("an excerpt needs each of its lines as often as it prints it, in any order")
+    void excerpt() {
+        var came = List.of("anna       > 1  Metadata", "anna       > 1  JoinGroup: member De3F-Q", "anna       < 1  done");
+        assertThat(Answer.isExcerpt(List.of("           < 2  done", "anna       > 2  JoinGroup: member x_9AbC"), came)).isTrue();
+        assertThat(Answer.isExcerpt(List.of("anna       > 1  Metadata", "anna       > 1  Metadata"), came)).isFalse();
+        assertThat(Answer.isExcerpt(List.of("anna       > 1  Fetch"), came)).isFalse();
+    }
 }

@@ -14,8 +14,9 @@ import java.util.regex.Pattern;
  * @param file   of the page, relative to the repository
  * @param line   of its first line, from 1
  * @param varies digits may differ
+ * @param isExcerpt other lines may come, too, and the order may differ
  */
-record Block(Path file, int line, Kind kind, boolean varies, List<String> lines) {
+record Block(Path file, int line, Kind kind, boolean varies, boolean isExcerpt, List<String> lines) {
     enum Kind {
         transcript("jshell> ", "   ...> "), session("$ ", null);
 
@@ -57,11 +58,11 @@ record Block(Path file, int line, Kind kind, boolean varies, List<String> lines)
             if (head.matches()) {
                 var open = i + lines.subList(i, lines.size()).indexOf("----");
                 var block = new Block(page, open + 2, Kind.valueOf(head.group(1)), head.group(2).contains("%varies"),
-                    linesUpTo("----", lines, open + 1));
+                    head.group(2).contains("%excerpt"), linesUpTo("----", lines, open + 1));
                 blocks.add(block);
                 i = open + 1 + block.lines().size();
             } else if (MARKDOWN.containsKey(lines.get(i))) {
-                var block = new Block(page, i + 2, MARKDOWN.get(lines.get(i)), true, linesUpTo("```", lines, i + 1));
+                var block = new Block(page, i + 2, MARKDOWN.get(lines.get(i)), true, false, linesUpTo("```", lines, i + 1));
                 blocks.add(block);
                 i += 1 + block.lines().size();
             }
@@ -106,7 +107,11 @@ record Block(Path file, int line, Kind kind, boolean varies, List<String> lines)
     }
 
     boolean hasGaps() {
-        return lines.stream().anyMatch(text -> text.endsWith("..."));
+        return isExcerpt || lines.stream().anyMatch(text -> text.endsWith("..."));
+    }
+
+    boolean agrees(List<String> printed, List<String> came) {
+        return isExcerpt ? Answer.isExcerpt(printed, came) : Answer.agrees(printed, came, varies);
     }
 
     String where(int atLine) {

@@ -33,7 +33,7 @@ class PrintedTest {
     private static final Path WORK = ROOT.resolve("book/target/printed");
     private static final boolean UPDATE = !System.getProperty("book.update", "no").equals("no");
     /** All pages take five minutes, so the build runs the front pages, the lab with which most people begin, and a cluster. */
-    private static final String IN_THE_BUILD = "^README|^book/(?!chapters|parts)|02-segments|19-high-availability";
+    private static final String IN_THE_BUILD = "^README|^book/(?!chapters|parts|one-hour)|02-segments|19-high-availability";
     private static final Pattern ONLY =
         Pattern.compile(System.getProperty("book.only", Boolean.getBoolean("long") ? "." : IN_THE_BUILD));
 
@@ -136,7 +136,7 @@ class PrintedTest {
             var before = differences.size();
             for (int i = 0; i < exchanges.size(); i++) {
                 var exchange = exchanges.get(i);
-                if (!Answer.agrees(exchange.answer(), came.get(i), block.varies())) {
+                if (!block.agrees(exchange.answer(), came.get(i))) {
                     differences.add(block.where(exchange.line()) + ": " + String.join("\n", exchange.typed()) + "\n"
                         + Answer.difference(exchange.answer(), came.get(i)));
                 }
