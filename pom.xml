@@ -550,6 +550,10 @@
     <!-- mvn verify -Plong: what the book promises and `mvn verify` has no time for. These tests ask for the property `long` -->
     <profile>
       <id>long</id>
+      <modules>
+        <!-- it has no parent, so all its tests run -->
+        <module>examples/take-it-to-work</module>
+      </modules>
       <properties>
         <test>BrokerFaultsTest,PrintedTest,LabsHoldTogetherCheck,IncidentProofCheck,MirrorMakerCheck</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
