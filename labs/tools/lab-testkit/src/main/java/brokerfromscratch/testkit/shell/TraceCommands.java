@@ -19,7 +19,7 @@ public final class TraceCommands {
      * Prints the requests of all clients and their responses from now on, in place of an earlier trace. It ends with the cluster.
      *
      * @param words none for all requests but the routine ones; names of requests, such as {@code Produce}, for only those;
-     *     {@code heartbeats} to add those; {@code all} to add each Fetch and ApiVersions, too; or {@code off}
+     *     {@code heartbeats} to add those; {@code all} to leave out nothing; or {@code off}
      */
     public static void trace(String... words) {
         if (words.length == 1 && words[0].equalsIgnoreCase("off")) {

@@ -7,6 +7,8 @@ import brokerfromscratch.testkit.story.RequestWords;
 import java.io.PrintStream;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -27,8 +29,7 @@ import org.apache.kafka.common.requests.FetchResponse;
  * </pre>
  */
 final class TracePrinter implements Observer {
-    private static final Set<ApiKeys> ROUTINE =
-        EnumSet.of(ApiKeys.API_VERSIONS, ApiKeys.FETCH, ApiKeys.HEARTBEAT, ApiKeys.CONSUMER_GROUP_HEARTBEAT);
+    private static final Set<ApiKeys> ROUTINE = EnumSet.of(ApiKeys.API_VERSIONS, ApiKeys.FETCH, ApiKeys.HEARTBEAT);
     private static final Set<String> OBSERVERS = Set.of(ShellCommands.OBSERVER_ID, RawConnection.CLIENT_ID, "console");
     /** Kafka Streams puts one into the id of each of its clients. */
     private static final Pattern UUID = Pattern.compile("-\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
@@ -39,6 +40,7 @@ final class TracePrinter implements Observer {
     private final TopicNames names;
     private final PrintStream out;
     private final Set<Call> printed = Collections.newSetFromMap(new WeakHashMap<>());       // some never get a response
+    private final Map<String, String> lastCommits = new HashMap<>();                        // in words, by client id
     private Call last;                                                                      // of the last line
 
     /** @param always kinds that are printed even if they are routine, or not among {@code kinds} */
@@ -58,9 +60,12 @@ final class TracePrinter implements Observer {
 
     @Override
     public synchronized void response(Call call, AbstractResponse response) {
-        if (isWanted(call) && (printed.contains(call) || !isRoutine(call) || isNews(response))) {
+        if (isWanted(call) && (printed.contains(call) || isNews(response))) {
             printRequest(call);
             print(call, '<', RequestWords.ofResponse(response));
+            if (call.header().apiKey() == ApiKeys.OFFSET_COMMIT) {
+                lastCommits.put(client(call), isNews(response) ? "" : RequestWords.ofRequest(call.request().data()));
+            }
         }
     }
 
@@ -77,11 +82,17 @@ final class TracePrinter implements Observer {
         return (kinds.contains(kind) || always.contains(kind)) && !OBSERVERS.contains(client(call));
     }
 
-    /** With {@code group.protocol=consumer}, a member also joins, leaves and reports its partitions by heartbeats. */
     private boolean isRoutine(Call call) {
-        var isChange = call.request() instanceof ConsumerGroupHeartbeatRequest beat
-            && (beat.data().memberEpoch() <= 0 || beat.data().topicPartitions() != null);
-        return ROUTINE.contains(call.header().apiKey()) && !always.contains(call.header().apiKey()) && !isChange;
+        var kind = call.header().apiKey();
+        if (always.contains(kind)) {
+            return false;
+        } else if (kind == ApiKeys.OFFSET_COMMIT) {       // automatic commits repeat the same offsets
+            return RequestWords.ofRequest(call.request().data()).equals(lastCommits.get(client(call)));
+        } else if (call.request() instanceof ConsumerGroupHeartbeatRequest beat) {
+            // A member with the new protocol also joins, leaves and reports its partitions by heartbeats.
+            return beat.data().memberEpoch() > 0 && beat.data().topicPartitions() == null;
+        }
+        return ROUTINE.contains(kind);
     }
 
     private static boolean isNews(AbstractResponse response) {

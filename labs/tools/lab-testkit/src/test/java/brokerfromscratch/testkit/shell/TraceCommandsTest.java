@@ -13,6 +13,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -94,6 +96,18 @@ class TraceCommandsTest {
         }
 
         assertThat(text()).containsSubsequence(" joins", "may have readings-0", " leaves");
+    }
+
+    @Test
+    @DisplayName("leaves out a commit that repeats the one before it")
+    void repeatedCommit() {
+        trace();
+        try (var consumer = clients().consumer(Map.of("group.id", "idle", "enable.auto.commit", false))) {
+            var partition = new TopicPartition("readings", 0);
+            List.of(0, 0, 1).forEach(offset -> consumer.commitSync(Map.of(partition, new OffsetAndMetadata(offset))));
+        }
+
+        assertThat(text().lines().filter(line -> line.endsWith("< 1  done"))).hasSize(2);
     }
 
     @Test
