@@ -8,7 +8,8 @@ ARG JDK_IMAGE=eclipse-temurin:25
 ARG BASE_IMAGE=debian:bookworm-slim
 
 FROM ${JDK_IMAGE} AS java
-ARG FOR_BROKER=java.base,java.logging,java.management,java.security.jgss,java.security.sasl,jdk.unsupported
+# before JDK 22, jdk.crypto.ec has the elliptic curves of TLS
+ARG FOR_BROKER=java.base,java.logging,java.management,java.security.jgss,java.security.sasl,jdk.crypto.ec,jdk.unsupported
 # java.desktop has java.beans, without which the exporter cannot read its rules
 ARG FOR_EXPORTER=java.desktop,java.instrument,jdk.httpserver,jdk.management
 RUN jlink --add-modules $FOR_BROKER,$FOR_EXPORTER \

@@ -21,6 +21,9 @@ import java.nio.ByteBuffer;
  *   PLAINTEXT    open when all logs are recovered and a majority was found         can clients use this broker?
  * </pre>
  *
+ * <p>With {@code --tls} before the port, the probe ends its half of a new connection, and waits until the broker closes the other
+ * half. Only the event loop does that, so it proves the same, and it needs neither a certificate nor the time of a handshake.
+ *
  * <p>Kubernetes starts this program every few seconds, so it uses no class of Kafka's library: those take longer to load than the
  * request takes.
  */
@@ -32,14 +35,20 @@ public final class HealthProbe {
     private HealthProbe() {}
 
     public static void main(String[] args) {
-        if (args.length != 1 || !args[0].matches("\\d{1,5}")) {
-            System.err.println("usage: java -cp mini-broker.jar minibroker.HealthProbe PORT");
+        var hasTls = args.length == 2 && args[0].equals("--tls");
+        if (args.length != 1 && !hasTls || !args[args.length - 1].matches("\\d{1,5}")) {
+            System.err.println("usage: java -cp mini-broker.jar minibroker.HealthProbe [--tls] PORT");
             System.exit(2);
         }
+        var port = Integer.parseInt(args[args.length - 1]);
         try {
-            ask(Integer.parseInt(args[0]), TIMEOUT_MS);
+            if (hasTls) {
+                awaitClose(port, TIMEOUT_MS);
+            } else {
+                ask(port, TIMEOUT_MS);
+            }
         } catch (IOException | IllegalArgumentException e) {              // the second one: a port above 65535
-            System.err.println("no answer from the broker on port " + args[0] + ": " + e.getMessage());
+            System.err.println("no answer from the broker on port " + port + ": " + e.getMessage());
             System.exit(1);
         }
     }
@@ -59,6 +68,18 @@ public final class HealthProbe {
             }
         } catch (EOFException e) {
             throw new IOException("the connection was closed", e);
+        } catch (SocketTimeoutException e) {
+            throw new IOException("timeout after " + timeoutMs + " ms", e);
+        }
+    }
+
+    /** Returns when the broker has closed a connection on which nothing was sent. */
+    static void awaitClose(int port, int timeoutMs) throws IOException {
+        try (var socket = new Socket()) {
+            socket.setSoTimeout(timeoutMs);
+            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), timeoutMs);
+            socket.shutdownOutput();
+            socket.getInputStream().readAllBytes();
         } catch (SocketTimeoutException e) {
             throw new IOException("timeout after " + timeoutMs + " ms", e);
         }

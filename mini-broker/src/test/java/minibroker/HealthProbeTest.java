@@ -21,8 +21,10 @@ class HealthProbeTest {
                 "log.dirs", data.toString())));
         try (broker) {
             assertThatCode(() -> HealthProbe.ask(broker.port(), 5_000)).doesNotThrowAnyException();
+            assertThatCode(() -> HealthProbe.awaitClose(broker.port(), 5_000)).doesNotThrowAnyException();
         }
         assertThatThrownBy(() -> HealthProbe.ask(broker.port(), 5_000)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> HealthProbe.awaitClose(broker.port(), 5_000)).isInstanceOf(IOException.class);
     }
 
     @Test
@@ -30,6 +32,7 @@ class HealthProbeTest {
     void stuckBroker() throws Exception {
         try (var stuck = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(() -> HealthProbe.ask(stuck.getLocalPort(), 50)).hasMessage("timeout after 50 ms");
+            assertThatThrownBy(() -> HealthProbe.awaitClose(stuck.getLocalPort(), 50)).hasMessage("timeout after 50 ms");
         }
     }
 }
