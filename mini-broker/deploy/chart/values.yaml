@@ -16,12 +16,27 @@ storage:
 #   None          no access from outside
 #   NodePort      node N has the port firstNodePort + N on each machine of the cluster
 #   LoadBalancer  node N has a load balancer of its own, with port 9094; "host" must be a name for each
-# Whoever reaches these ports can read and write everything, because the broker knows no passwords yet.
+# Without security.secret, whoever reaches these ports can read and write everything.
 outside:
   type: None
   firstNodePort: 31090              # must end in 0
   host: $(HOST_IP)                  # Kubernetes replaces $(HOST_IP), $(POD_NAME) and $(KAFKA_NODE_ID): broker-$(KAFKA_NODE_ID).example.com
   annotations: {}                   # of these services
+
+# TLS, logins and ACLs. The secret has the keys tls.crt, tls.key, ca.crt, admin-password and node-password; see ../README.md.
+security:
+  secret: ""
+  certificateSecret: ""             # if the first three keys are in another secret, for example in one of cert-manager
+  # The ports for clients in the cluster and for the nodes. With PLAINTEXT, whoever reaches them may do everything.
+  inside: SASL_SSL
+
+# Who can reach the pods. Only the nodes reach the port of the quorum, and everybody reaches the port for clients outside.
+networkPolicy:
+  enabled: null                     # null: only with security.secret
+  clients:                          # of port 9092, as in "from" of a NetworkPolicy
+    - podSelector: {}               # all pods of this namespace
+  metrics:                          # of port 9404
+    - namespaceSelector: {}         # all pods of the cluster
 
 # More lines for server.properties, for example log.retention.hours: 24
 settings: {}

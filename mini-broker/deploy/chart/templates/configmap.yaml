@@ -1,5 +1,6 @@
 {{- $name := include "mini-broker.name" . -}}
 {{- $replicas := int .Values.replicas -}}
+{{- $security := include "mini-broker.security" . | fromYaml -}}
 {{- range $setting := list "node.id" "broker.id" "process.roles" "controller.quorum.voters" "listeners" "advertised.listeners" "listener.security.protocol.map" "controller.listener.names" "inter.broker.listener.name" "log.dirs" "log.dir" }}
 {{- if hasKey $.Values.settings $setting }}
 {{- fail (printf "settings: %s is set by the chart itself; remove it" $setting) }}
@@ -17,22 +18,24 @@ data:
     log.dirs={{ range $index, $volume := include "mini-broker.volumes" . | fromJsonArray }}{{ if $index }},{{ end }}{{ $volume.path }}{{ end }}
 
     # All interfaces: the address of a pod is not known before it starts, and 127.0.0.1 cannot be reached from outside of the pod.
-    listeners=PLAINTEXT://0.0.0.0:9092
+    listeners={{ $security.listener }}://0.0.0.0:9092
     {{- if ne .Values.outside.type "None" }},OUTSIDE://0.0.0.0:9094{{ end }}
     {{- if gt $replicas 1 }},CONTROLLER://0.0.0.0:9093
+    {{- /* with TLS, the name that clients get, so that one name in the certificate is enough */}}
+    {{- $domain := $security.everywhere | ternary (printf "%s.%s.svc" $name .Release.Namespace) $name }}
     {{- $voters := list }}
     {{- range $node := until $replicas }}
-    {{- $voters = append $voters (printf "%d@%s-%d.%s:9093" $node $name $node $name) }}
+    {{- $voters = append $voters (printf "%d@%s-%d.%s:9093" $node $name $node $domain) }}
     {{- end }}
     controller.quorum.voters={{ join "," $voters }}
     controller.listener.names=CONTROLLER
     {{- end }}
-    listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,OUTSIDE:PLAINTEXT
-    inter.broker.listener.name=PLAINTEXT
+    listener.security.protocol.map={{ printf "%s:%s,CONTROLLER:%[2]s,OUTSIDE:%s" $security.listener $security.inside $security.outside }}
+    inter.broker.listener.name={{ $security.listener }}
     {{- $defaults := dict
           "default.replication.factor" (min 3 $replicas)
           "offsets.topic.replication.factor" (min 3 $replicas)
           "min.insync.replicas" (gt $replicas 1 | ternary 2 1) }}
-    {{- range $setting, $value := merge (dict) .Values.settings $defaults }}
+    {{- range $setting, $value := merge (include "mini-broker.securitySettings" . | fromYaml) .Values.settings $defaults }}
     {{ $setting }}={{ kindIs "float64" $value | ternary (toString $value | float64 | int64) $value }}
     {{- end }}

@@ -17,6 +17,13 @@
 {{- fail (printf "storage.more: the nodes have the volumes %v, and a StatefulSet cannot change them. First run \"kubectl delete statefulset %s --namespace %s --cascade=orphan\", which keeps all pods and their data, and upgrade again. Then delete the pods one at a time, beginning with %s-0" $before $name .Release.Namespace $name) -}}
 {{- end -}}
 {{- end -}}
+{{- $security := include "mini-broker.security" . | fromYaml -}}
+{{- include "mini-broker.checkSecrets" . -}}
+{{- /* the first node with the other protocol would never become ready, so the update would not reach the others */ -}}
+{{- if and $existing $many (ne (toJson $existing.spec.template.spec | contains "NODE_PASSWORD") $security.everywhere) -}}
+{{- fail (printf "security: nodes with and without TLS cannot talk to each other, so all of them must stop. First run \"kubectl delete statefulset %s --namespace %s --cascade=foreground\", which keeps the data, and upgrade again.%s" $name .Release.Namespace ($security.everywhere | ternary " Or add --set security.inside=PLAINTEXT, which protects only the ports for clients outside, and needs no stop" "")) -}}
+{{- end -}}
+{{- $probe := $security.everywhere | ternary `java, "@probe", --tls` `java, "@probe"` -}}
 {{- $metrics := dig "metrics" "enabled" false .Values.AsMap -}}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -106,7 +113,7 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
-            {{- $advertised := printf "PLAINTEXT://$(POD_NAME).%s.$(POD_NAMESPACE).svc:9092" $name }}
+            {{- $advertised := printf "%s://$(POD_NAME).%s.$(POD_NAMESPACE).svc:9092" $security.listener $name }}
             {{- if $outside }}
             - name: HOST_IP
               valueFrom:
@@ -117,6 +124,9 @@ spec:
             {{- end }}
             - name: KAFKA_ADVERTISED_LISTENERS
               value: {{ $advertised | quote }}
+            {{- if $security.secret }}
+            {{- include "mini-broker.securityVariables" . | trim | nindent 12 }}
+            {{- end }}
             {{- with .Values.javaOptions }}
             - name: JDK_JAVA_OPTIONS
               value: {{ . | quote }}
@@ -139,13 +149,13 @@ spec:
           # stops a node that waits for a majority, or one that recovers its logs.
           startupProbe:
             exec:
-              command: [java, "@probe", "9093"]
+              command: [{{ $probe }}, "9093"]
             periodSeconds: 3
             timeoutSeconds: 10
             failureThreshold: 40
           livenessProbe:
             exec:
-              command: [java, "@probe", "9093"]
+              command: [{{ $probe }}, "9093"]
             periodSeconds: 20
             timeoutSeconds: 10
             failureThreshold: 6
@@ -153,13 +163,13 @@ spec:
           # A single node has no quorum, and port 9092 answers only after all logs were recovered. That may take long after a crash.
           startupProbe:
             exec:
-              command: [java, "@probe", "9092"]
+              command: [{{ $probe }}, "9092"]
             periodSeconds: 3
             timeoutSeconds: 10
             failureThreshold: 1200
           livenessProbe:
             exec:
-              command: [java, "@probe", "9092"]
+              command: [{{ $probe }}, "9092"]
             periodSeconds: 20
             timeoutSeconds: 10
             failureThreshold: 6
@@ -167,7 +177,7 @@ spec:
           # port 9092 is opened when the node can serve clients
           readinessProbe:
             exec:
-              command: [java, "@probe", "9092"]
+              command: [{{ $probe }}, "9092"]
             periodSeconds: 10
             timeoutSeconds: 10
           {{- /* Kubernetes rejects a request above the limit, so each of the two is the default of the other */}}

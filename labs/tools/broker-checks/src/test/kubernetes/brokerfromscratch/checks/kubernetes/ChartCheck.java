@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Collectors;
 import minibroker.BrokerConfig;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -34,6 +36,8 @@ class ChartCheck {
     private static final String MANIFESTS = "mini-broker/deploy/kubernetes/mini-broker.yaml";
     private static final int LONGEST_NAME = 63;
     private static final int LONGEST_STATEFUL_SET = LONGEST_NAME - "-0123456789".length();       // the hash of a revision
+    private static final Map<String, String> SECRET = Map.of("tls.crt", "a certificate", "tls.key", "a key",
+            "ca.crt", "an authority", "admin-password", "first", "node-password", "second");
 
     private Tool helm;
 
@@ -59,6 +63,10 @@ class ChartCheck {
         "--set replicas=5",
         "--set metrics.enabled=true",
         "--set replicas=1,outside.type=NodePort",
+        "--set security.secret=keys",
+        "--set security.secret=keys,outside.type=NodePort,metrics.enabled=true",
+        "--set security.secret=keys,security.certificateSecret=tls,outside.type=NodePort,replicas=1",
+        "--set security.secret=keys,security.inside=PLAINTEXT,outside.type=NodePort,replicas=1",
         "--set storage.className=fast,storage.size=1Ti",
         "--set storage.more[0].name=b,storage.more[1].name=c",
         "--set outside.type=LoadBalancer,outside.host=broker-$(KAFKA_NODE_ID).example.com",
@@ -102,6 +110,51 @@ class ChartCheck {
     void outside() throws Exception {
         assertThat(nodePorts(Chart.render(helm, "orders"))).isEmpty();
         assertThat(nodePorts(Chart.render(helm, "orders", "--set", "outside.type=NodePort"))).containsExactly(31090, 31091, 31092);
+    }
+
+    @Test
+    @DisplayName("warns of ports for clients outside, unless a secret protects them")
+    void warning() throws Exception {
+        assertThat(notes("outside.type=NodePort")).contains("WARNING", "security.secret");
+        assertThat(notes("outside.type=NodePort,security.secret=keys")).contains("31092 with SASL_SSL").doesNotContain("WARNING");
+        assertThat(notes("security.secret=keys,security.inside=PLAINTEXT")).contains("WARNING", "9092 or 9093");
+    }
+
+    private String notes(String values) throws IOException {
+        var output = helm.call("install", "orders", Chart.PATH, "--dry-run=client", "--set", values);
+        return output.substring(output.indexOf("NOTES:"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            outside.type=NodePort                                    |
+            security.secret=keys,networkPolicy.enabled=false         |
+            networkPolicy.enabled=true                               | 9092 9093 from 1; 9092 from 1
+            security.secret=keys,metrics.enabled=true                | 9092 9093 from 1; 9092 from 1; 9404 from 1
+            security.secret=keys,outside.type=NodePort               | 9092 9093 from 1; 9092 from 1; 9094 from all
+            security.secret=keys,networkPolicy.clients[0].ipBlock.cidr=10.0.0.0/8,networkPolicy.clients[1].ipBlock.cidr=::/1 \
+                                                                     | 9092 9093 from 1; 9092 from 2
+            """)
+    @DisplayName("has a network policy if it has a secret, and opens only the port for clients outside to all:")
+    void networkPolicy(String values, String rules) throws Exception {
+        assertThat(rulesOf(Chart.render(helm, "orders", "--set", values))).isEqualTo(rules == null ? "" : rules);
+    }
+
+    @Test
+    @DisplayName("lets no client in if their list is empty, although an empty list in a policy means all")
+    void noClients() throws Exception {
+        var chart = Chart.render(helm, "orders", "--set", "security.secret=keys", "--set-json", "networkPolicy.clients=[]");
+
+        assertThat(rulesOf(chart)).isEqualTo("9092 9093 from 1");
+    }
+
+    /** Returns the ports of each rule, and the number of its sources. */
+    private static String rulesOf(Chart chart) {
+        return chart.objects().stream().filter(NetworkPolicy.class::isInstance).map(NetworkPolicy.class::cast)
+                .flatMap(policy -> policy.getSpec().getIngress().stream())
+                .map(rule -> rule.getPorts().stream().map(port -> port.getPort().getIntVal() + " ").collect(Collectors.joining())
+                        + "from " + (rule.getFrom().isEmpty() ? "all" : rule.getFrom().size()))
+                .collect(Collectors.joining("; "));
     }
 
     private static List<Integer> nodePorts(Chart chart) {
@@ -151,7 +204,7 @@ class ChartCheck {
         properties.stringPropertyNames().forEach(name -> all.put(name, properties.getProperty(name)));
         var fields = Map.of("metadata.name", set.getMetadata().getName() + "-" + index, "metadata.namespace", "team-a",
                 "status.hostIP", "10.0.0.1", "metadata.labels['apps.kubernetes.io/pod-index']", String.valueOf(index));
-        Pods.environment(set.getSpec().getTemplate().getSpec().getContainers().get(0), fields).forEach((name, value) -> {
+        Pods.environment(set.getSpec().getTemplate().getSpec().getContainers().get(0), fields, SECRET).forEach((name, value) -> {
             if (name.startsWith("KAFKA_")) {
                 all.put(name.substring("KAFKA_".length()).toLowerCase(Locale.ROOT).replace('_', '.'), value);
             }
@@ -196,6 +249,9 @@ class ChartCheck {
             storage.more[0].size=1Gi,                       name
             'storage.more[0].name=b,storage.more[1].name=b', two volumes have the name b
             settings.node\\.id=7,                            node.id is set by the chart itself
+            security.certificateSecret=tls,                 no effect without security.secret
+            security.inside=SSL,                            inside
+            networkPolicy.clients[0].pod=x,                 clients
             image=,                                         image
             """)
     @DisplayName("rejects a wrong value with a message that names it:")

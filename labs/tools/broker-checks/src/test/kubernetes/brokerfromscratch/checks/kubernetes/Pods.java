@@ -45,10 +45,11 @@ final class Pods implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final Tool podman;
-    private final StatefulSet set;
-    private final ConfigMap config;
     private final int firstNodePort;
     private final String network;
+    private StatefulSet set;
+    private ConfigMap config;
+    private Map<String, String> secret = Map.of();
 
     Pods(Tool podman, Chart chart, int firstNodePort) throws IOException {
         this.podman = podman;
@@ -60,6 +61,13 @@ final class Pods implements AutoCloseable {
         podman.call("network", "create", network);
     }
 
+    /** Pods that start from now on are made from this chart, and read these keys of its secret. */
+    void upgrade(Chart chart, Map<String, String> keys) {
+        set = chart.the(StatefulSet.class);
+        config = chart.the(ConfigMap.class);
+        secret = keys;
+    }
+
     List<Integer> all() {
         return IntStream.range(0, set.getSpec().getReplicas()).boxed().toList();
     }
@@ -67,6 +75,12 @@ final class Pods implements AutoCloseable {
     /** Returns the addresses for clients outside of the cluster. */
     String bootstrapServers() {
         return all().stream().map(index -> "127.0.0.1:" + (firstNodePort + index)).collect(Collectors.joining(","));
+    }
+
+    /** Returns the address of a pod in the network of the pods. */
+    String address(int index) throws IOException {
+        return podman.call("inspect", "--format", "{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}", container(index))
+                .strip();
     }
 
     /** Creates a pod and starts it. It has the data of its predecessor, but usually another address. */
@@ -156,17 +170,21 @@ final class Pods implements AutoCloseable {
                 spec.getTemplate().getSpec().getVolumes().stream().filter(each -> each.getConfigMap() != null)).toList();
     }
 
-    /** Replaces references to fields of the pod, and {@code $(NAME)} by a variable above. */
+    /** Replaces references to fields of the pod and to the secret, and {@code $(NAME)} by a variable above. */
     private List<EnvVar> variables(int index) {
         return environment(broker(), Map.of("metadata.name", name(index), "metadata.namespace", NAMESPACE,
-                "status.hostIP", "127.0.0.1", "metadata.labels['" + INDEX + "']", String.valueOf(index)))
+                "status.hostIP", "127.0.0.1", "metadata.labels['" + INDEX + "']", String.valueOf(index)), secret)
                 .entrySet().stream().map(each -> new EnvVarBuilder().withName(each.getKey()).withValue(each.getValue()).build())
                 .toList();
     }
 
-    static Map<String, String> environment(Container container, Map<String, String> fields) {
+    static Map<String, String> environment(Container container, Map<String, String> fields, Map<String, String> secret) {
         var values = new LinkedHashMap<String, String>();
         for (var variable : container.getEnv()) {
+            if (variable.getValue() == null && variable.getValueFrom().getSecretKeyRef() != null) {
+                values.put(variable.getName(), secret.get(variable.getValueFrom().getSecretKeyRef().getKey()));
+                continue;
+            }
             var value = variable.getValue() != null ? variable.getValue()
                     : fields.get(variable.getValueFrom().getFieldRef().getFieldPath());
             values.put(variable.getName(), REFERENCE.matcher(value).replaceAll(match ->

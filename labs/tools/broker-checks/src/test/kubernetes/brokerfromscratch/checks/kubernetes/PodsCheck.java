@@ -2,12 +2,17 @@ package brokerfromscratch.checks.kubernetes;
 
 import static java.util.concurrent.CompletableFuture.runAsync;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.testkit.Clients;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Proxy;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,9 +27,12 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +40,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the pods of the chart for real, without a Kubernetes cluster. See "Long-running commands" in CONTRIBUTING.md.
@@ -50,6 +59,7 @@ class PodsCheck {
     private static String image;
 
     private Pods pods;
+    private int firstNodePort;
 
     @BeforeAll
     static void givenAnImage() throws IOException {
@@ -67,11 +77,14 @@ class PodsCheck {
 
     @BeforeEach
     void givenPods() throws IOException {
+        firstNodePort = threeFreePorts();
+        pods = new Pods(new Tool("podman"), chartWith("replicas=3"), firstNodePort);
+    }
+
+    private Chart chartWith(String values) throws IOException {
         var helm = new Tool("helm").required("https://helm.sh says how to install it");
-        var firstNodePort = threeFreePorts();
-        var chart = Chart.render(helm, "check", "--set", "image=" + image,
-                "--set", "outside.type=NodePort,outside.firstNodePort=" + firstNodePort);
-        pods = new Pods(new Tool("podman"), chart, firstNodePort);
+        return Chart.render(helm, "check", "--set", "image=" + image,
+                "--set", "outside.type=NodePort,outside.firstNodePort=" + firstNodePort, "--set", values);
     }
 
     @AfterEach
@@ -121,10 +134,7 @@ class PodsCheck {
     @Timeout(600)
     @DisplayName("lose no acknowledged record when they are restarted one by one, and when one of them fails")
     void restarts() throws Exception {
-        for (int pod : pods.all()) {
-            pods.start(pod);
-        }
-        pods.all().forEach(pods::awaitReady);
+        startAll();
         try (var admin = Admin.create(Map.of("bootstrap.servers", pods.bootstrapServers()))) {
             admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS.size(), (short) 3))).all().get();
         }
@@ -139,6 +149,67 @@ class PodsCheck {
                         Duration.ofNanos(System.nanoTime() - began).toMillis(), work.sent.size() - before);
             }
             work.assertNothingIsLost();
+        }
+    }
+
+    @Test
+    @Timeout(600)
+    @DisplayName("keep their records when they get a secret, first for the ports outside and then for all, and ask for a login")
+    void secret(@TempDir Path folder) throws Exception {
+        var secret = Secret.create(folder, "dns:*.mini-broker-check." + Pods.NAMESPACE + ".svc", "ip:127.0.0.1");
+        startAll();
+        assertThat(write(Map.of("bootstrap.servers", pods.bootstrapServers()))).isZero();
+
+        pods.upgrade(chartWith("security.secret=keys,security.inside=PLAINTEXT"), secret.keys());
+        List.of(2, 1, 0).forEach(pod -> replace(pod, false));
+        assertThat(write(secret.login(pods, "admin", secret.keys().get("admin-password")))).isEqualTo(1);
+
+        for (int pod : pods.all()) {
+            pods.stop(pod);
+        }
+        pods.upgrade(chartWith("security.secret=keys"), secret.keys());
+        startAll();
+        assertThat(write(secret.login(pods, "admin", secret.keys().get("admin-password")))).isEqualTo(2);
+        for (var user : List.of("admin", "node")) {                    // the nodes' password is not valid outside
+            assertThatThrownBy(() -> write(secret.login(pods, user, secret.keys().get("node-password"))))
+                    .hasCauseInstanceOf(SaslAuthenticationException.class);
+        }
+        assertThat(pods.probe(2, pods.broker().getLivenessProbe())).isZero();
+        assertThat(pods.log(2)).as("probes are no mistakes")
+                .doesNotContain("refused 127.0.0.1", secret.keys().get("node-password"));
+        pods.signal(2, "STOP");
+        assertThat(pods.probe(2, pods.broker().getLivenessProbe())).as("liveness of a process that is stuck").isNotZero();
+        pods.signal(2, "CONT");
+    }
+
+    @Test
+    @Timeout(300)
+    @DisplayName("show their metrics to Prometheus")
+    void metrics() throws Exception {
+        pods.upgrade(chartWith("replicas=1,metrics.enabled=true"), Map.of());
+        startAll();
+        write(Map.of("bootstrap.servers", pods.bootstrapServers()));
+
+        var page = URI.create("http://" + pods.address(0) + ":9404/metrics").toURL();
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            try (var in = page.openConnection(Proxy.NO_PROXY).getInputStream()) {
+                assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8)).contains("jvm_memory_used_bytes",
+                        "kafka_server_brokertopicmetrics_messagesin_total{topic=\"" + TOPIC + "\"} 1.0");
+            }
+        });
+    }
+
+    private void startAll() throws IOException {
+        for (int pod : pods.all()) {
+            pods.start(pod);
+        }
+        pods.all().forEach(pods::awaitReady);
+    }
+
+    /** Returns the offset of a new record, which all in-sync replicas have. */
+    private static long write(Map<String, Object> settings) throws Exception {
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            return producer.send(new ProducerRecord<>(TOPIC, 0, null, "a record")).get().offset();
         }
     }
 
