@@ -107,9 +107,10 @@ final class FrameReader {
         }
         var length = length();
         if (length < 0 || length > maxFrameBytes) {
-            throw new StreamCorruptedException(length >>> 16 == TLS_HANDSHAKE
-                    ? "the peer uses TLS, but this listener does not; it needs security.protocol=PLAINTEXT or SASL_PLAINTEXT"
-                    : "a frame announces " + length + " bytes; 0 to " + maxFrameBytes + " are allowed");
+            if (length >>> 16 == TLS_HANDSHAKE) {
+                throw new UnexpectedTls();
+            }
+            throw new StreamCorruptedException("a frame announces " + length + " bytes; 0 to " + maxFrameBytes + " are allowed");
         }
         if (unreadBytes() - PREFIX_BYTES < length) {
             return null;

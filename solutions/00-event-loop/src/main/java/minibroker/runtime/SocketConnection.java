@@ -451,6 +451,9 @@ final class SocketConnection implements Connection, ReadyHandler {
     private void guarded(Step step) {
         try {
             step.run();
+        } catch (UnexpectedTls e) {
+            send(UnexpectedTls.answer());
+            close(e.getMessage());
         } catch (StreamCorruptedException | SSLException e) {
             close(e.getMessage());
         } catch (IOException e) {

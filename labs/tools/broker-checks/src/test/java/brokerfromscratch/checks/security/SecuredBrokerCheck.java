@@ -237,13 +237,14 @@ public class SecuredBrokerCheck {
         assertExplained(broker.client("SSL"), "certificate", "the client has no certificate");
         assertExplained(with(broker.as("alice"), "bootstrap.servers", broker.address("PLAINTEXT")), "enabled mechanisms are []",
                 "this listener has no SASL");
+        assertExplained(broker.client("SSL", "bootstrap.servers", broker.address("PLAINTEXT")), "plaintext connection?",
+                "the peer uses TLS, but this listener does not");
         assertThat(broker.log()).contains("clients will reject the certificate CN=expired");
     }
 
     @ParameterizedTest(name = "{0} at {1}")
     @CsvSource(delimiter = '|', textBlock = """
             PLAINTEXT | SASL_SSL       | the peer sends plain text where TLS is expected
-            SSL       | PLAINTEXT      | the peer uses TLS, but this listener does not
             PLAINTEXT | SASL_PLAINTEXT | the client has not logged in; it needs security.protocol=SASL_PLAINTEXT
             """)
     @MiniBrokerOnly(OWN_WORDS)
