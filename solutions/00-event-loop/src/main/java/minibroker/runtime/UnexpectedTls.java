@@ -14,7 +14,7 @@ final class UnexpectedTls extends StreamCorruptedException {
     /**
      * Returns five bytes that make the client name the cause: the header of a TLS record with data, which cannot begin a
      * handshake. Java and Go report that the server does not speak TLS; without them, they would see only a closed connection.
-     * OpenSSL waits for the rest of the record, so librdkafka sees the closed connection, for which it has its best hint.
+     * OpenSSL waits for the rest of the record, so librdkafka reports a closed connection, as it does with Kafka.
      */
     static OutgoingFrame answer() {
         var header = ByteBuffer.wrap(new byte[] {23, 3, 3, 0, 64});
