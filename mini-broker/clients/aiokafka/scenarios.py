@@ -17,6 +17,8 @@ from aiokafka import AIOKafkaConsumer, AIOKafkaProducer, TopicPartition
 from aiokafka.admin import AIOKafkaAdminClient, NewTopic
 from aiokafka.errors import MessageSizeTooLargeError, ProducerFenced, TopicAlreadyExistsError, for_code
 
+import login
+
 # A batch may have max.message.bytes = 1048588 bytes; 61 are its header, 11 are what one record without key and headers adds.
 LARGEST_VALUE = 1048588 - 61 - 11
 ANY_SIZE = {"max_request_size": 2_000_000, "max_batch_size": 2_000_000}
@@ -28,8 +30,12 @@ class Skipped(Exception):
     pass
 
 
-async def main():
+def print_version():
     print("version aiokafka " + importlib.metadata.version("aiokafka"))
+
+
+async def main():
+    print_version()
     await scenario("metadata", metadata())
     await scenario("topics", topics())
     for name, acks in [("acks-0", 0), ("acks-1", 1), ("acks-all", "all")]:
@@ -327,6 +333,9 @@ logging.disable()  # while the broker is away, the library would report each fai
 if sys.argv[1] == "member":
     BOOTSTRAP = sys.argv[2]
     asyncio.run(member(sys.argv[3], sys.argv[4], int(sys.argv[5])))
+elif sys.argv[1] == "login":
+    print_version()
+    login.main(*sys.argv[2:])
 else:
     BOOTSTRAP, PREFIX, PARTITIONS_FILE = sys.argv[1:4]
     asyncio.run(start())

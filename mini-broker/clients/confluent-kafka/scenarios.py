@@ -16,6 +16,8 @@ from confluent_kafka import Consumer, KafkaError, KafkaException, Producer, Topi
 from confluent_kafka import OFFSET_BEGINNING, OFFSET_END, TIMESTAMP_CREATE_TIME
 from confluent_kafka.admin import AdminClient, NewTopic
 
+import login
+
 # A batch may have max.message.bytes = 1048588 bytes; 61 are its header, 11 are what one record without key and headers adds.
 LARGEST_VALUE = 1048588 - 61 - 11
 PATIENCE_S = 40
@@ -30,8 +32,12 @@ def quiet(error):
     """Keeps librdkafka from printing that the broker is away, because some scenarios stop it."""
 
 
-def main():
+def print_version():
     print("version confluent-kafka %s (librdkafka %s)" % (confluent_kafka.__version__, confluent_kafka.libversion()[0]))
+
+
+def main():
+    print_version()
     scenario("metadata", metadata)
     scenario("topics", topics)
     for name, acks in [("acks-0", "0"), ("acks-1", "1"), ("acks-all", "all")]:
@@ -384,6 +390,9 @@ def scenario(name, run):
 if sys.argv[1] == "member":
     BOOTSTRAP = sys.argv[2]
     member(sys.argv[3], sys.argv[4], int(sys.argv[5]))
+elif sys.argv[1] == "login":
+    print_version()
+    login.main(*sys.argv[2:])
 else:
     BOOTSTRAP, PREFIX, PARTITIONS_FILE = sys.argv[1:4]
     admin = AdminClient({"bootstrap.servers": BOOTSTRAP, "error_cb": quiet, "log_level": 0})

@@ -34,6 +34,11 @@ const (
 var bootstrap, prefix string
 
 func main() {
+	if os.Args[1] == "login" {
+		bootstrap = os.Args[2]
+		login(os.Args[3], os.Args[4])
+		return
+	}
 	if os.Args[1] == "member" {
 		bootstrap = os.Args[2]
 		count, _ := strconv.Atoi(os.Args[5])

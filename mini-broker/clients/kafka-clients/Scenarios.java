@@ -68,9 +68,13 @@ public final class Scenarios {
             member(arguments[2], arguments[3], Integer.parseInt(arguments[4]));
             return;
         }
+        System.out.println("version kafka-clients " + AppInfoParser.getVersion());
+        if (arguments[0].equals("login")) {
+            Login.run(arguments[1], arguments[2], arguments[3]);
+            return;
+        }
         bootstrap = arguments[0];
         prefix = arguments[1];
-        System.out.println("version kafka-clients " + AppInfoParser.getVersion());
         admin = Admin.create(settings(Map.of()));
         scenario("metadata", Scenarios::metadata);
         scenario("topics", Scenarios::topics);

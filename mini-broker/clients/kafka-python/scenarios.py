@@ -15,6 +15,8 @@ import kafka
 from kafka import KafkaAdminClient, KafkaConsumer, KafkaProducer, OffsetAndMetadata, TopicPartition
 from kafka.errors import MessageSizeTooLargeError, ProducerFencedError, TopicAlreadyExistsError
 
+import login
+
 # A batch may have max.message.bytes = 1048588 bytes; 61 are its header, 11 are what one record without key and headers adds.
 LARGEST_VALUE = 1048588 - 61 - 11
 PATIENCE_S = 40
@@ -25,8 +27,12 @@ class Skipped(Exception):
     pass
 
 
-def main():
+def print_version():
     print("version kafka-python " + kafka.__version__)
+
+
+def main():
+    print_version()
     scenario("metadata", metadata)
     scenario("topics", topics)
     for name, acks in [("acks-0", 0), ("acks-1", 1), ("acks-all", "all")]:
@@ -318,6 +324,9 @@ logging.disable()  # while the broker is away, the library would report each fai
 if sys.argv[1] == "member":
     BOOTSTRAP = sys.argv[2]
     member(sys.argv[3], sys.argv[4], int(sys.argv[5]))
+elif sys.argv[1] == "login":
+    print_version()
+    login.main(*sys.argv[2:])
 else:
     BOOTSTRAP, PREFIX, PARTITIONS_FILE = sys.argv[1:4]
     admin = KafkaAdminClient(bootstrap_servers=BOOTSTRAP)

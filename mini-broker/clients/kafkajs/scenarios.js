@@ -29,6 +29,9 @@ class Skipped extends Error {}
 
 async function main() {
   console.log(`version kafkajs ${require('kafkajs/package.json').version}`);
+  if (process.argv[2] === 'login') {
+    return require('./login')(...process.argv.slice(3));
+  }
   await admin.connect();
   await scenario('metadata', metadata);
   await scenario('topics', topics);

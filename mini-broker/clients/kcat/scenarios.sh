@@ -12,6 +12,8 @@ if [ "$1" = member ]; then
     exec kcat -b "$2" -G "$3" -c "$5" -q -u -f '%p %o\n' -X auto.offset.reset=earliest -X session.timeout.ms=3000 \
         -X heartbeat.interval.ms=300 "$4"
 fi
+echo "version $(kcat -V | sed -n 's/^Version \([^ ]*\) .*librdkafka \([^ ]*\) .*/kcat \1 (librdkafka \2)/p')"
+if [ "$1" = login ]; then exec bash "$(dirname "$0")/login.sh" "${@:2}"; fi
 at=$1 prefix=$2
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -50,8 +52,6 @@ wakes() {
     if [ "$waited_ms" -gt 3000 ]; then echo "FAILED $1: woken $waited_ms ms after the record was acknowledged"
     else same "$1" 'wake up' "$(cat "$work/woken")"; fi
 }
-
-echo "version $(kcat -V | sed -n 's/^Version \([^ ]*\) .*librdkafka \([^ ]*\) .*/kcat \1 (librdkafka \2)/p')"
 
 echo 'a record creates the topic' | run -P -t "$prefix-metadata"
 same metadata "broker 1 at $at (controller) topic \"$prefix-metadata\" with 1 partitions:" \

@@ -17,12 +17,15 @@ import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
  *   -Dlab.root=FOLDER             the repository
  *   -Dagainst=HOST:PORT           uses this running broker instead of ours
  *   -Dapache.kafka.libs=FOLDER    uses Apache Kafka
+ *   -Dsecurity=true               plays only the scenarios of security
+ *   -Dcommand.config=FILE         the settings of a super user of the running broker, for these scenarios
  *   -Dwrite=true                  writes the table to mini-broker/CLIENTS.md
  * </pre>
  */
 final class AllClients {
     private static final int KEYS = 100;
     private static final int PARTITIONS = 5;
+    private static final boolean ONLY_SECURITY = Boolean.getBoolean("security");
 
     private AllClients() {}
 
@@ -39,7 +42,7 @@ final class AllClients {
     private static boolean run(List<ClientProgram> clients) throws IOException, InterruptedException {
         var repository = Path.of(System.getProperty("lab.root"));
         var reports = play(clients, new ClientWorkspace(repository));
-        var table = new ResultTable(reports);
+        var table = ONLY_SECURITY ? new ResultTable(reports, Scenario.OF_SECURITY) : new ResultTable(reports);
         System.out.printf("%n%s%n", table.markdown().stripTrailing());
         if (Boolean.getBoolean("write")) {
             table.write(repository.resolve(ResultTable.PAGE));
@@ -52,9 +55,9 @@ final class AllClients {
         Files.createDirectories(workshop.folder());
         var partitions = writePartitions(workshop.folder().resolve("partitions.txt"));
         var reports = new ArrayList<ClientReport>();
-        try (var compacted = new CompactedTopic()) {
+        try (var compacted = new CompactedTopic(); var secured = SecuredTarget.open(workshop.folder().resolve("keys"))) {
             for (var client : clients) {
-                var report = play(client, workshop, partitions, compacted);
+                var report = play(client, workshop, partitions, compacted, secured);
                 System.out.printf("  %-16s %s%n", client.name(), result(report));
                 reports.add(report);
             }
@@ -63,22 +66,26 @@ final class AllClients {
     }
 
     /** Each client gets a new broker, because a restart takes longer the more partitions there are. */
-    private static ClientReport play(ClientProgram client, ClientWorkspace workshop, Path partitions, CompactedTopic compacted)
-            throws IOException, InterruptedException {
+    private static ClientReport play(ClientProgram client, ClientWorkspace workshop, Path partitions, CompactedTopic compacted,
+            SecuredTarget secured) throws IOException, InterruptedException {
         try {
             workshop.prepare(client);
         } catch (ClientWorkspace.NotHere e) {
             return ClientReport.notRun(client, e.getMessage());
         }
         var prefix = client.name() + "-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
-        try (var broker = TargetBroker.open()) {
-            var run = new ClientRun(client, broker, workshop.folder(client), prefix, (scenario, outcome) -> {
-                if (outcome.kind() == Outcome.Kind.FAILED) {
-                    System.out.printf("  %-16s %s FAILED: %s%n", client.name(), scenario.title(), outcome.remark());
-                }
-            });
-            return run.play(partitions, compacted);
+        var run = new ClientRun(client, workshop.folder(client), prefix, (scenario, outcome) -> {
+            if (outcome.kind() == Outcome.Kind.FAILED) {
+                System.out.printf("  %-16s %s FAILED: %s%n", client.name(), scenario.title(), outcome.remark());
+            }
+        });
+        if (!ONLY_SECURITY) {
+            try (var broker = TargetBroker.open()) {
+                run.play(broker, partitions, compacted);
+            }
         }
+        run.playSecurity(secured);
+        return run.report();
     }
 
     /** A key and the partition that Java's producer puts it in, on each line. */

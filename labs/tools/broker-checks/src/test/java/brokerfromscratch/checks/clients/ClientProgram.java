@@ -20,7 +20,8 @@ record ClientProgram(String name, List<List<String>> fetch, List<List<String>> b
     private static final String BROKER_JAR = "../../../mini-broker/target/mini-broker.jar";          // has kafka-clients in it
 
     static final List<ClientProgram> ALL = List.of(
-        new ClientProgram("kafka-clients", List.of(), List.of(List.of(jdk("javac"), "-cp", BROKER_JAR, "Scenarios.java")),
+        new ClientProgram("kafka-clients", List.of(),
+            List.of(List.of(jdk("javac"), "-cp", BROKER_JAR, "Scenarios.java", "Login.java")),
             folder -> List.of(jdk("java"), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=off", "-cp", "." + File.pathSeparator + BROKER_JAR, "Scenarios")),
         new ClientProgram("kcat", List.of(List.of("kcat", "-V")), List.of(), folder -> List.of("bash", "scenarios.sh")),

@@ -18,11 +18,11 @@ final class ClientRun {
     private static final int TIMEOUT_S = 240;
 
     private final ClientProgram client;
-    private final TargetBroker broker;
     private final Path folder;
     private final String prefix;
     private final BiConsumer<Scenario, Outcome> listener;
     private final Map<Scenario, Outcome> outcomes = new EnumMap<>(Scenario.class);
+    private TargetBroker broker;                                   // null before play
     private String version = "";
 
     /**
@@ -30,29 +30,40 @@ final class ClientRun {
      * @param prefix   the first part of the names of all topics of this run; no topic has it yet
      * @param listener receives each outcome immediately
      */
-    ClientRun(ClientProgram client, TargetBroker broker, Path folder, String prefix, BiConsumer<Scenario, Outcome> listener) {
+    ClientRun(ClientProgram client, Path folder, String prefix, BiConsumer<Scenario, Outcome> listener) {
         this.client = client;
-        this.broker = broker;
         this.folder = folder;
         this.prefix = prefix;
         this.listener = listener;
     }
 
     /**
-     * Plays all scenarios. One that the program does not mention has failed.
+     * Plays all scenarios except those of security. One that the program does not mention has failed.
      *
      * @param partitions the file of keys and partitions
      * @param compacted  is the same for all clients
      */
-    ClientReport play(Path partitions, CompactedTopic compacted) throws IOException, InterruptedException {
+    void play(TargetBroker target, Path partitions, CompactedTopic compacted) throws IOException, InterruptedException {
+        broker = target;
         playProgram(program(List.of(broker.bootstrapServers(), prefix, partitions.toString()))
             .redirectError(folder.resolve("errors.log").toFile()).start());
         playGroups(compacted);
         for (var scenario : Scenario.values()) {
-            if (!outcomes.containsKey(scenario)) {
+            if (!outcomes.containsKey(scenario) && !Scenario.OF_SECURITY.contains(scenario)) {
                 put(scenario, Outcome.failed("the program reported no result; see " + folder.resolve("errors.log")));
             }
         }
+    }
+
+    void playSecurity(SecuredTarget target) throws IOException, InterruptedException {
+        var scenarios = new SecurityScenarios(this::program, folder, target);
+        for (var scenario : Scenario.OF_SECURITY) {
+            put(scenario, scenarios.play(scenario));
+        }
+        version = scenarios.version().orElse(version);
+    }
+
+    ClientReport report() {
         return new ClientReport(client, version.isEmpty() ? client.name() : version, outcomes);
     }
 

@@ -84,6 +84,18 @@ class ClientsTableCheck {
     }
 
     @Test
+    @DisplayName("counts a refusal only if the error names its cause, and nothing was stored")
+    void refusals() {
+        var refused = "error Topic authorization failed";
+        assertThat(SecurityScenarios.judge(Scenario.NO_ACL, refused, 0).kind()).isEqualTo(Outcome.Kind.OK);
+        assertThat(List.of(SecurityScenarios.judge(Scenario.NO_ACL, refused, 1),
+            SecurityScenarios.judge(Scenario.NO_ACL, "error timeout", 0),
+            SecurityScenarios.judge(Scenario.WRONG_PASSWORD, refused, 0),
+            SecurityScenarios.judge(Scenario.TLS_PLAIN, "read something else", 1)))
+            .extracting(Outcome::kind).containsOnly(Outcome.Kind.FAILED);
+    }
+
+    @Test
     @DisplayName("believes the file, not the client, about a codec")
     void codecOnDisk() throws IOException {
         var log = Files.createDirectories(folder.resolve("topic-0")).resolve("00000000000000000000.log");

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +20,16 @@ final class ResultTable {
     static final String END = "<!-- clients: end -->";
 
     private final List<ClientReport> reports;
+    private final Collection<Scenario> scenarios;
     private final Map<String, Integer> remarks = new LinkedHashMap<>();       // the remark, its number
 
     ResultTable(List<ClientReport> reports) {
+        this(reports, List.of(Scenario.values()));
+    }
+
+    ResultTable(List<ClientReport> reports, Collection<Scenario> scenarios) {
         this.reports = reports;
+        this.scenarios = scenarios;
     }
 
     /** Without the two comments. */
@@ -30,7 +37,7 @@ final class ResultTable {
         var lines = new ArrayList<String>();
         lines.add(row("Scenario", reports.stream().map(ClientReport::heading).toList()));
         lines.add(row("---", reports.stream().map(report -> "---").toList()).replace(" ", ""));
-        for (var scenario : Scenario.values()) {
+        for (var scenario : scenarios) {
             lines.add(row(scenario.title(), reports.stream().map(report -> cell(report.outcomes().get(scenario))).toList()));
         }
         if (!remarks.isEmpty()) {

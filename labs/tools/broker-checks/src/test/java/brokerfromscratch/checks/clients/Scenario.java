@@ -1,8 +1,10 @@
 package brokerfromscratch.checks.clients;
 
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /** What is tried with each client. */
 enum Scenario {
@@ -41,7 +43,16 @@ enum Scenario {
     ABORT("a producer aborts one transaction and commits the next; only the second one is read"),
     FENCING("a second producer starts with the same transactional id; the first cannot commit, and its records are skipped"),
     READ_PROCESS_WRITE("three runs write results and offsets in a transaction, and the second aborts: each result is read once"),
-    COMPACTED("a `read_committed` member reads a compacted topic after transactions and two changes of its leader");
+    COMPACTED("a `read_committed` member reads a compacted topic after transactions and two changes of its leader"),
+    TLS_CERTIFICATE("with `SSL`, a client shows its certificate, and writes and reads a topic that an ACL allows it"),
+    TLS_PLAIN("with `SASL_SSL`, a client logs in with PLAIN, and writes and reads"),
+    SCRAM_SHA_256("the same with SCRAM-SHA-256, as a user that was added to the running broker"),
+    SCRAM_SHA_512("the same with SCRAM-SHA-512"),
+    WRONG_PASSWORD("the login fails, and the library's error says so"),
+    NO_ACL("a user writes to a topic for which it has no ACL: nothing is stored, and the library's error names the cause");
+
+    /** Those that need a broker with TLS, logins and ACLs. */
+    static final Set<Scenario> OF_SECURITY = EnumSet.range(TLS_CERTIFICATE, NO_ACL);
 
     /** For a person: a sentence in Markdown. */
     final String about;

@@ -1,10 +1,11 @@
 /**
  * Runs the same {@link brokerfromscratch.checks.clients.Scenario}s with several client libraries: {@code lab author clients}.
- * Each library has a small program in {@code mini-broker/clients}, which is called in two ways:
+ * Each library has a small program in {@code mini-broker/clients}, which is called in three ways:
  *
  * <pre>
- *   program BOOTSTRAP PREFIX PARTITIONS              plays all scenarios except those that need members
+ *   program BOOTSTRAP PREFIX PARTITIONS              plays all scenarios except those of groups and of security
  *   program member BOOTSTRAP GROUP TOPIC COUNT       is a member of a group, and leaves it after COUNT records
+ *   program login BOOTSTRAP TOPIC VALUE              writes and reads a record over TLS; see SecurityScenarios
  * </pre>
  *
  * <p>Every topic's name begins with PREFIX. PARTITIONS is a file with lines "key partition": where a Java producer sends the key

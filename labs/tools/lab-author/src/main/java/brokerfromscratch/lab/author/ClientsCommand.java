@@ -28,6 +28,13 @@ public final class ClientsCommand implements AuthorTool {
         description = "Run the scenarios on Apache Kafka, to test the scenarios themselves. DIR contains its jars.")
     private Path apache;
 
+    @Option(names = "--security", description = "Run only the scenarios of TLS, logins and ACLs.")
+    private boolean security;
+
+    @Option(names = "--command-config", paramLabel = "FILE", description = "With --against: run only these scenarios, and "
+        + "prepare them as the super user in this file, such as target/secure/admin.properties.")
+    private Path commandConfig;
+
     @Option(names = "--write", description = "Write the table to mini-broker/CLIENTS.md.")
     private boolean write;
 
@@ -36,13 +43,23 @@ public final class ClientsCommand implements AuthorTool {
         if (against != null && apache != null) {
             throw new WrongUse("--against and --apache cannot be used together");
         }
+        if (commandConfig != null && against == null) {
+            throw new WrongUse("--command-config is for a running broker, so add --against HOST:PORT");
+        }
+        if (security && (write || against != null && commandConfig == null)) {
+            throw new WrongUse(write ? "--write needs all scenarios, so omit --security"
+                : "--security with --against needs the settings of a super user, so add --command-config FILE");
+        }
         if (write && !(names.isEmpty() && against == null && apache == null)) {
             throw new WrongUse("--write needs all clients and our own broker, so omit NAME, --against and --apache");
         }
         var repository = Repository.ofThisCommand();
         var program = LabProgram.compile(repository, "clients", repository.root().resolve("labs/tools/broker-checks")
             .resolve("src/test/java/" + PACKAGE.replace('.', '/'))).with("-Dlab.root=" + repository.root())
-            .with("-Dwrite=" + write);
+            .with("-Dwrite=" + write).with("-Dsecurity=" + (security || commandConfig != null));
+        if (commandConfig != null) {
+            program.with("-Dcommand.config=" + commandConfig.toAbsolutePath());
+        }
         if (against != null) {
             program.with("-Dagainst=" + against);
         }
