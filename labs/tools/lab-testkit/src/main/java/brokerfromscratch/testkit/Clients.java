@@ -1,5 +1,6 @@
 package brokerfromscratch.testkit;
 
+import brokerfromscratch.testkit.check.FailureText;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -116,6 +117,9 @@ public final class Clients implements AutoCloseable {
         var records = new ArrayList<ConsumerRecord<K, V>>();
         while (records.size() < count && System.nanoTime() < deadline) {
             consumer.poll(POLL).forEach(records::add);
+        }
+        if (records.size() < count) {
+            FailureText.noteTimeout();
         }
         return records;
     }

@@ -23,7 +23,7 @@ import java.util.Set;
  * @param step     from {@code @Step}; 0 if it has none
  */
 record CheckSource(String name, int step, boolean isMoment, List<Method> methods) {
-    private static final Set<String> TESTS = Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory");
+    private static final Set<String> TESTS = Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "RandomCheck");
 
     /**
      * One check.
@@ -31,8 +31,9 @@ record CheckSource(String name, int step, boolean isMoment, List<Method> methods
      * @param title    from {@code @DisplayName}; null for none
      * @param must     from {@code @Must}; null for none
      * @param isReview true if it is {@code @Review}
+     * @param isRandom true if it is a {@code @RandomCheck}, which has its title already, and tests all requirements of its step
      */
-    record Method(String name, String title, String must, boolean isReview) {}
+    record Method(String name, String title, String must, boolean isReview, boolean isRandom) {}
 
     CheckSource {
         methods = List.copyOf(methods);
@@ -76,7 +77,8 @@ record CheckSource(String name, int step, boolean isMoment, List<Method> methods
             } else if (member instanceof MethodTree method && isCheck(method)) {
                 methods.add(new Method(method.getName().toString(), annotation(method.getModifiers(), "DisplayName").orElse(null),
                         annotation(method.getModifiers(), "Must").orElse(null),
-                        annotation(method.getModifiers(), "Review").isPresent()));
+                        annotation(method.getModifiers(), "Review").isPresent(),
+                        annotation(method.getModifiers(), "RandomCheck").isPresent()));
             }
         }
     }

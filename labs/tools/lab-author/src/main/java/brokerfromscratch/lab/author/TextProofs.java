@@ -190,6 +190,7 @@ record TextProofs(LabFile lab, LabPage page, List<CheckSource> checks) {
     }
 
     private static List<String> methods(Stream<CheckSource> checks, ForEachMethod rule) {
-        return checks.flatMap(check -> check.methods().stream().flatMap(method -> rule.against(check, method))).toList();
+        return checks.flatMap(check -> check.methods().stream().filter(method -> !method.isRandom())
+                .flatMap(method -> rule.against(check, method))).toList();
     }
 }

@@ -2,6 +2,7 @@ package brokerfromscratch.lab.check;
 
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.check.Problem.Kind;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import com.sun.source.util.JavacTask;
 import java.io.IOException;
@@ -140,7 +141,8 @@ final class Compilation {
 
     /** Java 17 on any JDK. */
     private static List<String> options() {
-        var options = new ArrayList<>(List.of("-proc:none", "-implicit:none", "-g", "-nowarn", "-encoding", "UTF-8"));
+        var options = new ArrayList<>(List.of("-proc:none", "-implicit:none", "-g", "-parameters", "-nowarn", "-encoding",
+            "UTF-8"));
         if (!IS_17) {
             options.addAll(List.of("--release", "17"));
         }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -50,7 +51,12 @@ public final class JShellCommand implements Callable<Integer> {
             throw new LabException("lab " + lab.folder() + " is planned, but has no layer yet");
         }
         var work = repository.root().resolve("target/lab/jshell" + (lab == null ? "" : "-" + lab.lab()));
-        var options = options(classPath(repository, lab), startup(repository, lab, work));
+        var classPath = new ArrayList<>(classPath(repository, lab));
+        if (lab != null) {                          // a check that fails prints lines that use the classes beside it
+            Stream.of(lab.home().resolve("target/lab/checks"), lab.home().resolve("target/test-classes"))
+                .filter(Files::isDirectory).findFirst().ifPresent(classPath::add);
+        }
+        var options = options(classPath, startup(repository, lab, work));
         options.add("-R-Dlab.root=" + repository.root());
         if (script != null) {
             requireScript();

@@ -5,6 +5,9 @@ import org.opentest4j.AssertionFailedError;
 
 /** A failed check, with everything that helps to correct the code. In an IDE its message is the same as in {@code lab check}. */
 public final class CheckFailure extends AssertionFailedError {
+    /** Begins a suspicion that the failure was seen to fit. {@code lab check} never leaves such a one out. */
+    public static final String FITS = "A likely cause: ";
+
     private static final long serialVersionUID = 1;
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\n]]");
     private static final String INDENT = "\n            ";

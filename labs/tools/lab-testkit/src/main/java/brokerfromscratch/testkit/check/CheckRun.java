@@ -66,8 +66,7 @@ public final class CheckRun {
     }
 
     private static String title(Method method) {
-        var name = method.getAnnotation(DisplayName.class);
-        return name == null ? method.getName() : name.value();
+        return AnnotationSupport.findAnnotation(method, DisplayName.class).map(DisplayName::value).orElse(method.getName());
     }
 
     /**

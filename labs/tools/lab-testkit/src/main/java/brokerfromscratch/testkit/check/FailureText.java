@@ -3,12 +3,16 @@ package brokerfromscratch.testkit.check;
 import java.util.ConcurrentModificationException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
-/** Describes a failed check as a map of texts: kind, message, expected, got, suspicion. */
+/** Describes a failed check as a map of texts: kind, message, expected, got, suspicion, timeout. */
 public final class FailureText {
     private static final String TODO = "minibroker.runtime.TodoError";
+
+    private static volatile boolean hasWaitedInVain;         // each run of `lab check` loads this class anew
 
     private FailureText() {}
 
@@ -39,7 +43,20 @@ public final class FailureText {
             text.put("message", failure instanceof AssertionError && failure.getMessage() != null ? failure.getMessage().strip()
                 : asError(failure));
         }
+        text.put("timeout", String.valueOf(isTimeout(failure)));
         return text;
+    }
+
+    /** Notes that a wait has ended without its result, and that the check continues with less than it has waited for. */
+    public static void noteTimeout() {
+        hasWaitedInVain = true;
+    }
+
+    /** True if something did not happen in time, which a busy computer can cause. A wrong result has other causes. */
+    private static boolean isTimeout(Throwable failure) {
+        var causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(20).toList();
+        return hasWaitedInVain || causes.stream().noneMatch(AssertionError.class::isInstance)
+            && causes.stream().anyMatch(cause -> cause.getClass().getSimpleName().contains("Timeout"));
     }
 
     private static void putValues(Map<String, String> text, AssertionFailedError failure) {

@@ -27,6 +27,7 @@ import org.apache.kafka.streams.TopologyDescription;
 import org.apache.kafka.streams.TopologyTestDriver;
 import org.apache.kafka.streams.errors.StreamsException;
 import org.apache.kafka.streams.errors.TopologyException;
+import org.apache.kafka.streams.processor.internals.InternalTopologyBuilder;
 import org.apache.kafka.streams.state.internals.TimeOrderedKeyValueBuffer;
 import wordcount.WordCountApplication;
 
@@ -147,6 +148,20 @@ public final class StreamDriver implements AutoCloseable {
     /** Returns the names of the topics that have got records from the program. */
     public Set<String> topics() {
         return new TreeSet<>(driver.producedTopicNames());
+    }
+
+    /** Fails unless each store of a program has a changelog. Kafka's description of a topology does not tell that. */
+    public static void expectChangelogs(Topology program) {
+        try {
+            var field = Topology.class.getDeclaredField("internalTopologyBuilder");
+            field.setAccessible(true);
+            var without = ((InternalTopologyBuilder) field.get(program)).stateStores().entrySet().stream()
+                .filter(store -> !store.getValue().loggingEnabled()).map(Map.Entry::getKey).sorted().toList();
+            expect("the stores without a changelog", without).toBe(List.of(), CheckFailure.FITS + "withLoggingDisabled(). "
+                + "The next instance restores a store from its changelog, and without one, it begins empty.");
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("broken invariant: a topology of this version of Kafka has a builder", e);
+        }
     }
 
     /** Returns the names of the state stores. */

@@ -1,0 +1,40 @@
+package brokerfromscratch.testkit.random;
+
+import java.lang.reflect.Parameter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * One line of a case.
+ *
+ * @param object    0 or 1
+ * @param operation its index; 0 is the constructor
+ * @param codes     of the arguments, see {@link Domain}
+ * @param times     how often it is made; usually 1
+ */
+record Call(int object, int operation, List<Long> codes, int times) {
+    Call with(int index, long code) {
+        var changed = new ArrayList<>(codes);
+        changed.set(index, code);
+        return new Call(object, operation, changed, times);
+    }
+
+    Call repeated(long newTimes) {
+        return new Call(object, operation, codes, (int) newTimes);
+    }
+
+    /** Returns the line for JShell. A comment names the arguments, if the class was compiled with their names. */
+    String source(List<Operation> operations, String variable) {
+        var code = operations.get(operation).code();
+        var arguments = IntStream.range(0, codes.size())
+            .mapToObj(i -> operations.get(operation).domains().get(i).literal(codes.get(i)))
+            .collect(Collectors.joining(", ", "(", ");"));
+        var line = operation == 0 ? "var " + variable + " = new " + code.getDeclaringClass().getSimpleName() + arguments
+            : (times > 1 ? "for (int i = 0; i < " + times + "; i++) " : "") + variable + "." + code.getName() + arguments;
+        var names = Arrays.stream(code.getParameters()).filter(Parameter::isNamePresent).map(Parameter::getName).toList();
+        return names.isEmpty() ? line : "%-44s // %s".formatted(line, String.join(", ", names));
+    }
+}

@@ -1,0 +1,74 @@
+package brokerfromscratch.testkit.random;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.util.Collections;
+import java.util.regex.Pattern;
+
+/**
+ * Loads the classes of this project once more, with or without the learner's. A class of the learner comes before the finished
+ * one on the class path, so the last class file with each name is the finished one. This loader shares the JDK, third-party
+ * libraries, and the classes with which checks report.
+ */
+final class SecondCopy extends ClassLoader {
+    private static final Pattern LOADED_AGAIN = Pattern.compile(
+        "(minibroker|ministreams|workbook)\\..*|brokerfromscratch\\.(?!testkit\\.(check|random)\\.).*");
+    private static final SecondCopy FINISHED = new SecondCopy(true);
+
+    private final boolean isFinished;
+
+    private SecondCopy(boolean isFinished) {
+        super("second copy", SecondCopy.class.getClassLoader());
+        this.isFinished = isFinished;
+    }
+
+    /** Returns the class with the same name that uses only finished code. */
+    static Class<?> finished(Class<?> type) {
+        return FINISHED.copyOf(type);
+    }
+
+    /** Returns the class with the same name that uses the learner's code, as in a new JVM: its static fields are unused. */
+    static Class<?> fresh(Class<?> type) {
+        return new SecondCopy(false).copyOf(type);
+    }
+
+    private Class<?> copyOf(Class<?> type) {
+        try {
+            return loadClass(type.getName());
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("broken invariant: " + type + " was loaded before", e);
+        }
+    }
+
+    @Override
+    protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        var loaded = findLoadedClass(name);
+        return loaded != null ? loaded : LOADED_AGAIN.matcher(name).matches() ? findClass(name) : super.loadClass(name, resolve);
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+        try {
+            var path = name.replace('.', '/') + ".class";
+            var files = Collections.list(getParent().getResources(path));
+            if (files.isEmpty()) {
+                throw new ClassNotFoundException(name);
+            }
+            // The parent closes the jars that it has opened for a stream; a URL would keep them open, which Windows notices.
+            try (var in = isFinished && files.size() > 1 ? uncached(files.get(files.size() - 1))
+                    : getParent().getResourceAsStream(path)) {
+                var bytes = in.readAllBytes();
+                return defineClass(name, bytes, 0, bytes.length);
+            }
+        } catch (IOException e) {
+            throw new ClassNotFoundException(name, e);
+        }
+    }
+
+    private static InputStream uncached(URL file) throws IOException {
+        var connection = file.openConnection();
+        connection.setUseCaches(false);
+        return connection.getInputStream();
+    }
+}

@@ -1,0 +1,12 @@
+/**
+ * Tries a learner's class with inputs that nobody chose. A step describes its calls as a small public class, and
+ * {@link brokerfromscratch.testkit.random.RandomCalls} does the rest:
+ *
+ * <pre>
+ *   Cases          lists of calls from fixed seeds, with awkward values, on one or two objects
+ *   Playback       runs a list on the learner's classes, and on the finished ones (SecondCopy)
+ *   Reduction      makes a list with a difference as short, and its numbers as small, as possible
+ *   Call           prints itself as a line for JShell
+ * </pre>
+ */
+package brokerfromscratch.testkit.random;
