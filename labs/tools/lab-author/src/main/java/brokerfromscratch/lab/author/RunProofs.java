@@ -124,6 +124,9 @@ final class RunProofs {
         if (check.status() != Status.FAILED) {
             return List.of("it does not fail, it is " + check.status());
         }
+        if (mistake.got() != null && !check.hasFound(mistake.got())) {
+            return List.of("it finds: " + check.got(), "and not:  " + mistake.got());
+        }
         return inOneLine(messageOf(check)).contains(inOneLine(mistake.message())) ? List.of()
                 : List.of("it says: " + inOneLine(messageOf(check)), "and not:  " + inOneLine(mistake.message()));
     }

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -28,6 +29,7 @@ final class CheckInProgress {
     private static final String TODO = "minibroker.runtime.TodoError: ";
 
     private final Consumer<RunnerMessage> send;
+    private final List<CheckResult> results = new CopyOnWriteArrayList<>();         // of the class that runs
     private final Runnable end;
     private final CapturedOutput output = CapturedOutput.ofThisProcess();
     private final Thread mainThread = Thread.currentThread();
@@ -39,7 +41,7 @@ final class CheckInProgress {
     private long limitMs;
     private List<String> likelyCauses = List.of();
     private boolean blamesBusyComputer;
-    private boolean red;
+    private volatile boolean isSilent;
     private CheckResult last;
 
     /** A check that is running. */
@@ -82,9 +84,14 @@ final class CheckInProgress {
         blamesBusyComputer = isPossible;
     }
 
-    /** Runs the wanted checks of a class. Returns true if one of them did not pass. */
-    boolean run(CheckClass checks, ClassLoader loader) {
-        red = false;
+    /**
+     * Runs the wanted checks of a class, and returns their results.
+     *
+     * @param silently the results are not sent
+     */
+    List<CheckResult> run(CheckClass checks, ClassLoader loader, boolean silently) {
+        results.clear();
+        isSilent = silently;
         mainThread.setContextClassLoader(loader);
         var before = LiveThreads.now();
         try {
@@ -99,7 +106,7 @@ final class CheckInProgress {
         if (checks.sharesCluster()) {
             before.leftBehind(learner, loader).ifPresent(this::leaked);
         }
-        return red;
+        return List.copyOf(results);
     }
 
     private void begin(CheckResult check) {
@@ -107,7 +114,7 @@ final class CheckInProgress {
         Thread.interrupted();
         interruptedAt = 0;
         turn.set(Running.of(check));
-        send.accept(new RunnerMessage.Started(check.name()));
+        announce(new RunnerMessage.Started(check.name()));
     }
 
     private void finish(CheckClass checks, String method, Throwable failure) {
@@ -125,7 +132,8 @@ final class CheckInProgress {
         var leak = failure == null && !checks.sharesCluster()
             ? own.threadsBefore.leftBehind(learner, mainThread.getContextClassLoader()) : Optional.<Thread>empty();
         var result = failure == null ? own.check.ended(Status.PASSED, "") : failed(own.check, failure);
-        var isLate = blamesBusyComputer && result.status() == Status.FAILED && result.isMoment() && own.time.isSlowedDown();
+        var isLate = blamesBusyComputer && result.status() == Status.FAILED && result.isMoment()
+            && "true".equals(calls.text(failure).get("timeout")) && own.time.isSlowedDown();
         tell(own, isLate ? result.suspecting(BUSY) : result);
         leak.ifPresent(this::leaked);
     }
@@ -147,7 +155,7 @@ final class CheckInProgress {
 
     /** Puts what the learner's code contains before what the check suspects. */
     private String likely(String suspicion) {
-        return Stream.concat(likelyCauses.stream().map(cause -> "A likely cause: " + cause), Stream.of(suspicion))
+        return Stream.concat(likelyCauses.stream().map(cause -> Explanations.FITS + cause), Stream.of(suspicion))
             .collect(Collectors.joining("\n")).strip();
     }
 
@@ -263,7 +271,7 @@ final class CheckInProgress {
         var place = learner.placeOf(thread);
         var message = "a thread was not stopped: \"%s\" still %s".formatted(thread.getName(),
             place.map(line -> "runs, in " + line).orElse("waits, as the threads of an executor do"));
-        send.accept(new RunnerMessage.Ended(last.ended(Status.FAILED, message).in(place.stream().toList())
+        announce(new RunnerMessage.Ended(last.ended(Status.FAILED, message).in(place.stream().toList())
             .suspecting("Code that starts a thread must stop it. A layer above the event loop needs no threads.")));
         giveUp();
     }
@@ -275,7 +283,13 @@ final class CheckInProgress {
 
     private void tell(Running running, CheckResult result) {
         last = result.printing(output.lines(), output.unshown()).lasting(running.seconds());
-        red |= !last.passed();
-        send.accept(new RunnerMessage.Ended(last));
+        results.add(last);
+        announce(new RunnerMessage.Ended(last));
+    }
+
+    private void announce(RunnerMessage message) {
+        if (!isSilent) {
+            send.accept(message);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.check;
 
+import brokerfromscratch.lab.course.LabFile;
 import java.io.Serializable;
 import java.util.List;
 
@@ -50,6 +51,14 @@ public record CheckResult(String className, String method, String title, String 
         return withFinding(status, message, expected, got, suspicion, where);
     }
 
+    /** Returns this failure with another step as its cause, and without the requirement and the explanation of its own. */
+    CheckResult causedBy(LabFile.Step other) {
+        var cause = ("%syour code of step %d, in %s. This check passes when the finished code takes its place, so the code of "
+            + "step %d is probably right.").formatted(Explanations.FITS, other.number(), other.file(), step);
+        return new CheckResult(className, method, title, "", isReview, step, isMoment, status, message, expected, got, cause,
+            where, output, unshown, seconds);
+    }
+
     CheckResult printing(List<String> output, long unshown) {
         return withRun(List.copyOf(output), unshown, seconds);
     }
@@ -89,7 +98,19 @@ public record CheckResult(String className, String method, String title, String 
         return status == Status.PASSED;
     }
 
-    /** True if it has failed while the computer was busy, which may be the reason. */
+    /** True for the last check of a step, which makes random calls. */
+    boolean isRandom() {
+        return method.equals("randomCalls");
+    }
+
+    /** True if the actual value is this text, in one line. Three dots at its end stand for any rest. */
+    public boolean hasFound(String beginning) {
+        var found = got == null ? null : got.strip().replaceAll("\\s+", " ");
+        return found != null && (beginning.endsWith("...") ? found.startsWith(beginning.substring(0, beginning.length() - 3))
+            : found.equals(beginning));
+    }
+
+    /** True if it has timed out while the computer was busy, which may be the reason. */
     public boolean isDoubtful() {
         return suspicion.equals(CheckInProgress.BUSY);
     }

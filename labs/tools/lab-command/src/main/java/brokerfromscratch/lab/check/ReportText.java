@@ -154,7 +154,8 @@ public final class ReportText {
     }
 
     private void failure(CheckResult check) {
-        check.message().lines().limit(PRINTED_LINES).forEach(line -> lines.add("  " + clipped(line)));
+        check.message().lines().limit(check.isRandom() ? Long.MAX_VALUE : PRINTED_LINES)
+            .forEach(line -> lines.add("  " + clipped(line)));
         if (check.expected() != null) {
             labelled("expected   ", check.expected());
             labelled("got        ", check.got());

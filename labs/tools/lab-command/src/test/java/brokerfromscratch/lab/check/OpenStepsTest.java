@@ -218,4 +218,24 @@ class OpenStepsTest {
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
     }
+
+    @Test
+    @DisplayName("and a wrong step do not make a later, correct one red")
+    void earlierIsRed() throws IOException {
+        learner("Tally", "throw todo(\"Lab 98, step 2: count it\");", "return 7;");
+        learner("Report", "throw todo(\"Lab 98, step 3: join them\");", "return tally.all.size() + \": \" + tally.all.get(0);");
+
+        assertThat(List.of(2, 3)).extracting(engine.check(job())::isGreen).containsExactly(false, true);
+    }
+
+    @Test
+    @DisplayName("and a step that is wrong, but green, is named by the checks that it makes fail")
+    void earlierIsGreen() throws IOException {
+        learner("Tally", "throw todo(\"Lab 98, step 2: count it\");", "return counter.up();");
+        learner("Report", "throw todo(\"Lab 98, step 3: join them\");", "return tally.all.size() + \": \" + tally.all.get(0);");
+
+        var check = engine.check(job()).check("ShowCheck.works").orElseThrow();
+        assertThat(check.status()).isEqualTo(Status.FAILED);
+        assertThat(check.suspicion()).startsWith("A likely cause: your code of step 2, in Tally.java.");
+    }
 }
