@@ -5,5 +5,7 @@ replace: "return frame.isWhole() ? content(header, crcOf(buffer, position, heade
 with: "return content(header, crcOf(buffer, position, header.sizeInBytes()));"
 caughtBy: BatchCheck.torn
 message: "before you knew that it is there"
+got: "java.lang.IllegalArgumentException..."
 breaks: "No length is trusted. A length is used only if so many bytes are there."
-evidence: null
+evidence: |
+  A batch whose end is missing is torn. But the code throws an exception, because it has used the length in the header to read bytes that are not there.

@@ -5,5 +5,7 @@ replace: "return length == -1 ? null"
 with: "return length <= 0 ? null"
 caughtBy: RecordCheck.nulls
 message: "The length -1 means null, and 0 means empty"
+got: "null"
 breaks: "Same bytes. A value has the same bytes as in Kafka, and is read as it was written. Null is not empty."
-evidence: null
+evidence: |
+  The producer has written an empty value for c-2, and the code reads null. These are different things: the length 0 means empty, and -1 means null.

@@ -5,5 +5,7 @@ replace: "var bits = (number << 1) ^ (number >> 63);               // zig-zag"
 with: "var bits = number;"
 caughtBy: VarintCheck.writes
 message: "Zig-zag comes first"
+got: "ff ff ff ff ff ff ff ff ff 01"
 breaks: "Same bytes. A value has the same bytes as in Kafka, and is read as it was written. Null is not empty."
-evidence: null
+evidence: |
+  Kafka writes 1, -1 and 300 as 02, 01 and d8 04. Here, -1 takes ten bytes, because the numbers are written without zig-zag.
