@@ -11,5 +11,6 @@ with: |-
           all.forEach(Runnable::run);
 caughtBy: MailboxCheck.failure
 message: "Somebody has submitted them, so they must run"
+got: "[]"
 breaks: "In order. Events run in the order in which they were submitted, and timers in the order of their deadlines. None is lost."
 evidence: null

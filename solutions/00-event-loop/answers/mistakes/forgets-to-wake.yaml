@@ -8,7 +8,7 @@ with: |
   events.add(event);
 caughtBy: MailboxCheck.wakes
 message: "does not look into the mailbox before it wakes up"
+got: "0"
 breaks: "Awake when needed. The loop waits only if there is nothing to do, and each new event wakes it."
 evidence: |
-  Everything is done, but late: 40 readings take seconds, where other brokers need a tenth of a second, and the process hardly uses the CPU. An answer
-  waits until something else happens on the network.
+  The event from another thread is ready at 200 ms, but runs at 600 ms, when a timer ends the wait. Nothing has woken the loop.

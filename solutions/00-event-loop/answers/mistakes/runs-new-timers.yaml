@@ -5,5 +5,6 @@ replace: " && timers.first().number() < end) {"
 with: ") {"
 caughtBy: TimersCheck.nextTurn
 message: "This turn never ends"
+got: "more than 500; the last one is again"
 breaks: "Each turn ends. What is added in a turn runs in the next turn."
 evidence: null

@@ -9,5 +9,6 @@ with: |
           events.add(event);
 caughtBy: MailboxCheck.wakes
 message: "finds no event, and waits again"
+got: "true"
 breaks: "Awake when needed. The loop waits only if there is nothing to do, and each new event wakes it."
 evidence: null

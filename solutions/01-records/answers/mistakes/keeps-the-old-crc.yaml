@@ -10,7 +10,7 @@ with: |-
           buffer.putLong(position + BatchFormat.MAX_TIMESTAMP, timestampMs);
 caughtBy: StampCheck.crc
 message: "Compute it again after the last change"
+got: "61445535"
 breaks: "The CRC fits. If the broker changes a field that the CRC covers, it computes the CRC again."
 evidence: |
-  All alarms were acknowledged, and after the restart all of them are gone: the broker's log says that recovery has removed them. Their bytes are in the old file.
-  Alarms have the broker's time, readings have not, and the readings are fine: the CRC of an alarm is the one from before the time was set.
+  The attributes and maxTimestamp have changed, and the CRC covers both. But the CRC is the same as before, so a consumer would reject this batch.

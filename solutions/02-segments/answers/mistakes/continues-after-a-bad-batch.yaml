@@ -13,5 +13,6 @@ with: |
           }
 caughtBy: RecoverCheck.nothingAfterAGap
 message: "so stop there, even if the other three are sound"
+got: "5"
 breaks: "Nothing is missing in between. Recovery keeps the batches from the start to the first bad one."
 evidence: null

@@ -7,5 +7,6 @@ with: |-
           while (high - low > 1) {
 caughtBy: FindCheck.floor
 message: "If all keys are greater, the answer is -1"
+got: "0"
 breaks: "The index only says where to start. It may lack entries."
 evidence: null

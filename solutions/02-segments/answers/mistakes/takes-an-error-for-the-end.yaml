@@ -11,4 +11,5 @@ with: |-
           }
 caughtBy: ScanCheck.diskError
 message: "recovery deletes batches that are complete"
+got: "false"
 breaks: "Complete. The log contains complete batches."

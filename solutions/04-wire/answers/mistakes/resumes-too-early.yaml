@@ -9,5 +9,6 @@ with: |-
           connection.resume();
 caughtBy: ExchangeCheck.slowClient
 message: "would fill the broker's memory with responses"
+got: "1"
 breaks: "One at a time. As soon as a request is finished, and not earlier, the broker handles the next one of this connection."
 evidence: null

@@ -5,5 +5,6 @@ replace: "header.recordCount() < 1 || header.recordCount()"
 with: "header.recordCount()"
 caughtBy: RulesCheck.lastOffset
 message: "a batch has at least one record"
+got: "accepted"
 breaks: "Checked first. The broker checks the header and the keys of a batch before it stores it."
 evidence: null

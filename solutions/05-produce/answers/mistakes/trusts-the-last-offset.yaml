@@ -5,5 +5,6 @@ replace: "header.recordCount() < 1 || header.recordCount() != header.lastOffsetD
 with: "header.recordCount() < 1"
 caughtBy: RulesCheck.lastOffset
 message: "offsets would be missing, or be used twice"
+got: "accepted"
 breaks: "Checked first. The broker checks the header and the keys of a batch before it stores it."
 evidence: null

@@ -5,6 +5,7 @@ replace: "return !wasEmpty && waiting.size() == members.size() ? beginGeneration
 with: "return !wasEmpty && !waiting.isEmpty() ? beginGeneration() : Map.of();"
 caughtBy: GenerationCheck.again
 message: "a and b still read their old partitions"
+got: "{c=NONE}"
 breaks: "Together. A generation begins when all members have joined it, and not before."
 evidence: |
   When m3 or m4 joins, it receives partitions immediately, while the other members still read them. They notice only with their next

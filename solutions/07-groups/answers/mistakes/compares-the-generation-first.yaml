@@ -13,4 +13,5 @@ with: |
           return group.members().containsKey(memberId) ? Errors.NONE : Errors.UNKNOWN_MEMBER_ID;
 caughtBy: FencingCheck.unknown
 message: "z was removed, so its generation does not matter"
+got: "ILLEGAL_GENERATION"
 breaks: "Old requests change nothing. A request that names an old generation is rejected."

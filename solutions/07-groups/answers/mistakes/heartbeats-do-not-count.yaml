@@ -5,6 +5,7 @@ replace: "endsMs.put(memberId, nowMs + timeoutMs);"
 with: "endsMs.putIfAbsent(memberId, nowMs + timeoutMs);"
 caughtBy: SessionsCheck.silent
 message: "b has sent a heartbeat at 6,000 ms"
+got: "[a, b]"
 breaks: "Nobody is removed without a reason. A member that has not left is removed only if it was silent for its session timeout, or did not join again in time."
 evidence: |
   Nobody joins or leaves, and the generation still grows: every two seconds, a session ends although the member sends heartbeats.

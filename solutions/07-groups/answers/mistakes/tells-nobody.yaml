@@ -5,6 +5,7 @@ replace: "return error == Errors.NONE && group.state() == State.PREPARING_REBALA
 with: "return error;"
 caughtBy: FencingCheck.told
 message: "A broker cannot call a consumer"
+got: "NONE"
 breaks: "Everybody is told. After a member has joined or was removed, all others are told to join again."
 evidence: |
   m3 has joined and waits, while m1 and m2 read their old partitions. The group is in the state PreparingRebalance, and the heartbeats of

@@ -5,5 +5,6 @@ replace: "members.stream().filter(member -> member.subscribesTo(topic)).map(Memb
 with: "members.stream().map(Member::id)"
 caughtBy: RangeCheck.subscribers
 message: "m2 subscribes to readings only"
+got: "[m1, m1, m2, m3]"
 breaks: "Nothing is forgotten. After the last rebalance, each partition has a reader."
 evidence: null

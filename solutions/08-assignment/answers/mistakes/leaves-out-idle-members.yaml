@@ -7,5 +7,6 @@ with: |-
           return assignment;
 caughtBy: RangeCheck.moreMembers
 message: "without one, its consumer throws an exception"
+got: "null"
 breaks: "Nothing is forgotten. After the last rebalance, each partition has a reader."
 evidence: null

@@ -7,4 +7,5 @@ with: |
                   : offsetsByGroup.computeIfAbsent(record.groupId(), id -> new LinkedHashMap<>());
 caughtBy: CommittedOffsetsCheck.deletesNothing
 message: "this can be the first one that a new coordinator reads"
+got: "NullPointerException"
 breaks: "All from the log. A coordinator that has read the same records as another one has the same offsets."

@@ -5,4 +5,5 @@ replace: "isLoaded.remove(partition);"
 with: "isLoaded.clear();"
 caughtBy: AvailabilityCheck.loaded
 message: "Each partition has its own leader"
+got: "NOT_COORDINATOR"
 breaks: "Read first. A new coordinator answers only after it has read all records of its partition."

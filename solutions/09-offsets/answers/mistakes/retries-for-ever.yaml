@@ -5,4 +5,5 @@ replace: "return Errors.NOT_COORDINATOR;"
 with: "return Errors.COORDINATOR_LOAD_IN_PROGRESS;"
 caughtBy: AvailabilityCheck.notCoordinator
 message: "the consumer does not look for the right broker"
+got: "COORDINATOR_LOAD_IN_PROGRESS"
 breaks: "Read first. A new coordinator answers only after it has read all records of its partition."

@@ -5,4 +5,5 @@ replace: "return error instanceof RecordTooLargeException ||"
 with: "return error != null && !(error instanceof RetriableException) ||"
 caughtBy: GatewayCheck.keepsUnauthorized
 message: "nothing is wrong with the readings"
+got: "[]"
 breaks: "Kept. The gateway has a reading until it is acknowledged, and no longer."

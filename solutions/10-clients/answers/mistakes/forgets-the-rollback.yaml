@@ -5,4 +5,5 @@ replace: "database.rollback();"
 with: ""
 caughtBy: TotalsCheck.rollsBack
 message: "An exception does not end a transaction"
+got: "{a=4, b=3, c=1}"
 breaks: "Exact totals. The database counts each record once."

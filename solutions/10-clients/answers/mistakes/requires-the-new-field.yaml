@@ -5,4 +5,5 @@ replace: "[\"container\", \"celsius\"]"
 with: "[\"container\", \"celsius\", \"humidity\"]"
 caughtBy: StatusSchemasCheck.readsOld
 message: "A new field cannot be required"
+got: "[required property 'humidity' not found]"
 breaks: "At least once. With atLeastOnce, no reading is skipped."

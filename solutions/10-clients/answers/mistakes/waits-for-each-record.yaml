@@ -5,4 +5,5 @@ replace: "result.isDone() && "
 with: ""
 caughtBy: GatewayCheck.waitsOnce
 message: "each batch has one record"
+got: "6"
 breaks: "Kept. The gateway has a reading until it is acknowledged, and no longer."

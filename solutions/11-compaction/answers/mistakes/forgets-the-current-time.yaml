@@ -5,4 +5,5 @@ replace: "OptionalLong.of(nowMs + deleteRetentionMs)"
 with: "OptionalLong.of(deleteRetentionMs)"
 caughtBy: DeleteHorizonCheck.begin
 message: "one more day"
+got: "OptionalLong[86400000]"
 breaks: "A deletion is seen. A tombstone stays for delete.retention.ms after its first compaction."

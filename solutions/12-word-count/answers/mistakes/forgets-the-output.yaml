@@ -7,5 +7,6 @@ replace: |-
 with: ".toStream();"
 caughtBy: CountCheck.countsWords
 message: "Nothing is written to the output topic"
+got: "none"
 breaks: "Together. All occurrences of a word are counted in the same row."
 evidence: null

@@ -5,5 +5,6 @@ replace: ".flatMapValues("
 with: ".mapValues("
 caughtBy: CountCheck.countsWords
 message: "A record has a list as its value. Use flatMapValues"
+got: "java.util.ImmutableCollections$ListN"
 breaks: "Together. All occurrences of a word are counted in the same row."
 evidence: null

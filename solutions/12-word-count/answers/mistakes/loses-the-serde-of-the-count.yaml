@@ -7,5 +7,6 @@ with: |-
                   .mapValues(count -> count + 0)
 caughtBy: CountCheck.countsWords
 message: "After a step that changes a type, name the new one"
+got: "java.lang.Long"
 breaks: "Together. All occurrences of a word are counted in the same row."
 evidence: null

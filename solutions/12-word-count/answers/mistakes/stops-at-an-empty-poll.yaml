@@ -11,5 +11,6 @@ with: |-
           }
 caughtBy: TableCheck.readsToTheEnd
 message: "Only the position tells whether the end is reached"
+got: "{to=1}"
 breaks: "The last record counts. A record of the changelog has the complete new value."
 evidence: null

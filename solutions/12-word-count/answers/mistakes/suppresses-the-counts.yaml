@@ -5,5 +5,6 @@ replace: ".count()"
 with: ".count(org.apache.kafka.streams.kstream.Materialized.with(Serdes.String(), Serdes.Long()))\n.suppress(org.apache.kafka.streams.kstream.Suppressed.untilWindowCloses(org.apache.kafka.streams.kstream.Suppressed.BufferConfig.unbounded()))"
 caughtBy: HourCheck.hasKey
 message: "Held back by suppress"
+got: "[]"
 breaks: "Together. All occurrences of a word are counted in the same row."
 evidence: null

@@ -5,4 +5,5 @@ replace: "Math.max(caughtUpMs, lastFetchMs)"
 with: "nowMs"
 caughtBy: FollowerLagCheck.load
 message: "at that time, not later"
+got: "false"
 breaks: "Nobody waits for a broker that is not in sync. It cannot hold up the high watermark."

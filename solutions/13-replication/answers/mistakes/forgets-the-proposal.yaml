@@ -5,4 +5,5 @@ replace: "        proposed.addAll(inSync);\n"
 with: ""
 caughtBy: InSyncReplicasCheck.countsFromTheProposal
 message: "wait for it from now on"
+got: "130"
 breaks: "Committed means everywhere. Each in-sync replica has all records before the high watermark."

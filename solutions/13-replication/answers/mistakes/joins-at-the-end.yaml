@@ -5,4 +5,5 @@ replace: "if (endOffset >= highWatermark) {"
 with: "if (endOffset >= endOffsets.getOrDefault(leader, 0L)) {"
 caughtBy: InSyncReplicasCheck.joins
 message: "new ones arrive all the time"
+got: "[1, 2]"
 breaks: "A follower can come back. When it has all committed records, it becomes in sync again."

@@ -5,4 +5,5 @@ replace: "endOffsets.put(follower, fetchOffset);"
 with: "endOffsets.put(follower, (long) (int) fetchOffset);"
 caughtBy: InSyncReplicasCheck.largeOffsets
 message: "Keep offsets as long"
+got: "-1294967296"
 breaks: "Nobody waits for a broker that is not in sync. It cannot hold up the high watermark."

@@ -5,4 +5,5 @@ replace: "endOffsets.put(follower, fetchOffset);"
 with: "endOffsets.merge(follower, fetchOffset, Math::max);"
 caughtBy: InSyncReplicasCheck.goesBack
 message: "Its newest request tells the truth"
+got: "100"
 breaks: "Committed means everywhere. Each in-sync replica has all records before the high watermark."

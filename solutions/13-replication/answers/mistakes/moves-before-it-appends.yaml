@@ -5,4 +5,5 @@ replace: "        if (batches.hasRemaining()) {\n            append(batches);\n 
 with: "        log.advanceHighWatermark(leaderHighWatermark);\n        if (batches.hasRemaining()) {\n            append(batches);\n        }\n"
 caughtBy: LogCopyCheck.answered
 message: "Append the batches first"
+got: "5"
 breaks: "Committed means everywhere. Each in-sync replica has all records before the high watermark."

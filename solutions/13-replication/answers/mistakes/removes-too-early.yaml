@@ -5,4 +5,5 @@ replace: "proposed.addAll(inSync);"
 with: "this.isr = inSync;"
 caughtBy: InSyncReplicasCheck.countsUntilItIsRemoved
 message: "To propose is not to decide"
+got: "100"
 breaks: "Committed means everywhere. Each in-sync replica has all records before the high watermark."

@@ -5,4 +5,5 @@ replace: "if (!isLeading) {"
 with: "if (!isLeading && highWatermark < requiredOffset) {"
 caughtBy: AcksAllCheck.noLongerLeads
 message: "Ask first whether you still lead"
+got: "Optional[NONE]"
 breaks: "An acknowledgement is a promise. With `acks=all`, only committed records are acknowledged."

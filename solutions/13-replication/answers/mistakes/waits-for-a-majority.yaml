@@ -5,6 +5,7 @@ replace: ".min().orElseThrow();"
 with: ".sorted().skip((isr.size() - 1) / 2).findFirst().orElseThrow();"
 caughtBy: InSyncReplicasCheck.shortest
 message: "If it becomes the leader now, 97 to 99 are gone"
+got: "100"
 breaks: "Committed means everywhere. Each in-sync replica has all records before the high watermark."
 evidence: |
   Broker 3 is cut off, and still in sync. It does not have d, but the high watermarks of the others are after d.

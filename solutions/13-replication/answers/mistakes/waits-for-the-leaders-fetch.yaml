@@ -5,4 +5,5 @@ replace: "        endOffsets.put(leader, leaderEndOffset);\n"
 with: ""
 caughtBy: InSyncReplicasCheck.shortest
 message: "Broker 3 asks for offset 97"
+got: "0"
 breaks: "Nobody waits for a broker that is not in sync. It cannot hold up the high watermark."

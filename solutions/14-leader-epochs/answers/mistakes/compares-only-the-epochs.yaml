@@ -5,6 +5,7 @@ replace: "end.epoch() == lastEpoch && end.endOffset() >= fetchOffset"
 with: "end.epoch() == lastEpoch"
 caughtBy: DivergingCheck.tooLong
 message: "the leader only 0 to 99"
+got: "Optional.empty"
 breaks: "A copy is a copy. Two logs never have different records at the same offset before their high watermarks."
 evidence: |
   Broker 1 wrote c0 and d0 while it was cut off, and nobody else got them. When it came back, it kept them, and continued with

@@ -5,4 +5,5 @@ replace: "return new EpochEnd(found, logEndOffset);"
 with: "return new EpochEnd(found, (int) logEndOffset);"
 caughtBy: LeaderEpochsCheck.far
 message: "Offsets are of type long"
+got: "EpochEnd[epoch=2, endOffset=-1294967286]"
 breaks: "The list is complete. It has the first batch of each epoch in the log, and nothing else."

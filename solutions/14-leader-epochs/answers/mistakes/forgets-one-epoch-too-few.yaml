@@ -5,4 +5,5 @@ replace: "first.baseOffset() >= endOffset"
 with: "first.baseOffset() > endOffset"
 caughtBy: LeaderEpochsCheck.forget
 message: "nothing of epoch 4 is left"
+got: "3"
 breaks: "The list is complete. It has the first batch of each epoch in the log, and nothing else."

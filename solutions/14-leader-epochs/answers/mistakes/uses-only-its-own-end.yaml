@@ -5,4 +5,5 @@ replace: "Math.min(leaders.endOffset(), ours.endOf(leaders.epoch(), logEndOffset
 with: "ours.endOf(leaders.epoch(), logEndOffset).endOffset()"
 caughtBy: NewEndCheck.leaderEndsEarlier
 message: "the leader has only 0 to 99 of it"
+got: "120"
 breaks: "The search ends. After a few requests, the follower's log is a part of the leader's, and it gets new records."

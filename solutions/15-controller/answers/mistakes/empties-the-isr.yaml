@@ -5,5 +5,6 @@ replace: "candidates.isEmpty() ? now.isr() : candidates"
 with: "candidates"
 caughtBy: PartitionElectionCheck.lastInSync
 message: "nobody can ever be elected"
+got: "leader NOBODY, isr []"
 breaks: "Never empty. A partition always has at least one in-sync replica, even if that one is fenced."
 evidence: "When broker 3 is fenced, the isr becomes []. It returns with all records, and is never elected."

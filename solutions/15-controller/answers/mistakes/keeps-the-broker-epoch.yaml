@@ -5,4 +5,5 @@ replace: "earlier.epoch() + 1"
 with: "earlier.epoch()"
 caughtBy: RegistrationCheck.newEpoch
 message: "a late request from before"
+got: "5000000000"
 breaks: "A fresh start. A broker that restarts gives up its old roles, and gets a new broker epoch."

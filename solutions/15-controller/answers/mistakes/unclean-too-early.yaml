@@ -5,4 +5,5 @@ replace: "clean.leader() == LeaderElection.NOBODY"
 with: "!isAvailable.test(now.leader())"
 caughtBy: PartitionElectionCheck.onlyIfNeeded
 message: "Try a clean election first"
+got: "leader 300, isr [300]"
 breaks: "In sync. Only an in-sync replica becomes the leader, unless the topic allows an unclean election."

@@ -5,4 +5,5 @@ replace: "return electionMs + random.nextInt(electionMs);"
 with: "return random.nextInt(electionMs);"
 caughtBy: WaitCheck.limits
 message: "asks again before the answers can arrive"
+got: "from 0 to 999"
 breaks: "It ends. If a majority can talk to each other, one of them becomes the controller soon."

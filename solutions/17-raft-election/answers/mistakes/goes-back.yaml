@@ -5,4 +5,5 @@ replace: "if (otherEpoch > epoch) {"
 with: "if (otherEpoch != epoch) {"
 caughtBy: VotesCheck.higherEpoch
 message: "An epoch never decreases"
+got: "3"
 breaks: "No way back. The epoch of a broker never decreases."

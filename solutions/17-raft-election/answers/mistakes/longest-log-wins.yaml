@@ -5,6 +5,7 @@ replace: "epoch != other.epoch ? Integer.compare(epoch, other.epoch) : Long.comp
 with: "Long.compare(offset, other.offset)"
 caughtBy: LogEndCheck.newer
 message: "The longer log belongs to an old controller"
+got: "less complete"
 breaks: "Nothing is lost. A broker votes only for a candidate whose log is at least as complete as its own."
 evidence: |
   The election itself is correct. But broker 3 votes for a log whose last record is from epoch 2, although its own log has records of epoch 3.

@@ -5,4 +5,5 @@ replace: "observeEpoch(candidateEpoch);"
 with: "observeEpoch(epoch);"
 caughtBy: VotesCheck.higherEpoch
 message: "A request for a vote can be the first message of a higher epoch"
+got: "false"
 breaks: "It ends. If a majority can talk to each other, one of them becomes the controller soon."

@@ -8,4 +8,5 @@ with: |
   votedId = NOBODY;
 caughtBy: VotesCheck.higherEpoch
 message: "It has not voted in epoch 5, and has not won it"
+got: "epoch 5, votedId NOBODY, hasWon true"
 breaks: "A majority. The controller of an epoch has the votes of more than half of all brokers, given for this epoch."

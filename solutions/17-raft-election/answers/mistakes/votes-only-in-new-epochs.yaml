@@ -10,4 +10,5 @@ with: |
           if (isHigher) {
 caughtBy: VotesCheck.late
 message: "Broker 1 has heard of epoch 4, but has not voted in it"
+got: "false"
 breaks: "It ends. If a majority can talk to each other, one of them becomes the controller soon."

@@ -21,4 +21,5 @@ with: |
           return backoffMs;
 caughtBy: WaitCheck.soon
 message: "They ask at the same moment, wait equally long, and ask at the same moment again"
+got: "more than a minute"
 breaks: "It ends. If a majority can talk to each other, one of them becomes the controller soon."

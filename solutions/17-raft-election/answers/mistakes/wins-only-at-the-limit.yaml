@@ -5,4 +5,5 @@ replace: "votes.size() > voterCount / 2"
 with: "votes.size() == voterCount / 2 + 1"
 caughtBy: VotesCheck.majority
 message: "One vote more takes nothing away"
+got: "epoch 1, votedId 1, hasWon false"
 breaks: "It ends. If a majority can talk to each other, one of them becomes the controller soon."

@@ -5,4 +5,5 @@ replace: "Math.max(highWatermark, onMajority)"
 with: "onMajority"
 caughtBy: LeaderStateCheck.neverBack
 message: "cannot be undone"
+got: "15"
 breaks: "Committed for ever. A new leader has every record that was committed before its election."

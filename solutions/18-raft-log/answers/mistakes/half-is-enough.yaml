@@ -5,4 +5,5 @@ replace: "sorted(Comparator.reverseOrder())"
 with: "sorted()"
 caughtBy: LeaderStateCheck.ofAnySize
 message: "More than half of 2 voters"
+got: "45000000000"
 breaks: "A majority. A leader commits only records that more than half of all voters have on disk."

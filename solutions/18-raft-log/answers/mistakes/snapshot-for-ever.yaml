@@ -5,5 +5,6 @@ replace: "followerEnd.offset() < log"
 with: "followerEnd.offset() <= log"
 caughtBy: LogMatchCheck.afterSnapshot
 message: "load it for ever"
+got: "SNAPSHOT, offset 5, epoch 3"
 breaks: "Progress. A follower that keeps fetching gets all records of its leader, and commits them."
 evidence: "Node 3 gets SNAPSHOT again and again, and never a record."

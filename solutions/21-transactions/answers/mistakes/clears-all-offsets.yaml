@@ -5,4 +5,5 @@ replace: "pending.subList(0, index).clear()"
 with: "pending.clear()"
 caughtBy: PendingCommitsCheck.others
 message: "C has written after A"
+got: "empty"
 breaks: "All or nothing. What a program sends in one transaction is never partly committed and partly aborted."

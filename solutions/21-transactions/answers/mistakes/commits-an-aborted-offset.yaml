@@ -5,4 +5,5 @@ replace: "if (!isCommit)"
 with: "if (false)"
 caughtBy: PendingCommitsCheck.abort
 message: "nobody processes their input again"
+got: "offset 40"
 breaks: "All or nothing. What a program sends in one transaction is never partly committed and partly aborted."

@@ -5,4 +5,5 @@ replace: "markerCoordinatorEpoch < coordinatorEpoch"
 with: "markerCoordinatorEpoch <= coordinatorEpoch"
 caughtBy: LateMarkerCheck.accepted
 message: "a coordinator sends many markers"
+got: "TRANSACTION_COORDINATOR_FENCED"
 breaks: "It ends. A decided transaction gets a marker in each partition to which it has written."

@@ -5,4 +5,5 @@ replace: "putIfAbsent"
 with: "put"
 caughtBy: TransactionIndexCheck.firstBatch
 message: "began at offset 1"
+got: "{1000=4, 1001=2}"
 breaks: "Not too early. A consumer delivers no record of a transaction before its marker is replicated."

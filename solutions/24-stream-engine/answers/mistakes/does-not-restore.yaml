@@ -5,6 +5,7 @@ replace: "store.restore(changelogs);"
 with: ""
 caughtBy: TaskCheck.restores
 message: "Restore the store once"
+got: "[k = b]"
 breaks: "Restored. A task has read its changelog before it processes a record."
 evidence: |
   Partition 1 of the changelog has storm = 2, but instance b continues with storm = 1.

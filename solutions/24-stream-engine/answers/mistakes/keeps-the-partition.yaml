@@ -5,6 +5,7 @@ replace: "part.sink(), null"
 with: "part.sink(), input.partition()"
 caughtBy: TaskCheck.leavesPartitionOpen
 message: "Let the producer choose"
+got: "2"
 breaks: "By key. Each result goes to the partition of its key, with the timestamp of its input."
 evidence: |
   The records for the output name partition 1, that of the task. In a repartition topic, the same word would reach several

@@ -5,5 +5,6 @@ replace: "changelog.partition(), "
 with: ""
 caughtBy: StoreCheck.namesPartition
 message: "Name the partition"
+got: "null"
 breaks: "Logged. Each change of a store is written once, to the changelog partition of its task."
 evidence: null

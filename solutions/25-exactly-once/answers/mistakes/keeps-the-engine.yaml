@@ -5,6 +5,7 @@ replace: "close();\n            if"
 with: "if"
 caughtBy: SupervisorCheck.replacesEngine
 message: "Close it."
+got: "[new, commit, commit, failure, commit]"
 breaks: "Start again. A turn that was not committed is repeated, or the program stops."
 evidence: |
   The total 120 was never committed, and its turn was not repeated. The engine has continued with its old position, after this

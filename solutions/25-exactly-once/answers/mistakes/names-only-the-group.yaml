@@ -5,5 +5,6 @@ replace: "consumer.groupMetadata()"
 with: "new org.apache.kafka.clients.consumer.ConsumerGroupMetadata(\"energy\")"
 caughtBy: ExactlyOnceCheck.namesGeneration
 message: "for each commit"
+got: "[-1, -1]"
 breaks: "One owner. Only the current owner of a partition can commit for it."
 evidence: null

@@ -5,5 +5,6 @@ replace: "uncommitted.endOffsets"
 with: "committed.endOffsets"
 caughtBy: ChangelogsCheck.waitsForMarker
 message: "Which consumer knows the real end?"
+got: "[100]"
 breaks: "Committed state. A restored store has all committed changes, and no others."
 evidence: null

@@ -5,5 +5,6 @@ replace: "turn() > 0"
 with: "turn() >= 0"
 caughtBy: SupervisorCheck.givesUp
 message: "An empty turn is no progress"
+got: "null"
 breaks: "Start again. A turn that was not committed is repeated, or the program stops."
 evidence: null

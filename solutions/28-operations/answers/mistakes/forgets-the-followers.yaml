@@ -5,4 +5,5 @@ replace: "(replicas - 1 + load.groups())"
 with: "load.groups()"
 caughtBy: SizingCheck.countsReaders
 message: "so does each follower"
+got: "800000"
 breaks: "Enough. Each prediction covers what the cluster really needs."

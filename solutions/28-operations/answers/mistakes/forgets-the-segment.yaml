@@ -5,4 +5,5 @@ replace: "(retained + segmentBytes)"
 with: "retained"
 caughtBy: SizingCheck.countsSegments
 message: "only complete segments"
+got: "172800000"
 breaks: "Enough. Each prediction covers what the cluster really needs."

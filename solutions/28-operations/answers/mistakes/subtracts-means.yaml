@@ -5,4 +5,5 @@ replace: "(after.count() * after.meanMs() - before.count() * before.meanMs()) / 
 with: "after.meanMs() - before.meanMs()"
 caughtBy: LatencyCheck.meanOfInterval
 message: "Sums can be subtracted"
+got: "3.0"
 breaks: "Honest. A latency includes all the time for which somebody has waited."

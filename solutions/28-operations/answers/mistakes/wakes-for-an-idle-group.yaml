@@ -5,4 +5,5 @@ replace: " && first.lag() > 0"
 with: ""
 caughtBy: LagAlarmCheck.idle
 message: "no record waits"
+got: "STUCK"
 breaks: "Alarm. A group gets an alarm if it needs help, and only then."

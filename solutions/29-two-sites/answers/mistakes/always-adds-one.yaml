@@ -5,4 +5,5 @@ replace: "(sync.upstreamOffset() < offset ? 1 : 0)"
 with: "1"
 caughtBy: FailoverCheck.atSync
 message: "An offset names the next record to read"
+got: "101"
 breaks: "No gap. A consumer that changes the site skips no reading."

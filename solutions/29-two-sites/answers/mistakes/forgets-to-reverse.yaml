@@ -5,4 +5,5 @@ replace: "isCopy ? sync : sync.reversed()"
 with: "sync"
 caughtBy: FailoverCheck.toOriginal
 message: "your offset is on their downstream side"
+got: "0"
 breaks: "No gap. A consumer that changes the site skips no reading."

@@ -5,4 +5,5 @@ replace: "failingSinceMs = OptionalLong.empty();      // the new site gets the s
 with: ""
 caughtBy: GatewayCheck.randomVoyages
 message: "Count anew after a success, and after a change"
+got: "east"
 breaks: "Steady. The gateway changes the site when its patience is over, and only then."

@@ -5,4 +5,5 @@ replace: "sites.size() == 2"
 with: "!sites.isEmpty()"
 caughtBy: GatewayCheck.keepsUntilCopied
 message: "An acknowledgement means that one site has the reading"
+got: "[]"
 breaks: "Kept. The gateway has a reading until both sites have it, and no longer."

@@ -5,6 +5,7 @@ replace: "epoch < memberEpoch && hasKeptAll"
 with: "epoch < memberEpoch"
 caughtBy: CommitFencingCheck.lost
 message: "Its new owner may have committed a later offset"
+got: "NONE"
 breaks: "Late commits change nothing. A commit with an old epoch is rejected if the partition has had another owner since."
 evidence: |
   a commits partition 5 with epoch 2 after b has received it, and the response is NONE.

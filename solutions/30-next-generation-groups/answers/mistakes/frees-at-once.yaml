@@ -5,4 +5,5 @@ replace: "new Assignment(current.epoch(), kept, lost)"
 with: "new Assignment(current.epoch(), kept, Set.of())"
 caughtBy: ReconcilerCheck.givesUp
 message: "The member still reads 1 and 2"
+got: "[]"
 breaks: "One owner. No member is told to read a partition before its last owner has reported it as given up, or has left."

@@ -5,4 +5,5 @@ replace: "ownedSince.containsKey(each) && ownedSince.get(each) <= epoch"
 with: "ownedSince.containsKey(each)"
 caughtBy: CommitFencingCheck.cameBack
 message: "In between, another member has read it"
+got: "NONE"
 breaks: "Late commits change nothing. A commit with an old epoch is rejected if the partition has had another owner since."

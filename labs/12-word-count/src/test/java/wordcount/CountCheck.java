@@ -3,8 +3,10 @@ package wordcount;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.StreamDriver;
 import java.time.Instant;
 import java.util.Map;
@@ -57,6 +59,22 @@ class CountCheck {
     }
 
     @Test
+    @DisplayName("the counts survive the program: they are only in the store, and the store has a changelog")
+    @Must("count-store")
+    void survives() {
+        var program = WordCountTopology.create();
+        for (int start = 1; start <= 2; start++) {
+            try (var instance = new StreamDriver("word-count", program)) {
+                instance.send(WordCountApplication.INPUT, null, "storm", Instant.EPOCH);
+                expect("the counts after one \"storm\" in start " + start + ", with an empty store",
+                    instance.longs(WordCountApplication.OUTPUT).newest()).ifGot(Map.of("storm", "2"), "you count in a variable "
+                        + "of your own. Only the store moves to another instance.").toBe(Map.of("storm", "1"));
+            }
+        }
+        StreamDriver.expectChangelogs(program);
+    }
+
+    @Test
     @DisplayName("upper case, punctuation and empty lines make no words of their own")
     @Review
     void usesWords() {
@@ -69,5 +87,10 @@ class CountCheck {
         for (var line : lines) {
             driver.send(WordCountApplication.INPUT, null, line, Instant.EPOCH);
         }
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(CountCalls.class, 2);
     }
 }

@@ -3,7 +3,9 @@ package wordcount;
 import static brokerfromscratch.testkit.shell.ReadingCommands.at;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.StreamDriver;
 import brokerfromscratch.testkit.streams.StreamOutput;
 import java.util.Map;
@@ -41,6 +43,13 @@ class HourCheck {
             "The newest line is from 11:10, so the hour from 10 to 11 is closed. Is the grace period part of the window?");
     }
 
+    @Test
+    @DisplayName("the counts of an open hour survive the program, because their store has a changelog")
+    @Must("hour-own")
+    void hasChangelog() {
+        StreamDriver.expectChangelogs(HourlyTopology.create());
+    }
+
     private static StreamOutput countsOfStormAt(String... times) {
         try (var driver = new StreamDriver("word-count", HourlyTopology.create())) {
             for (var time : times) {
@@ -50,5 +59,10 @@ class HourCheck {
                 .ifNothing("Our lines have the key null, and such records are not counted. Group the words by the word itself.")
                 .ifWrongKey("A key is the word, a space, and window().startTime() of a window of one hour.");
         }
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(HourCalls.class, 2);
     }
 }

@@ -4,8 +4,11 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.forced.FastClock;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -176,5 +179,17 @@ class TableCheck {
         expect("the table", table()).toBe(new TreeMap<>(), "There is no record.");
         expect("calls of poll()", changelog.polls).toBe(0,
             "Here, poll() waits 100 ms for a record that does not come. Compare the position first, then poll.");
+    }
+
+    @Test
+    @DisplayName("reading does not give up, however slow the network is")
+    @Must("table-end")
+    void doesNotGiveUp() {
+        FastClock.run(TableCalls.SlowNetwork.class);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(TableCalls.class, 60);
     }
 }

@@ -3,7 +3,9 @@ package wordcount;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
@@ -65,5 +67,10 @@ class TallyCheck {
         expect("count after line 4 of ship-2 arrives again, too",
             tally(new Occurrences(1, "ship-2", 4), new Occurrences(1, "ship-1", 90), new Occurrences(1, "ship-2", 4)).count()).toBe(2L,
             "The tally must keep the last number of every sender, not only that of the newest one.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(TallyCalls.class);
     }
 }

@@ -4,7 +4,9 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.MockConsumer;
@@ -20,6 +23,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetCommitCallback;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.MockProducer;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
@@ -36,9 +40,10 @@ class AtLeastOnceCheck {
     private static final Map<TopicPartition, OffsetAndMetadata> OFFSETS = Map.of(
         new TopicPartition("input", 0), new OffsetAndMetadata(7), new TopicPartition("words", 2), new OffsetAndMetadata(3));
 
-    private final List<String> events = new ArrayList<>();
-    private final AtLeastOnce delivery = new AtLeastOnce(new SlowProducer(), new GroupMember());
-    private RuntimeException commitFailure;
+    final List<String> events = new ArrayList<>();
+    final Producer<String, String> producer = new SlowProducer();
+    RuntimeException commitFailure;
+    private final AtLeastOnce delivery = new AtLeastOnce(producer, new GroupMember());
 
     @Test
     @DisplayName("send does not wait for the broker")
@@ -89,12 +94,12 @@ class AtLeastOnceCheck {
             "Catch only the two exceptions of a rebalance.");
     }
 
-    private void send(String... values) {
+    void send(String... values) {
         Stream.of(values).forEach(value -> delivery.send(new ProducerRecord<>("output", value)));
     }
 
     /** Returns what the commit throws, or null. */
-    private KafkaException commit() {
+    KafkaException commit() {
         try {
             delivery.commit(OFFSETS);
             return null;
@@ -117,14 +122,28 @@ class AtLeastOnceCheck {
                     flush();
                     return super.get();
                 }
+
+                @Override
+                public RecordMetadata get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException {
+                    return get();
+                }
             };
             responses.add(() -> {
                 events.add((failure == null ? "stored " : "rejected ") + record.value());
                 var place = new RecordMetadata(new TopicPartition(record.topic(), 0), -1, 0, -1, -1, -1);
-                Optional.ofNullable(callback).ifPresent(present -> present.onCompletion(place, failure));
+                Optional.ofNullable(callback).ifPresent(present -> inOwnThread(() -> present.onCompletion(place, failure)));
                 Optional.ofNullable(failure).ifPresentOrElse(result::completeExceptionally, () -> result.complete(place));
             });
             return result;
+        }
+
+        /** An exception of a callback never reaches the program: the producer's thread logs it, and continues. */
+        private void inOwnThread(Runnable callback) {
+            try {
+                callback.run();
+            } catch (RuntimeException e) {
+                System.out.println("The producer's thread has logged and ignored this exception of your callback: " + e);
+            }
         }
 
         @Override
@@ -153,5 +172,10 @@ class AtLeastOnceCheck {
         public void commitAsync(Map<TopicPartition, OffsetAndMetadata> offsets, OffsetCommitCallback callback) {
             throw new CheckFailure("the commit", "commitSync", "commitAsync", "The engine must know the result before it polls.");
         }
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(AtLeastOnceCalls.class, 60);
     }
 }

@@ -3,7 +3,9 @@ package ministreams;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.MemoryTopics;
 import java.util.List;
 import java.util.Set;
@@ -61,5 +63,10 @@ class StoreCheck {
     private void expectRows(String advice) {
         expect("the row of storm", store.get("storm")).toBe("2", advice);
         expect("the row of rain", store.get("rain")).toBe(null, advice);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(StoreCalls.class, 60);
     }
 }

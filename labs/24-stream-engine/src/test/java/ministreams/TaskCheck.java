@@ -3,7 +3,9 @@ package ministreams;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.MemoryTopics;
 import brokerfromscratch.testkit.streams.StreamOutput;
 import java.util.List;
@@ -16,12 +18,12 @@ import org.junit.jupiter.api.Test;
 @Step(1)
 @DisplayName("Run one partition")
 class TaskCheck {
-    private static final Node SPLIT = (record, store) ->
+    static final Node SPLIT = (record, store) ->
         Stream.of(record.value().split(" ")).map(word -> new KeyValue(record.key(), word)).toList();
-    private static final Node WITHOUT_OR = (record, store) -> record.value().equals("or") ? List.of() : List.of(record);
+    static final Node WITHOUT_OR = (record, store) -> record.value().equals("or") ? List.of() : List.of(record);
     private static final Node SWAP = (record, store) -> List.of(new KeyValue(record.value(), record.key()));
     /** Appends each value to the row of its key. */
-    private static final Node APPEND = (record, store) -> {
+    static final Node APPEND = (record, store) -> {
         expect("the store that a node gets", store).toSatisfy(store != null, "a Store", "This sub-topology has a changelog.");
         store.put(record.key(), Objects.toString(store.get(record.key()), "") + record.value());
         return List.of(new KeyValue(record.key(), store.get(record.key())));
@@ -109,5 +111,10 @@ class TaskCheck {
     private StreamOutput output() {
         return topics.texts("output").ifNothing("Send the results of the last node to part.sink().")
             .ifWrongKey("A node can change the key. Each node gets the results of the one before, and so does the sink.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(TaskCalls.class, 60);
     }
 }

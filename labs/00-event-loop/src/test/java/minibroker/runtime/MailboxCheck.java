@@ -3,11 +3,15 @@ package minibroker.runtime;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.forced.TwoThreads;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -119,6 +123,14 @@ class MailboxCheck {
     }
 
     @Test
+    @DisplayName("another thread can call the mailbox between any two of its statements")
+    @Must("threads")
+    void forcedOrder() {
+        var others = Pattern.compile("(MailboxRaces|TodoError)\\b.*");
+        TwoThreads.run(MailboxRaces.class, name -> !others.matcher(name).matches());
+    }
+
+    @Test
     @DisplayName("three threads submit events while the loop runs others, and none is lost")
     @Must("threads")
     void manyThreads() throws Exception {
@@ -203,5 +215,10 @@ class MailboxCheck {
             throw error;
         }
         return (RuntimeException) failure;
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(MailboxCalls.class);
     }
 }

@@ -8,6 +8,8 @@ import java.util.List;
 final class ScriptedTransport implements Transport {
     /** How long each poll was allowed to wait, in nanoseconds. */
     final List<Long> waits = new ArrayList<>();
+    /** What each poll returns. */
+    long waitedNanos;
 
     private Runnable frames = () -> {};
 
@@ -20,7 +22,7 @@ final class ScriptedTransport implements Transport {
     public long poll(long timeoutNanos) {
         waits.add(timeoutNanos);
         frames.run();
-        return 0;
+        return waitedNanos;
     }
 
     @Override

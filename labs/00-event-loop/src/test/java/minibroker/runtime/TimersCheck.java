@@ -3,7 +3,9 @@ package minibroker.runtime;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import minibroker.runtime.EventLoop.Timer;
 import org.junit.jupiter.api.DisplayName;
@@ -103,5 +105,10 @@ class TimersCheck {
         expect("the timers that ran", runDue()).toBe(List.of("a", "c"),
             "\"a\" cancels the timer after it. If you first collect all timers that are due, cancel cannot find it any more. "
                 + "Remove one timer, run it, and then look again.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(TimersCalls.class);
     }
 }

@@ -3,7 +3,9 @@ package minibroker.runtime;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
@@ -77,5 +79,10 @@ class TurnCheck {
         expect("how long poll may wait after an event has called stop()", waitsInTurns(1)).toBe(List.of(0L),
             "The broker would need a minute to stop. Look at `stopping` directly before poll: it can change in this turn.");
         expect("the timers that ran in this turn", journal.ran()).toBe(List.of("timer"), "The turn is finished as usual.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(TurnCalls.class);
     }
 }

@@ -12,7 +12,9 @@ import static minibroker.record.Readings.second;
 
 import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.zip.CRC32;
@@ -57,7 +59,7 @@ class BatchCheck {
 
     /** Looks for a plausible mistake that leads to this number. */
     private String misconception(int computed) {
-        return Map.of(
+        var cause = Map.of(
             checksum(new CRC32(), 21, size), "This is the result of the class CRC32, which zip files use. Kafka uses CRC32C.",
             checksum(new CRC32C(), 0, size), "This is the CRC of the whole batch. The broker must be able to change the first "
                 + "fields, so the CRC begins at the attributes.",
@@ -67,7 +69,9 @@ class BatchCheck {
                 + "begins at the attributes.",
             checksum(new CRC32C(), 21, size - 12), "This CRC ends 12 bytes too early. `sizeInBytes` is the size of the whole "
                 + "batch.")
-            .getOrDefault(computed, "Use java.util.zip.CRC32C for the bytes from position + 21 to position + sizeInBytes.");
+            .get(computed);
+        return cause != null ? CheckFailure.FITS + cause
+            : "Use java.util.zip.CRC32C for the bytes from position + 21 to position + sizeInBytes.";
     }
 
     private int checksum(Checksum checksum, int from, int to) {
@@ -122,5 +126,10 @@ class BatchCheck {
         expect("inspect of a batch with -3 records and the right CRC", inspect("it", wrong, 0, size)).toBe(CORRUPT,
             "A CRC shows that nothing has changed since it was computed. It does not show that the fields make sense; `content` "
                 + "looks at them, too.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(BatchCalls.class);
     }
 }

@@ -11,7 +11,9 @@ import static minibroker.record.Readings.reading;
 
 import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -35,9 +37,7 @@ class RecordCheck {
         try {
             found = read(batch);
         } catch (RuntimeException e) {
-            throw new CheckFailure("the records of " + what, expected.size() + " records", e.toString(),
-                "This batch is valid. Did you read each field, also the attributes, and move the position after the bytes of "
-                    + "the key?");
+            throw new CheckFailure("the records of " + what, expected.size() + " records", e.toString(), "This batch is valid.");
         }
         expect("the number of records in " + what, found.size()).toBe(expected.size(),
             "Each call of readFields returns one record.");
@@ -56,7 +56,7 @@ class RecordCheck {
         }
     }
 
-    private static String shown(ByteBuffer bytes) {
+    static String shown(ByteBuffer bytes) {
         return bytes == null ? "null" : '"' + StandardCharsets.UTF_8.decode(bytes.duplicate()).toString() + '"';
     }
 
@@ -120,5 +120,10 @@ class RecordCheck {
         throw new CheckFailure("reading " + what, "MalformedBatchException", found,
             "Compare each length with `remaining()` of the frame before you use it, and look at the frame again at the end. Do "
                 + "not add to a length that somebody else has sent: the sum can be too large for an int.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(RecordCalls.class, 80);
     }
 }

@@ -9,7 +9,9 @@ import static minibroker.record.Readings.reading;
 
 import brokerfromscratch.testkit.check.Bytes;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
@@ -69,5 +71,10 @@ class StampCheck {
         BatchStamp.logAppendTime(buffer, 11, batch.limit(), NOW);
         Bytes.expect("a buffer with a batch at position 11", copy(buffer), copy(at(11, asKafkaDoes(batch))), Bytes.Layout.PLAIN,
             "The batch begins at `position`. Add it to each index.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(StampCalls.class);
     }
 }

@@ -6,7 +6,9 @@ import static minibroker.record.Readings.ofHex;
 
 import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.nio.BufferOverflowException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -150,5 +152,10 @@ class VarintCheck {
                 "The highest bit of the last byte says that another one follows. `buffer.get()` throws this exception when "
                     + "nothing is left; let it out.");
         }
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(VarintCalls.class, 100);
     }
 }

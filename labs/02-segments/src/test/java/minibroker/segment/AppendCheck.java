@@ -11,7 +11,9 @@ import static minibroker.segment.Readings.together;
 
 import brokerfromscratch.testkit.check.Bytes;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import minibroker.simulator.SimDisk;
@@ -80,5 +82,10 @@ class AppendCheck {
         expect("the length of the file", batches.file().size()).toBe((long) first.limit(),
             "The disk has written 25 bytes of the batch before it was full. Remove them: the file must end with a complete batch.");
         expect("size()", batches.size()).toBe(first.limit(), "Nothing was appended, so the size stays the same.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(AppendCalls.class, 60);
     }
 }

@@ -8,8 +8,10 @@ import static minibroker.segment.Readings.batch;
 import static minibroker.segment.Readings.header;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.io.IOException;
 import java.util.List;
 import minibroker.simulator.SimDisk;
@@ -203,5 +205,10 @@ class FindCheck {
     private Segment openedAgain(Segment segment) throws IOException {
         segment.close();
         return Segment.open(disk, DIRECTORY, 0, SPARSE);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(FindCalls.class, 100);
     }
 }

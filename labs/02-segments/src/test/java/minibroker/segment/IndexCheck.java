@@ -10,7 +10,9 @@ import static minibroker.segment.Readings.header;
 
 import brokerfromscratch.testkit.check.Bytes;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import minibroker.simulator.SimDisk;
@@ -103,5 +105,10 @@ class IndexCheck {
             "Call isFull() before you add an entry to one of them: both get one, or none. One place in the time index stays free.");
         expect("entries in the offset index", indexes.offsets.count()).toBe(2,
             "Call isFull() before you add an entry to one of them: both get one, or none.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(IndexCalls.class);
     }
 }

@@ -14,7 +14,9 @@ import static minibroker.segment.Readings.together;
 
 import brokerfromscratch.testkit.check.Bytes;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.story.Stories;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -153,5 +155,10 @@ class RecoverCheck {
     @Must("cut-torn")
     void anyCrash() {
         Stories.check(100, new CrashStory());
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(RecoverCalls.class, 60);
     }
 }

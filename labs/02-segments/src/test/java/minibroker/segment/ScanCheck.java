@@ -8,7 +8,9 @@ import static minibroker.segment.Readings.scan;
 import static minibroker.segment.Readings.together;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -127,5 +129,10 @@ class ScanCheck {
         }
         expect("next() threw the IOException", thrown).toBe(true,
             "If next() returns false here, recovery deletes batches that are complete, because the disk could not be read once.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(ScanCalls.class, 150);
     }
 }

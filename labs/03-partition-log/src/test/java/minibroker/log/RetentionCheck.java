@@ -7,7 +7,9 @@ import static minibroker.log.Readings.batch;
 import static minibroker.log.Readings.settings;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,5 +123,10 @@ class RetentionCheck {
 
     private static LogSettings bytes(long retentionBytes) {
         return settings("retention.ms", -1, "retention.bytes", retentionBytes);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(RetentionCalls.class);
     }
 }

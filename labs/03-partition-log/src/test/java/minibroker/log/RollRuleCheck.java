@@ -7,7 +7,9 @@ import static minibroker.log.Readings.batch;
 import static minibroker.log.Readings.settings;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import minibroker.runtime.Environment;
@@ -27,7 +29,7 @@ class RollRuleCheck {
     private Segment active;
     private RollRule rule;
 
-    private static Environment environment() {
+    static Environment environment() {
         var node = new Simulation(1).addNode("n1");
         node.boot(self -> {});
         return node.env();
@@ -117,5 +119,10 @@ class RollRuleCheck {
         expect("isDue for an empty segment, and a batch that is three billion offsets later", isDue(batch(START + 3_000_000_000L,
             DAY), 0))
             .toBe(false, suspicion);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(RollRuleCalls.class);
     }
 }

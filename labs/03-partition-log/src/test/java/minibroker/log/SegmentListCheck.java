@@ -5,7 +5,9 @@ import static minibroker.log.Readings.START;
 import static minibroker.log.Readings.batch;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.io.IOException;
 import java.util.List;
 import minibroker.segment.Segment;
@@ -98,5 +100,10 @@ class SegmentListCheck {
                     + "offset with nextOffset() of the active segment.");
             expect("the base offsets after that", baseOffsets()).toBe(before, "Check first, and then change the list.");
         }
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(SegmentListCalls.class, 100);
     }
 }

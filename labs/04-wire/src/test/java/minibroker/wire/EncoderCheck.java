@@ -5,7 +5,9 @@ import static minibroker.wire.Requests.hex;
 
 import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.nio.BufferOverflowException;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
@@ -76,5 +78,10 @@ class EncoderCheck {
                 "This broker supports the versions 0 to 5. A client does not know that yet, and only version 0 can be read by "
                     + "every client.");
         }
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(EncoderCalls.class, 100);
     }
 }

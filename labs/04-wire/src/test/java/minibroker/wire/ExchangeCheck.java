@@ -5,7 +5,9 @@ import static minibroker.wire.Requests.response;
 
 import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,5 +112,10 @@ class ExchangeCheck {
         throw new CheckFailure(what, "IllegalStateException", "no exception",
             "The client would take a second response for the answer to its next request, and from then on each response for the "
                 + "wrong one. This is a bug in a handler, so throw an exception.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(ExchangeCalls.class, 100);
     }
 }

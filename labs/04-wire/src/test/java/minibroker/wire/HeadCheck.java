@@ -6,7 +6,9 @@ import static minibroker.wire.Requests.ofHex;
 
 import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
@@ -114,5 +116,10 @@ class HeadCheck {
             }
             throw new CheckFailure("a header with the tagged fields " + tags, "InvalidRequestException", result, wrong);
         }
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(HeadCalls.class, 100);
     }
 }

@@ -3,7 +3,9 @@ package minibroker.wire;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -80,5 +82,10 @@ class TableCheck {
     private List<String> lines() {
         return table.advertised().stream().map(line -> "%s %d to %d"
             .formatted(ApiKeys.forId(line.apiKey()).name, line.minVersion(), line.maxVersion())).toList();
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(TableCalls.class);
     }
 }

@@ -3,8 +3,11 @@ package minibroker.produce;
 import static brokerfromscratch.testkit.check.Expect.expect;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.HexFormat;
 import java.util.Random;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
@@ -22,7 +25,7 @@ class KeyCheck {
     }
 
     private static String misconception(int hash, int partitions, int got) {
-        var start = "The hash is " + hash + ". ";
+        var start = CheckFailure.FITS + "the hash is " + hash + ". ";
         if (got == hash % partitions) {
             return start + "In Java, the remainder of a negative number is negative or 0. First clear the highest bit.";
         }
@@ -34,7 +37,8 @@ class KeyCheck {
             return start + "This is a valid partition, but another one than Kafka's producer chooses. It clears the highest "
                 + "bit of the hash first.";
         }
-        return start + "Clear its highest bit, and take the remainder of the division by the number of partitions.";
+        return "The hash is " + hash + ". Clear its highest bit, and take the remainder of the division by the number of "
+            + "partitions.";
     }
 
     @Test
@@ -68,5 +72,10 @@ class KeyCheck {
         expect("the partition of a record without a key", KeyPartitioner.partitionOf(null, 3)).toBe(KeyPartitioner.ANY,
             "If all records without a key had the same partition, it would get most of the work. Let the producer choose.");
         expectKafkas(new byte[0], 3);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(KeyCalls.class);
     }
 }

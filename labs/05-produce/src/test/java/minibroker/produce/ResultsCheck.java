@@ -3,7 +3,9 @@ package minibroker.produce;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -31,12 +33,12 @@ class ResultsCheck {
 
     private final List<String> received = new ArrayList<>();
 
-    private static TopicIdPartition partition(String topic, int number) {
+    static TopicIdPartition partition(String topic, int number) {
         return new TopicIdPartition(Uuid.ZERO_UUID, number, topic);
     }
 
     /** Writes down what the producer receives. A response is written as its results, sorted by partition. */
-    private final class Producer implements Responder {
+    private record Producer(List<String> received) implements Responder {
         @Override
         public void reply(AbstractResponse response) {
             var results = new TreeSet<String>();
@@ -68,8 +70,12 @@ class ResultsCheck {
 
     private ProduceResults request(int partitions, int acks) {
         received.clear();
+        return request(partitions, acks, received);
+    }
+
+    static ProduceResults request(int partitions, int acks, List<String> received) {
         var context = TestApiContext.of(ApiKeys.PRODUCE, 9);
-        var responder = new ProduceResponder(context, MetadataImage.EMPTY, new Producer(), partitions);
+        var responder = new ProduceResponder(context, MetadataImage.EMPTY, new Producer(received), partitions);
         return new ProduceResults(partitions, (short) acks, responder);
     }
 
@@ -156,5 +162,10 @@ class ResultsCheck {
         results.add(ALARMS_0, stored(40));
         expectReceived("4 of 4 results, with acks=0, two of them errors", "the connection is closed",
             "The last result is good, but two others are errors. Look at all of them.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(ResultsCalls.class, 150);
     }
 }

@@ -3,7 +3,9 @@ package minibroker.produce;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.Map;
 import minibroker.log.LogSettings;
 import minibroker.record.BatchFormat;
@@ -19,7 +21,7 @@ class RulesCheck {
     private static final int TRANSACTIONAL = BatchFormat.TRANSACTIONAL_BIT;
 
     /** Describes a header by the fields that the rules are about. */
-    private static BatchHeader header(long baseOffset, int recordCount, int lastOffsetDelta, int attributes, long producerId,
+    static BatchHeader header(long baseOffset, int recordCount, int lastOffsetDelta, int attributes, long producerId,
             int epoch, int sequence) {
         return new BatchHeader(baseOffset, 94, -1, (byte) 2, 0, (short) attributes, lastOffsetDelta, 1_000, 1_002, producerId,
             (short) epoch, sequence, recordCount);
@@ -110,5 +112,10 @@ class RulesCheck {
     private static void expectKey(String what, boolean hasKey, LogSettings topic, boolean accepted, String suspicion) {
         var result = ClientRules.keyProblem(hasKey, topic).isEmpty() ? "accepted" : "rejected";
         expect(what, result).toBe(accepted ? "accepted" : "rejected", suspicion);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(RulesCalls.class);
     }
 }

@@ -3,7 +3,9 @@ package minibroker.fetch;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import minibroker.fetch.TestPartitions.Wanted;
 import minibroker.wire.testkit.CapturedResponse;
@@ -116,5 +118,10 @@ class EnoughCheck {
         response.sent();
         expect("the deleted files that are still open after it was sent", partitions.filesHeld()).toBe(0,
             "You have read more than once, but only the last readings were released. Answer with the readings that you have.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(EnoughCalls.class, 23);
     }
 }

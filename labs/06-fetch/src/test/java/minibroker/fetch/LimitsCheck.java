@@ -3,7 +3,9 @@ package minibroker.fetch;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import minibroker.fetch.PartitionReader.Reading;
 import minibroker.fetch.TestPartitions.Wanted;
@@ -67,5 +69,10 @@ class LimitsCheck {
             bytes(10, NO_LIMIT, 0, 1, 2)).toBe(List.of(0, size, 0), always);
         expect("the same with an empty partition in the middle", bytes(10, NO_LIMIT, 1, 0, 2)).toBe(List.of(size, 0, 0), always);
         expect("the bytes if the limit is 10 for each partition", bytes(NO_LIMIT, 10, 0, 1, 2)).toBe(List.of(0, size, 0), always);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(LimitsCalls.class, 23);
     }
 }

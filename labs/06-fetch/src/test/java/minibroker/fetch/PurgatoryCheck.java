@@ -4,7 +4,9 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
 import java.util.List;
@@ -127,8 +129,11 @@ class PurgatoryCheck {
         names.forEach(name -> add(name, 500, "x"));
         add("other", 500, "y", "z");
         var tried = names.stream().map(name -> name + " tried").toList();
-        expect("the calls of wake(x)", wake("x")).toBe(tried,
-            "Only the requests for x can be answered now. The oldest one comes first: a HashSet does not keep the order.");
+        var woken = wake("x");
+        expect("the calls of wake(x)", woken)
+            .ifSo(woken.stream().sorted().toList().equals(tried),
+                "the oldest one comes first: a HashSet does not keep the order.")
+            .toBe(tried, "Only the requests for x can be answered now.");
         expect("the calls of wake(w), for which no request waits", wake("w")).toBe(List.of(),
             "This is normal: most records are written while nobody waits for them.");
         expect("the calls of wake(z) and another wake(x)", wake("z", "x")).toBe(join(List.of("other tried"), tried),
@@ -209,5 +214,10 @@ class PurgatoryCheck {
         expect("the calls of wake(x) and wake(y)", wake("x", "y")).toBe(List.of("b tried"),
             "Nobody reads the response for a, but the broker would read records for it.");
         expect("the calls until 501 ms", pass(501)).toBe(List.of(), "Cancel the timer of a request that is forgotten.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(PurgatoryCalls.class, 150);
     }
 }

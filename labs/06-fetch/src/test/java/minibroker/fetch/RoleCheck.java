@@ -3,7 +3,9 @@ package minibroker.fetch;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import minibroker.log.LogOffsets;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -40,5 +42,10 @@ class RoleCheck {
         expect("the bound of a follower; " + OFFSETS, FetchRole.FOLLOWER.bound(OFFSETS)).toBe(OFFSETS.logEndOffset(),
             "A record is committed when the followers have it. If they could read only committed records, they would never get a "
                 + "new one.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(RoleCalls.class);
     }
 }

@@ -4,7 +4,9 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 import static minibroker.group.Groups.GENERATION;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import minibroker.group.GroupMetadata.State;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.DisplayName;
@@ -84,5 +86,10 @@ class FencingCheck {
                 + "the next owner reads the same records again.");
         expect("the answer to a commit after the member has joined", Fencing.commitError(COMPLETING, "a", GENERATION))
             .toBe(Errors.REBALANCE_IN_PROGRESS, "a is in the new generation, but has no partitions of it yet.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(FencingCalls.class);
     }
 }

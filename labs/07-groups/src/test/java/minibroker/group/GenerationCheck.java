@@ -9,8 +9,10 @@ import static minibroker.group.Groups.partitions;
 import static minibroker.group.Groups.stable;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import java.util.Map;
 import minibroker.group.GroupMetadata.State;
@@ -203,5 +205,10 @@ class GenerationCheck {
         List.of(memberIds).forEach(id -> group.join(member(id)));
         group.beginGeneration();
         return group;
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.check(GenerationCalls.class, 200);
     }
 }

@@ -7,7 +7,9 @@ import static minibroker.group.Groups.member;
 import static minibroker.group.Groups.stable;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -40,5 +42,10 @@ class RestartCheck {
             .toBe("a2", "The leader is stored by its member id, and that has changed.");
         expect("the leader after b has returned as b2", group.replacing(group.members().get("b"), member("b2", "instance-b")).leader())
             .toBe("a", "Only the member that returns has a new id.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(RestartCalls.class, 40);
     }
 }

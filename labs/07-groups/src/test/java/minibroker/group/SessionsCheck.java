@@ -3,7 +3,9 @@ package minibroker.group;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -63,5 +65,10 @@ class SessionsCheck {
         sessions.ended(TIMEOUT_MS).forEach(sessions::suspend);
         expect("the ended sessions after all members were removed", sessions.ended(TIMEOUT_MS)).toBe(List.of(),
             "The broker removes each member of your list, and that calls suspend().");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(SessionsCalls.class);
     }
 }

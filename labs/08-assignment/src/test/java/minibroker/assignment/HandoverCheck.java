@@ -3,7 +3,9 @@ package minibroker.assignment;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -67,5 +69,10 @@ class HandoverCheck {
         expect("the readers after m3 has joined and m1 has left", readers).toSatisfy(
             readers.stream().allMatch(List.of("m2", "m3")::contains), "m2 or m3 for each partition",
             "Two rebalances after m3 has joined, nobody waits any more. m1 owns nothing after it has left.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(HandoverCalls.class, 100);
     }
 }

@@ -1,6 +1,7 @@
 package minibroker.assignment;
 
 import brokerfromscratch.testkit.Clients;
+import brokerfromscratch.testkit.check.FailureText;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
@@ -137,6 +138,7 @@ final class Monitors {
         var deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
         while (!done.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
+                FailureText.noteTimeout();
                 throw new IllegalStateException("the group has not come to rest within " + TIMEOUT_S + " s");
             }
         }

@@ -3,7 +3,9 @@ package minibroker.assignment;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -67,7 +69,9 @@ class RangeCheck {
     @DisplayName("the order of the list does not matter")
     @Must("range-order")
     void anyOrder() {
-        expect("the readers, if the list is m3, m1, m2", readers(6, M3, M1, M2)).toBe(List.of("m1", "m1", "m2", "m2", "m3", "m3"),
+        expect("the readers, if the list is m3, m1, m2", readers(6, M3, M1, M2))
+            .ifGot(List.of("m3", "m3", "m1", "m1", "m2", "m2"), "you follow the order of the list. Use the order of the ids.")
+            .toBe(List.of("m1", "m1", "m2", "m2", "m3", "m3"),
             "The list has another order in each rebalance. Use the order of the ids, or partitions change their readers for no "
                 + "reason.");
     }
@@ -100,5 +104,10 @@ class RangeCheck {
         var assignment = RangeAssignment.assign(Map.of(), List.of(M1, M2));
         expect("the members that have a list", new TreeSet<>(assignment.keySet())).toBe(new TreeSet<>(List.of("m1", "m2")),
             "Consumers can start before their topic exists. They need a list, too.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(RangeCalls.class, 100);
     }
 }

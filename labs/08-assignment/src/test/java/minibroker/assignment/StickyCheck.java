@@ -3,8 +3,10 @@ package minibroker.assignment;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -138,5 +140,10 @@ class StickyCheck {
             moved(readers, "m1", "m1", "m1", "m2", "m2", "m2", "m2", "m2") <= 2, "at most 2 that are new",
             "m2 has 5 partitions, and two of them are enough for m3. Begin with the largest difference, and look again after "
                 + "each move.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.check(StickyCalls.class, 200);
     }
 }

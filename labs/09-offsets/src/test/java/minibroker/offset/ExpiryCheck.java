@@ -3,7 +3,9 @@ package minibroker.offset;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import java.util.Map;
 import minibroker.group.GroupMember;
@@ -46,5 +48,10 @@ class ExpiryCheck {
 
     private boolean isExpired(long nowMs) {
         return groups.isExpired("monitors", COMMITTED, nowMs, RETENTION_MS);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(ExpiryCalls.class);
     }
 }

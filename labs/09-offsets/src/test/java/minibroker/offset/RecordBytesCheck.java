@@ -5,7 +5,9 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 import brokerfromscratch.testkit.check.Bytes;
 import brokerfromscratch.testkit.check.Bytes.Layout;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.Arrays;
 import java.util.HexFormat;
 import minibroker.offset.CoordinatorRecord.OffsetCommit;
@@ -58,5 +60,10 @@ class RecordBytesCheck {
 
     private static byte[] bytes(String hex) {
         return HexFormat.of().parseHex(hex.replace(" ", ""));
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(RecordBytesCalls.class, 60);
     }
 }

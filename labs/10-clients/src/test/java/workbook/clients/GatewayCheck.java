@@ -2,11 +2,15 @@ package workbook.clients;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
+import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +124,35 @@ class GatewayCheck {
     }
 
     @Test
+    @DisplayName("results can arrive in the producer's own thread, while the gateway still sends")
+    @Must("keep")
+    void resultsArriveEarly() throws Exception {
+        var gateway = gateway();
+        var producer = new ScriptedProducer().withOwnThread();
+        try {
+            gateway.upload(producer);
+        } catch (ConcurrentModificationException e) {
+            throw new CheckFailure("upload", "no exception", e.toString(), CheckFailure.FITS + "your callback changes the "
+                + "collection over which upload is looping. The producer's thread runs it as soon as a full batch is "
+                + "acknowledged, and does not wait for flush().");
+        } finally {
+            producer.flush();
+        }
+        expect("the readings at the broker", SmallTopic.names(producer.readings())).toBe(SIX);
+        expect("the pending readings", SmallTopic.names(gateway.pending())).toBe(List.of());
+    }
+
+    @Test
+    @DisplayName("the gateway waits for a slow broker as long as the producer does")
+    @Must("keep")
+    void slowBroker() throws Exception {
+        expect("the pending readings, if the broker acknowledges all six after 19 seconds",
+            pendingAfterUpload(gateway(), new ScriptedProducer().slow())).toBe(List.of(),
+            "A reading has not failed when you stop waiting for it. The producer still delivers it, and the next upload would "
+                + "store it again. Each future has its result after delivery.timeout.ms at the latest.");
+    }
+
+    @Test
     @DisplayName("no reading is lost when the buffer is full")
     @Must("keep")
     void fullBuffer() throws Exception {
@@ -214,5 +247,10 @@ class GatewayCheck {
             "at most 1", "Each of them waits for max.block.ms, one minute. Stop if send returns a future that has already "
                 + "failed (isDone() does not wait) with a RetriableException as the cause. Do not stop at every failure: "
                 + "one reading that is too large would then hold back all later ones.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.check(GatewayCalls.class, 80);
     }
 }

@@ -3,14 +3,19 @@ package workbook.clients;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -47,6 +52,27 @@ class MonitorCheck {
             twice.retainAll(topic.run(Monitor::atMostOnce));
             expect("the readings that are processed twice, with a crash after " + last, twice).toBe(List.of(),
                 "The broker must have the commit before the work begins. commitAsync does not wait for that.");
+        }
+    }
+
+    @Test
+    @DisplayName("atMostOnce repeats nothing if its commit fails")
+    @Must("at-most")
+    void commitFails() {
+        for (var failure : List.of(new CommitFailedException(), new RebalanceInProgressException(), new TimeoutException())) {
+            var topic = new SmallTopic();
+            var consumer = topic.consumer();
+            List<String> twice = new ArrayList<>();
+            consumer.commitFailure = failure;
+            try {
+                Monitor.atMostOnce(consumer, reading -> twice.add(SmallTopic.name(reading)));
+            } catch (RuntimeException permitted) {
+                // the program ends, and another monitor gets its partitions
+            }
+            twice.retainAll(topic.run(Monitor::atMostOnce));
+            expect("the readings that are processed twice, if commitSync throws a " + failure.getClass().getSimpleName(), twice)
+                .toBe(List.of(), "The broker does not have the offsets, so the next monitor gets the same records. Do the work "
+                    + "only after a commit that has succeeded.");
         }
     }
 
@@ -115,5 +141,10 @@ class MonitorCheck {
             "Otherwise poll and close commit the position, whether the work is done or not.");
         expect("auto.offset.reset", config.getString("auto.offset.reset")).toBe("earliest",
             "By default, a new group skips all readings that were sent before it began.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.check(MonitorCalls.class, 40);
     }
 }

@@ -15,6 +15,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /** A producer without a broker. Records stay in its buffer until somebody waits for them with {@code flush} or {@code get}. */
@@ -27,6 +28,10 @@ final class ScriptedProducer extends MockProducer<String, Reading> {
     private Reading throwsFor;
     private int roundTrips;
     private int rejected;
+    private boolean hasOwnThread;
+    private boolean isSlow;
+    private volatile Thread sender;                     // the last thread that has sent a record
+    
 
     /** @param failing the readings that never reach the broker */
     ScriptedProducer(Reading... failing) {
@@ -42,6 +47,21 @@ final class ScriptedProducer extends MockProducer<String, Reading> {
     /** For these readings, {@code send} returns a future that has failed with this error. */
     ScriptedProducer refusing(RuntimeException error, List<Reading> readings) {
         readings.forEach(reading -> refused.put(reading, error));
+        return this;
+    }
+
+    /**
+     * Each record gets its result before {@code send} returns, and its callback runs in another thread. Kafka's producer does the
+     * same when a batch is full. If the callback waits for a lock, {@code send} returns before it has ended.
+     */
+    ScriptedProducer withOwnThread() {
+        hasOwnThread = true;
+        return this;
+    }
+
+    /** The broker needs 19 seconds for its response, so a {@code get} with a shorter timeout fails. */
+    ScriptedProducer slow() {
+        isSlow = true;
         return this;
     }
 
@@ -69,11 +89,38 @@ final class ScriptedProducer extends MockProducer<String, Reading> {
                 result.end(null);
             });
         }
+        if (hasOwnThread && !buffer.isEmpty()) {
+            sendInAnotherThread(buffer.remove(0));
+        }
         return result;
+    }
+
+    private void sendInAnotherThread(Runnable sending) {
+        var before = sender;
+        sender = new Thread(() -> {
+            join(before);
+            sending.run();
+        }, "kafka-producer-network-thread");
+        sender.setDaemon(true);
+        sender.start();
+        while (sender.getState() == Thread.State.RUNNABLE) {
+            Thread.yield();
+        }
+    }
+
+    private static void join(Thread threadOrNull) {
+        try {
+            if (threadOrNull != null) {
+                threadOrNull.join();
+            }
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        }
     }
 
     @Override
     public void flush() {
+        join(sender);
         var batch = List.copyOf(buffer);
         buffer.clear();
         roundTrips += batch.isEmpty() ? 0 : 1;
@@ -108,7 +155,15 @@ final class ScriptedProducer extends MockProducer<String, Reading> {
             var offset = failure == null ? stored.size() - 1 : -1;
             var metadata = new RecordMetadata(new TopicPartition(Reading.TOPIC, 0), offset, 0, 0, 0, 0);
             if (callback != null) {
-                callback.onCompletion(metadata, failure);
+                try {
+                    callback.onCompletion(metadata, failure);
+                } catch (RuntimeException e) {
+                    if (hasOwnThread) {
+                        e.printStackTrace();            // Kafka's thread logs it, and continues
+                    } else {
+                        throw e;
+                    }
+                }
             }
             if (failure == null) {
                 complete(metadata);
@@ -126,7 +181,11 @@ final class ScriptedProducer extends MockProducer<String, Reading> {
         }
 
         @Override
-        public RecordMetadata get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException {
+        public RecordMetadata get(long timeout, TimeUnit unit)
+                throws InterruptedException, ExecutionException, java.util.concurrent.TimeoutException {
+            if (isSlow && !isDone() && unit.toSeconds(timeout) < 19) {
+                throw new java.util.concurrent.TimeoutException("no response yet");
+            }
             return get();
         }
     }

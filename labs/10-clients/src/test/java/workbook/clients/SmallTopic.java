@@ -120,7 +120,8 @@ final class SmallTopic {
     /** A poll returns up to two readings of each partition. An asynchronous commit reaches the broker with the next poll. */
     final class Member extends MockConsumer<String, Reading> {
         private final Map<TopicPartition, OffsetAndMetadata> onTheirWay = new HashMap<>();
-        private boolean crashed;
+        boolean crashed;
+        RuntimeException commitFailure;                    // null while commits succeed
 
         private Member() {
             super("earliest");
@@ -131,7 +132,7 @@ final class SmallTopic {
 
         @Override
         public ConsumerRecords<String, Reading> poll(Duration timeout) {
-            commitSync(Map.of());
+            store(Map.of());
             var records = records(PARTITIONS.stream().flatMap(partition -> unread(partition).limit(2)).toArray(String[]::new));
             records.nextOffsets().forEach(this::seek);
             return records;
@@ -144,6 +145,13 @@ final class SmallTopic {
 
         @Override
         public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets) {
+            if (commitFailure != null) {
+                throw commitFailure;
+            }
+            store(offsets);
+        }
+
+        private void store(Map<TopicPartition, OffsetAndMetadata> offsets) {
             if (!crashed) {                                // after a real crash, no finally block runs
                 committed.putAll(onTheirWay);
                 committed.putAll(offsets);

@@ -3,7 +3,9 @@ package workbook.clients;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,5 +86,10 @@ class StatusSchemasCheck {
     private static JsonSchema schema(String field, String required, boolean others) {
         return new JsonSchema(json("'properties': {'a': {'type': 'integer'}%s}, 'required': ['a'%s], 'additionalProperties': %b"
             .formatted(field, required, others)));
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(StatusSchemasCalls.class, 23);
     }
 }

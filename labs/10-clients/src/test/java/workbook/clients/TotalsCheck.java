@@ -4,7 +4,9 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.sql.SQLException;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -151,5 +153,10 @@ class TotalsCheck {
             expect("the totals after a failure of " + database.interrupted() + " and a retry", database.totals().toString())
                 .toBe(AFTER_BOTH, "An exception does not end a transaction. The retry has committed the first attempt, too.");
         });
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(TotalsCalls.class, 4);
     }
 }

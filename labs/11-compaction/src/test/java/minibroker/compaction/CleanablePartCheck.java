@@ -3,7 +3,9 @@ package minibroker.compaction;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import minibroker.compaction.CleanablePart.Part;
 import org.junit.jupiter.api.DisplayName;
@@ -67,5 +69,10 @@ class CleanablePartCheck {
     private static void expectWorth(long dirtyBytes, long bytes, boolean expected, String suspicion) {
         expect("isWorthIt(%d, %d, 0.5)".formatted(dirtyBytes, bytes), CleanablePart.isWorthIt(dirtyBytes, bytes, 0.5))
             .toBe(expected, suspicion);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(CleanablePartCalls.class);
     }
 }

@@ -5,7 +5,9 @@ import static minibroker.compaction.SmallLog.record;
 
 import brokerfromscratch.testkit.LabCommand;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
@@ -137,5 +139,10 @@ class CleanerCheck {
             "The older records of container-7 are gone, and its tombstone has expired. So nobody needs it.");
         expect("keeps(record 17, false)", cleaner.keeps(record(17, "container-7", null), false)).toBe(true,
             "The tombstone of container-7 has not expired yet.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(CleanerCalls.class, 100);
     }
 }

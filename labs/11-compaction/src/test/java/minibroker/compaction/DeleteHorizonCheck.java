@@ -3,7 +3,9 @@ package minibroker.compaction;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -48,5 +50,10 @@ class DeleteHorizonCheck {
             .toBe(false, "A reader may need this last millisecond.");
         expect("isExpired at the horizon", DeleteHorizon.isExpired(OptionalLong.of(NOW_MS), NOW_MS)).toBe(true,
             "The horizon is the first moment at which the tombstone may go.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(DeleteHorizonCalls.class);
     }
 }

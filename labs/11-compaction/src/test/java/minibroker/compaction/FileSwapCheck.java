@@ -4,7 +4,9 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.util.List;
@@ -136,5 +138,10 @@ class FileSwapCheck {
         }
         expect("what else is in the folder after recover", folder.leftovers()).toBe(List.of(),
             "The next swap would take it for its own.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.check(FileSwapCalls.class, 23);
     }
 }

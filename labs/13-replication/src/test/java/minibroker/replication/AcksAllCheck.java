@@ -3,7 +3,9 @@ package minibroker.replication;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.DisplayName;
@@ -51,5 +53,10 @@ class AcksAllCheck {
         expect("the answer with the high watermark 100, when too few replicas are in sync",
             AcksAll.answer(REQUIRED_OFFSET, true, 100, false)).toBe(Optional.of(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND),
             "All in-sync replicas have the batch, but perhaps the leader is the only one. The producer has asked for more than that.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(AcksAllCalls.class);
     }
 }

@@ -3,7 +3,9 @@ package minibroker.replication;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -50,5 +52,10 @@ class FollowerLagCheck {
         }
         expect("isTooLong after 100 requests, when the follower has a tenth of the records", lag.isTooLong(1_010, 100_500, MAX_LAG_MS))
             .toBe(true, "To send requests is not enough. It has never had all the records of any moment.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(FollowerLagCalls.class);
     }
 }

@@ -3,7 +3,9 @@ package minibroker.replication;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import minibroker.log.AppendOrigin;
@@ -93,5 +95,10 @@ class LogCopyCheck {
         expect("the high watermark after an answer with the record 5 and the high watermark 4", log.offsets().highWatermark()).toBe(4L,
             "That this follower has the record 5 does not mean that the others have it. Only the leader knows that. If this "
                 + "follower becomes the leader, it tells consumers that the record 5 is committed.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(LogCopyCalls.class, 15);
     }
 }

@@ -3,7 +3,9 @@ package minibroker.epoch;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.Optional;
 import minibroker.epoch.LeaderEpochs.Batch;
 import minibroker.epoch.LeaderEpochs.EpochEnd;
@@ -82,5 +84,10 @@ class DivergingCheck {
         expect("the answer to: Fetch from %d, my last epoch is 4".formatted(FAR + 20),
             EpochComparison.diverging(ours, FAR + 10, 4, FAR + 20)).toBe(Optional.of(new EpochEnd(4, FAR + 10)),
                 "Offsets are of type long. An int has no room for this one.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(DivergingCalls.class);
     }
 }

@@ -3,7 +3,9 @@ package minibroker.epoch;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.replication.Outages;
 import brokerfromscratch.testkit.replication.ReplicatedPartition;
 import brokerfromscratch.testkit.story.Stories;
@@ -113,5 +115,10 @@ class LeaderEpochsCheck {
     @Must("outages")
     void outages() {
         Stories.check(SEEDS, new Outages(ReplicatedPartition::comparingEpochs));
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(LeaderEpochsCalls.class, 200);
     }
 }

@@ -3,7 +3,9 @@ package minibroker.epoch;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import minibroker.epoch.LeaderEpochs.Batch;
 import minibroker.epoch.LeaderEpochs.EpochEnd;
 import org.junit.jupiter.api.DisplayName;
@@ -66,5 +68,10 @@ class NewEndCheck {
         ours.appended(new Batch(3, FAR + 10, FAR + 19));
         expectNewEnd(FAR + 20, new EpochEnd(2, FAR + 10), FAR + 10,
             "Both logs have epoch 2 until this offset, so all records before it are equal.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(NewEndCalls.class);
     }
 }

@@ -4,7 +4,9 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 import static minibroker.controller.LeaderElection.NOBODY;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import org.apache.kafka.common.Uuid;
@@ -168,5 +170,10 @@ class PartitionElectionCheck {
         private static String name(int leader) {
             return leader == NOBODY ? "NOBODY" : Integer.toString(leader);
         }
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(PartitionElectionCalls.class, 200);
     }
 }

@@ -3,7 +3,9 @@ package minibroker.controller;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,5 +116,10 @@ class RegistrationCheck {
         var now = image.topic(topic).orElseThrow().partitions().get(0);
         expect("the partition of the topic \"" + topic + "\", with the replicas " + now.replicas(),
             "leader " + now.leader() + ", isr " + now.isr()).toBe("leader " + leader + ", isr " + isr, suspicion);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(RegistrationCalls.class, 40);
     }
 }

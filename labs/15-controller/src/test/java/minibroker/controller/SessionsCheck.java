@@ -3,7 +3,9 @@ package minibroker.controller;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,8 +23,8 @@ class SessionsCheck implements Controller.Quorum {
     private static final int CONTROLLER = 200;
 
     private final Map<Integer, Long> silentMs = new TreeMap<>();
-    private final Set<Integer> closed = new TreeSet<>();
-    private MetadataImage image = MetadataImage.EMPTY;
+    final Set<Integer> closed = new TreeSet<>();
+    MetadataImage image = MetadataImage.EMPTY;
 
     @Test
     @DisplayName("every broker that was silent for longer than the timeout is fenced")
@@ -83,7 +85,7 @@ class SessionsCheck implements Controller.Quorum {
         expectFenced(9_000, List.of(3), "Brokers 1 and 2 are fenced already. The metadata log would grow twice a second.");
     }
 
-    private void silent(int broker, long ms) {
+    void silent(int broker, long ms) {
         image = image.with(new RegisterBrokerRecord(broker, 4, Map.of(), null));
         silentMs.put(broker, ms);
     }
@@ -107,5 +109,10 @@ class SessionsCheck implements Controller.Quorum {
     @Override
     public boolean isConnected(int brokerId) {
         return !closed.contains(brokerId);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(SessionsCalls.class, 150);
     }
 }

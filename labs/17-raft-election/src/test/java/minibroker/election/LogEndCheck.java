@@ -3,7 +3,9 @@ package minibroker.election;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -48,5 +50,10 @@ class LogEndCheck {
         expect("a log that ends at offset 3,000,000,000, compared with an empty one", compare(log(3_000_000_000L, 1), log(0, 1)))
             .toBe("more complete", "The difference of two offsets does not fit into an int. With this result, a broker would "
                 + "vote for an empty log, and all records are lost. Long.compare() has no such limit.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(LogEndCalls.class);
     }
 }

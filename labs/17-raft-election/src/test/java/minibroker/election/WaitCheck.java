@@ -3,8 +3,10 @@ package minibroker.election;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.story.Stories;
 import java.util.Random;
 import java.util.function.ToLongFunction;
@@ -57,5 +59,10 @@ class WaitCheck {
         var first = TIMEOUTS.randomElectionMs(new Random(7));
         expect("the time for the same seed", TIMEOUTS.randomElectionMs(new Random(7))).toBe(first,
             "With a random source of your own, a simulated election cannot be repeated.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.check(WaitCalls.class, 20);
     }
 }

@@ -3,8 +3,10 @@ package minibroker.quorum;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.quorum.MemoryLog;
+import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.story.Stories;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -108,5 +110,10 @@ class FollowerCheck {
         log.force();
         log.finishForce();
         expect(what, log.toString()).toBe(expected, suspicion);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(FollowerCalls.class, 100);
     }
 }

@@ -4,7 +4,9 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 import static minibroker.quorum.LeaderState.UNKNOWN;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.story.Stories;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +45,7 @@ class LeaderStateCheck {
         begin(1, List.of(1, 2, 3), 10);
         stored(1, 20);
         stored(2, 12);
+        expectCommitted(12, "Node 3 has not reported yet, so it counts as having nothing. Two of three have reached 12.");
         for (int stranger : List.of(7, 8)) {
             stored(stranger, 20);
             requested(stranger, 5_000);
@@ -178,5 +181,10 @@ class LeaderStateCheck {
 
     private static String inWords(long offset) {
         return offset == UNKNOWN ? "UNKNOWN" : Long.toString(offset);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(LeaderStateCalls.class);
     }
 }

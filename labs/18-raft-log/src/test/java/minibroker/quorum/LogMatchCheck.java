@@ -3,8 +3,10 @@ package minibroker.quorum;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.quorum.MemoryLog;
+import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.story.Stories;
 import minibroker.election.OffsetAndEpoch;
 import org.junit.jupiter.api.DisplayName;
@@ -93,5 +95,10 @@ class LogMatchCheck {
     private static String inWords(LogMatch match) {
         return match.kind() == LogMatch.Kind.MATCHING ? "MATCHING"
             : "%s, offset %d, epoch %d".formatted(match.kind(), match.end().offset(), match.end().epoch());
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(LogMatchCalls.class, 150);
     }
 }

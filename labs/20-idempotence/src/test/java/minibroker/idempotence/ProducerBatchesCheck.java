@@ -3,7 +3,9 @@ package minibroker.idempotence;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -117,5 +119,10 @@ class ProducerBatchesCheck {
         expectAnswer(EPOCH, LARGEST - 9, LARGEST, "a duplicate, stored at offset 100",
             "This batch is in the log, before the last one.");
         expectAnswer(EPOCH, 5, 5, ACCEPTED, "The last number in the log is 4.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(ProducerBatchesCalls.class, 200);
     }
 }

@@ -3,7 +3,9 @@ package minibroker.idempotence;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -84,5 +86,10 @@ class ProducerStateCheck {
         log.copy(TRUCK, 0, 10, 10);
         expectAnswer("a batch that the old leader had written", log.send(TRUCK, 0, 0, 10), "a duplicate, stored at offset 0",
             "This broker has copied the batch from the old leader. For a copied batch, only appended is called.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(ProducerStateCalls.class, 60);
     }
 }

@@ -1,5 +1,6 @@
 package minibroker.idempotence;
 
+import brokerfromscratch.testkit.check.FailureText;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -48,6 +49,7 @@ final class Relay implements AutoCloseable {
     /** Returns when the acknowledgement is lost. */
     void awaitLoss() throws InterruptedException {
         if (!loss.await(PATIENCE_S, TimeUnit.SECONDS)) {
+            FailureText.noteTimeout();
             throw new IllegalStateException("the broker has answered no Produce request");
         }
         loss = null;

@@ -3,7 +3,9 @@ package minibroker.idempotence;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -55,5 +57,10 @@ class RemovedBatchesCheck {
     void none() {
         expect("truncatedTo(100)", entry.truncatedTo(100)).toBe(false,
             "All batches that you remember were removed. The caller must know, because the log may have older ones.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(RemovedBatchesCalls.class, 47);
     }
 }

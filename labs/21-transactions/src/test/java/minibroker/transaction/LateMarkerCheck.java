@@ -6,7 +6,9 @@ import static org.apache.kafka.common.protocol.Errors.NONE;
 import static org.apache.kafka.common.protocol.Errors.TRANSACTION_COORDINATOR_FENCED;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.DisplayName;
@@ -74,5 +76,10 @@ class LateMarkerCheck {
             epoch, coordinatorEpoch, hasNextEpoch, known.epoch(), known.coordinatorEpoch(),
             known.firstOffset() < 0 ? "nothing open" : "an open transaction");
         expect(what, known.markerError((short) epoch, coordinatorEpoch, hasNextEpoch)).toBe(expected, suspicion);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(LateMarkerCalls.class);
     }
 }

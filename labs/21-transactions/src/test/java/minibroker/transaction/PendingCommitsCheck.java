@@ -3,7 +3,9 @@ package minibroker.transaction;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,5 +90,10 @@ class PendingCommitsCheck {
         calls.add("end(%s, %b)".formatted(NAMES.get(producerId), isCommit));
         var result = commits.end(producerId, isCommit).map(commit -> "offset " + commit.value().offset()).orElse(NOTHING);
         expect("the last of " + String.join(", ", calls), result).toBe(expected, suspicion);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(PendingCommitsCalls.class);
     }
 }

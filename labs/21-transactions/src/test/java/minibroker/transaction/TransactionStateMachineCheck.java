@@ -13,7 +13,9 @@ import static org.apache.kafka.common.protocol.Errors.NONE;
 import static org.apache.kafka.common.protocol.Errors.PRODUCER_FENCED;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
@@ -212,5 +214,10 @@ class TransactionStateMachineCheck {
         private void is(String expected, String suspicion) {
             expect(call + ", where now is " + text(now), result).toBe(expected, suspicion);
         }
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(TransactionStateMachineCalls.class, 100);
     }
 }

@@ -3,7 +3,9 @@ package minibroker.isolation;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -72,5 +74,10 @@ class AbortedTransactionsCheck {
     private void expectFound(long from, long to, String suspicion, String... expected) {
         expect("overlapping(%d, %d) of %s".formatted(from, to, LogInWords.text(added)),
             LogInWords.text(aborted.overlapping(from, to))).toBe(List.of(expected), suspicion);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(AbortedTransactionsCalls.class);
     }
 }

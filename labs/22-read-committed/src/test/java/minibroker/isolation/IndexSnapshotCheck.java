@@ -3,7 +3,9 @@ package minibroker.isolation;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -53,5 +55,10 @@ class IndexSnapshotCheck {
 
     private static List<String> abortedIn(TransactionIndex index) {
         return LogInWords.text(index.aborted(0, Long.MAX_VALUE));
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(IndexSnapshotCalls.class, 100);
     }
 }

@@ -3,7 +3,9 @@ package minibroker.isolation;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -150,5 +152,10 @@ class TransactionIndexCheck {
     private void expectAborted(long from, long to, List<String> expected, String suspicion) {
         expect("aborted(%d, %d) of the log %s".formatted(from, to, log), LogInWords.text(log.index().aborted(from, to)))
             .toBe(expected, suspicion);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(TransactionIndexCalls.class, 200);
     }
 }

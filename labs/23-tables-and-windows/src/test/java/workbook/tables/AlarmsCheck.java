@@ -1,10 +1,13 @@
 package workbook.tables;
 
+import static brokerfromscratch.testkit.check.Expect.expect;
 import static brokerfromscratch.testkit.shell.ReadingCommands.at;
 
 import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.StreamDriver;
 import brokerfromscratch.testkit.streams.StreamOutput;
 import java.util.List;
@@ -64,6 +67,23 @@ class AlarmsCheck {
         }
     }
 
+    @Test
+    @DisplayName("only the table decides which limit a container has")
+    @Must("alarm-warm")
+    void keepsStateInTable() {
+        var program = topology();
+        try (var first = new StreamDriver("fleet", program)) {
+            first.send(ReadingsApplication.CONTAINERS, "c-1", "fish -15", at("10:00"));
+        }
+        try (var second = new StreamDriver("fleet", program)) {
+            var alarms = Voyage.send(second, "c-1 10:00 -9").texts(ReadingsApplication.ALARMS).lines();
+            expect("the alarms for fish at -9, after the program has started again with an empty table", alarms)
+                .toSatisfy(!alarms.toString().contains("too warm"), "none about fish", CheckFailure.FITS + "you keep the limits "
+                    + "in a collection of your own. Kafka Streams restores only its stores, and gives you no row again that it "
+                    + "has restored. So after a real start, your collection is empty. Use a join.");
+        }
+    }
+
     private void row(String container, String row) {
         driver.send(ReadingsApplication.CONTAINERS, container, row, at("10:00"));
     }
@@ -73,9 +93,14 @@ class AlarmsCheck {
             .ifNothing("Too warm means a greater number: -9 is greater than -15.").ifWrongKey("The key remains the container.");
     }
 
-    private static Topology topology() {
+    static Topology topology() {
         var builder = new StreamsBuilder();
         Alarms.addTo(ReadingsApplication.readings(builder), ReadingsApplication.containers(builder));
         return builder.build();
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(AlarmsCalls.class, 3);
     }
 }

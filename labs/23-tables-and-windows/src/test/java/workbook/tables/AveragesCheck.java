@@ -3,8 +3,10 @@ package workbook.tables;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.StreamDriver;
 import brokerfromscratch.testkit.streams.StreamOutput;
 import java.time.Duration;
@@ -88,6 +90,13 @@ class AveragesCheck {
     }
 
     @Test
+    @DisplayName("the table can be restored, because its store has a changelog")
+    @Must("average-table")
+    void hasChangelog() {
+        StreamDriver.expectChangelogs(topology(10));
+    }
+
+    @Test
     @DisplayName("the readings do not go through a repartition topic")
     @Review
     void keepsKey() {
@@ -107,9 +116,14 @@ class AveragesCheck {
         }
     }
 
-    private static Topology topology(int graceMinutes) {
+    static Topology topology(int graceMinutes) {
         var builder = new StreamsBuilder();
         HourlyAverages.addTo(ReadingsApplication.readings(builder), Duration.ofMinutes(graceMinutes));
         return builder.build();
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(AveragesCalls.class, 2);
     }
 }

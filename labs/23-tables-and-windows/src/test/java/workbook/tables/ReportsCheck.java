@@ -3,8 +3,10 @@ package workbook.tables;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.StreamDriver;
 import brokerfromscratch.testkit.streams.StreamOutput;
 import java.time.Duration;
@@ -47,6 +49,13 @@ class ReportsCheck {
     }
 
     @Test
+    @DisplayName("a report that waits survives the program, because the buffer has a changelog")
+    @Must("report-once")
+    void hasChangelog() {
+        StreamDriver.expectChangelogs(topology(10));
+    }
+
+    @Test
     @DisplayName("the buffer has a name")
     @Review
     void hasName() {
@@ -64,9 +73,14 @@ class ReportsCheck {
         }
     }
 
-    private static Topology topology(int graceMinutes) {
+    static Topology topology(int graceMinutes) {
         var builder = new StreamsBuilder();
         HourlyReports.addTo(HourlyAverages.addTo(ReadingsApplication.readings(builder), Duration.ofMinutes(graceMinutes)));
         return builder.build();
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(ReportsCalls.class, 2);
     }
 }

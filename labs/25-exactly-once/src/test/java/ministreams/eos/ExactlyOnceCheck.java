@@ -4,7 +4,9 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.MemoryTopics;
 import brokerfromscratch.testkit.streams.StreamOutput;
 import java.util.ArrayList;
@@ -118,8 +120,8 @@ class ExactlyOnceCheck {
     }
 
     /** Explains the calls that a real producer rejects. */
-    private static final class StrictProducer extends MockProducer<String, String> {
-        private final List<Integer> generations = new ArrayList<>();
+    static final class StrictProducer extends MockProducer<String, String> {
+        final List<Integer> generations = new ArrayList<>();
 
         StrictProducer() {
             super(true, null, new StringSerializer(), new StringSerializer());
@@ -149,8 +151,8 @@ class ExactlyOnceCheck {
         }
     }
 
-    private static final class GroupMember extends MockConsumer<String, String> {
-        private int generation = -1;
+    static final class GroupMember extends MockConsumer<String, String> {
+        int generation = -1;
 
         GroupMember() {
             super("earliest");
@@ -168,5 +170,10 @@ class ExactlyOnceCheck {
             throw new CheckFailure("who commits the offsets", "the producer", "the consumer",
                 "A commit of the consumer is not part of the transaction, so a crash can come between the two.");
         }
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(ExactlyOnceCalls.class, 20);
     }
 }

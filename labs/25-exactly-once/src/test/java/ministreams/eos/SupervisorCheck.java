@@ -3,7 +3,9 @@ package ministreams.eos;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.MemoryTopics;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,11 +33,11 @@ import org.junit.jupiter.api.Test;
 class SupervisorCheck {
     private static final TopicPartition INPUT = new TopicPartition("input", 0);
 
-    private final List<String> events = new ArrayList<>();
+    final List<String> events = new ArrayList<>();
     private final Supervisor supervisor = new Supervisor(this::newEngine);
-    private boolean hasInput = true;
+    boolean hasInput = true;
     private KafkaException commitFailure;
-    private KafkaException startFailure;
+    KafkaException startFailure;
 
     @Test
     @DisplayName("an engine is used until it fails; then it is closed, and a new one continues")
@@ -99,7 +101,7 @@ class SupervisorCheck {
     }
 
     /** Runs a turn whose commit has this failure, or none. Returns what the supervisor throws, or null. */
-    private KafkaException turn(KafkaException failure) {
+    KafkaException turn(KafkaException failure) {
         commitFailure = failure;
         try {
             supervisor.turn();
@@ -141,5 +143,10 @@ class SupervisorCheck {
                 throw commitFailure;
             }
         }
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(SupervisorCalls.class, 60);
     }
 }

@@ -3,7 +3,9 @@ package workbook.operations;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -73,5 +75,10 @@ class LagAlarmCheck {
                 "The lag is large, but it shrinks. Nobody needs to get up for that.");
         expectVerdict("0 0 0 0", "0 1000 2000 3000", "10 1010 2010 80000", Verdict.FINE,
                 "A ship has just uploaded its readings. The group has processed all that was there at the look before.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(LagAlarmCalls.class, 100);
     }
 }

@@ -3,7 +3,9 @@ package workbook.operations;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -66,5 +68,10 @@ class LatencyCheck {
                         "Count times mean is the sum of all times. Sums can be subtracted.");
         expect("the mean if there was no request", Latency.meanMsBetween(new Timer(900, 2), new Timer(900, 2))).toBe(0.0,
                 "0.0 / 0 is NaN, and no alarm with a limit ever fires for that.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(LatencyCalls.class, 60);
     }
 }

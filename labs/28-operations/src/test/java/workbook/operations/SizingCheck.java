@@ -7,7 +7,9 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -109,5 +111,10 @@ class SizingCheck {
         expectEnough("the buffer for 30 s of 170 kB/s to 300 partitions",
                 new Sizing(load(850, 200, 2), 3, 3).bufferBytes(300, ofSeconds(30)), 600L * Sizing.BATCH_BYTES,
                 "Each partition gets 17,000 bytes. They fill one batch, and begin a second one.", tooMuch);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.check(SizingCalls.class);
     }
 }

@@ -3,10 +3,13 @@ package workbook.twosites;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.story.Stories;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.DisplayName;
@@ -50,13 +53,15 @@ class FailoverCheck {
     @Must("translate")
     void betweenSyncs() {
         var found = translated(490);
-        expect("offset 490, with the syncs 200→0, 350→100 and 500→200", found).toBe("101", switch (found) {
-            case "240", "290" -> "You have added the distance to a sync. But 150 offsets became 100: the distance is not kept.";
-            case "200", "201" -> "The consumer has not reached this sync, so it would skip the records from 490 to 499.";
-            case "100" -> "The consumer has read the record of this sync, so it can continue after it.";
-            case "0", "1" -> "That skips nothing, but a later sync proves that the consumer has read more.";
-            default -> "Which is the last record that the consumer has read, and whose downstream offset you know?";
-        });
+        expect("offset 490, with the syncs 200→0, 350→100 and 500→200", found)
+            .ifSo(Set.of("240", "290").contains(found),
+                "you have added the distance to a sync. But 150 offsets became 100: the distance is not kept.")
+            .ifSo(Set.of("200", "201").contains(found),
+                "the consumer has not reached this sync, so it would skip the records from 490 to 499.")
+            .ifGot("100", "the consumer has read the record of this sync, so it can continue after it.")
+            .ifSo(Set.of("0", "1").contains(found),
+                "that skips nothing, but a later sync proves that the consumer has read more.")
+            .toBe("101", "Which is the last record that the consumer has read, and whose downstream offset you know?");
     }
 
     @Test
@@ -136,5 +141,10 @@ class FailoverCheck {
     @Must("beginning")
     void randomHistories() {
         Stories.check(200, RandomFailover.story());
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(FailoverCalls.class, 60);
     }
 }

@@ -4,7 +4,9 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 import static brokerfromscratch.testkit.twosites.SitesByHand.reading;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.story.Stories;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -159,5 +161,10 @@ class MonitorCheck {
             expect("the latest reading of its container", monitor.latest(reading.container()))
                 .toBe(its.stream().max(Comparator.comparingLong(Reading::number)), "It has the highest number.");
         }
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(MonitorCalls.class, 200);
     }
 }

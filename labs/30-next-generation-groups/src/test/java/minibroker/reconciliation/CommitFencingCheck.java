@@ -5,7 +5,9 @@ import static minibroker.reconciliation.Examples.readings;
 import static minibroker.reconciliation.Examples.warnings;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -68,5 +70,10 @@ class CommitFencingCheck {
         readings(0).forEach(partition -> ownedSince.put(partition, 200));
         readings(1).forEach(partition -> ownedSince.put(partition, 250));
         return CommitFencing.error(EPOCH, ownedSince, epoch, List.copyOf(partitions));
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(CommitFencingCalls.class, 60);
     }
 }

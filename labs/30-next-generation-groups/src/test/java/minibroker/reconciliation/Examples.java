@@ -20,6 +20,11 @@ final class Examples {
         return Partition.sorted(IntStream.of(numbers).mapToObj(number -> new Partition(READINGS, number)).toList());
     }
 
+    /** Returns the partitions of readings whose numbers are the digits of a text. */
+    static Set<Partition> of(String digits) {
+        return readings(digits.chars().map(digit -> digit - '0').toArray());
+    }
+
     static Set<Partition> warnings(int... numbers) {
         return Partition.sorted(IntStream.of(numbers).mapToObj(number -> new Partition(WARNINGS, number)).toList());
     }

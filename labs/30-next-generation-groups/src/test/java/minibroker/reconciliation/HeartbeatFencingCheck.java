@@ -9,7 +9,9 @@ import static minibroker.reconciliation.Examples.readings;
 import static minibroker.reconciliation.Examples.warnings;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,5 +69,10 @@ class HeartbeatFencingCheck {
 
     private static Errors error(int epoch, Optional<Set<Partition>> reported) {
         return HeartbeatFencing.error(CURRENT, PREVIOUS, epoch, reported);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(HeartbeatFencingCalls.class, 60);
     }
 }

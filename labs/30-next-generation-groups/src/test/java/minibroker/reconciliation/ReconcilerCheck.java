@@ -9,7 +9,9 @@ import static minibroker.reconciliation.Examples.readings;
 import static minibroker.reconciliation.Examples.warnings;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
@@ -142,5 +144,10 @@ class ReconcilerCheck {
     private static Assignment next(Assignment current, Target target, Optional<Set<Partition>> reported,
             Set<Partition> ownedByOthers) {
         return Reconciler.next(current, target, reported, ownedByOthers::contains);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(ReconcilerCalls.class, 60);
     }
 }

@@ -1,0 +1,48 @@
+package minibroker.runtime;
+
+import brokerfromscratch.testkit.random.OneOf;
+import brokerfromscratch.testkit.random.UpTo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The random calls of step 3. */
+public final class TurnCalls {
+    private final HandClock clock = new HandClock();
+    private final ScriptedTransport transport = new ScriptedTransport();
+    private final EventLoop loop = new EventLoop(clock, transport);
+    private final List<String> ran = new ArrayList<>();
+
+    public void submit(@OneOf({"does nothing", "submits", "schedules", "takes 2 ms", "stops"}) String event) {
+        loop.submit(event("event", event));
+    }
+
+    public void schedule(@UpTo(TimersCalls.LONG_MS) long delayMs,
+            @OneOf({"does nothing", "submits", "schedules", "stops"}) String event) {
+        loop.schedule(delayMs, event("timer", event));
+    }
+
+    /** Runs a turn in which the network reports that it has waited so long. */
+    public String turn(@UpTo(TimersCalls.LONG_MS) long waitedMs) {
+        ran.clear();
+        transport.waits.clear();
+        transport.waitedNanos = TimeUnit.MILLISECONDS.toNanos(waitedMs);
+        transport.deliver(() -> clock.passMs(waitedMs));
+        loop.runOnce();
+        return "ran " + ran + ", and called poll with " + transport.waits + "; the longest turn without its wait took "
+            + loop.longestTurnNanos() + " ns";
+    }
+
+    private Runnable event(String name, String action) {
+        return () -> {
+            ran.add(name);
+            switch (action) {
+                case "submits" -> submit("does nothing");
+                case "schedules" -> schedule(1, "does nothing");
+                case "takes 2 ms" -> clock.passMs(2);
+                case "stops" -> loop.stop();
+                default -> { }
+            }
+        };
+    }
+}

@@ -1,0 +1,41 @@
+package minibroker.segment;
+
+import brokerfromscratch.testkit.random.From;
+import brokerfromscratch.testkit.random.UpTo;
+import java.io.IOException;
+import java.util.List;
+import minibroker.simulator.SimDisk;
+
+/** The random calls of step 2, on a segment and on an index with the same offsets. */
+public final class FindCalls {
+    private final SimDisk disk = new SimDisk(1);
+    private final OffsetIndex index;
+    private final Segment segment;
+    private final long baseOffset;
+
+    public FindCalls(@From(0) long baseOffset, @UpTo(400) int indexIntervalBytes) throws IOException {
+        this.baseOffset = baseOffset;
+        disk.createDirectory(Readings.DIRECTORY);
+        segment = Segment.create(disk, Readings.DIRECTORY, baseOffset, new Segment.Limits(indexIntervalBytes, 100_000));
+        index = new OffsetIndex(disk, Readings.DIRECTORY + "/other", baseOffset, 100_000);
+    }
+
+    /** Appends a batch after a gap in the offsets. The index gets its last offset as a key. */
+    public void append(@UpTo(1_000_000) int gap, @From(1) @UpTo(3) int records) throws IOException {
+        var batch = Readings.batch(segment.nextOffset() + gap, records);
+        segment.append(batch.duplicate(), List.of(Readings.header(batch)));
+        index.add(segment.nextOffset() - 1, (int) segment.sizeBytes());
+    }
+
+    public int floor(@From(-1) long afterBaseOffset) {
+        return index.floor(baseOffset + afterBaseOffset);
+    }
+
+    public long positionOf(@UpTo(Integer.MAX_VALUE) long afterBaseOffset) throws IOException {
+        return segment.positionOf(baseOffset + afterBaseOffset);
+    }
+
+    public long positionNearEnd(@From(1) @UpTo(9) int beforeNextOffset) throws IOException {
+        return segment.positionOf(Math.max(baseOffset, segment.nextOffset() - beforeNextOffset));
+    }
+}

@@ -1,0 +1,47 @@
+package minibroker.segment;
+
+import brokerfromscratch.testkit.random.From;
+import brokerfromscratch.testkit.random.UpTo;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import minibroker.simulator.SimDisk;
+
+/** The random calls of step 3. They put a log file together, and {@link #recover} opens a segment with it. */
+public final class RecoverCalls {
+    private final List<ByteBuffer> parts = new ArrayList<>();
+    private final long baseOffset;
+    private long nextOffset;
+
+    public RecoverCalls(@From(0) long baseOffset) {
+        this.baseOffset = baseOffset;
+        this.nextOffset = baseOffset;
+    }
+
+    /** Adds a batch after a gap in the offsets. With a gap of -1, it repeats an offset. */
+    public void batch(@From(-1) @UpTo(8) int gap, @From(1) @UpTo(3) int records) {
+        parts.add(Readings.batch(Math.max(0, nextOffset + gap), records));
+        nextOffset += gap + records;
+    }
+
+    /** Adds a batch of 85 bytes in which one bit has changed. */
+    public void damagedBatch(@From(16) @UpTo(84) int changedByte) {
+        var batch = Readings.batch(nextOffset++, 1);
+        parts.add(batch.put(changedByte, (byte) (batch.get(changedByte) ^ 1)));
+    }
+
+    /** Recovers the file without its last bytes. */
+    public String recover(@UpTo(130) int missingBytes) throws IOException {
+        var disk = new SimDisk(1);
+        var log = Readings.together(parts.toArray(ByteBuffer[]::new));
+        disk.createDirectory(Readings.DIRECTORY);
+        Segment.create(disk, Readings.DIRECTORY, baseOffset, Readings.SPARSE).file()
+            .append(log.limit(Math.max(0, log.limit() - missingBytes)));
+        var segment = Segment.open(disk, Readings.DIRECTORY, baseOffset, Readings.SPARSE);
+        var visited = new ArrayList<Integer>();
+        var removed = segment.recover((header, position) -> visited.add(position));
+        return removed + " bytes removed, " + segment.file().size() + " left; visited the positions " + visited + "; nextOffset "
+            + segment.nextOffset() + ", maxTimestamp " + segment.maxTimestamp() + ", needsRecovery " + segment.needsRecovery();
+    }
+}

@@ -1,0 +1,38 @@
+package minibroker.wire;
+
+import brokerfromscratch.testkit.random.OneOf;
+
+/** The random calls of step 1. One object is one connection, and the calls go to the exchange of its last request. */
+public final class ExchangeCalls {
+    private final SlowConnection connection = new SlowConnection();
+    private Exchange exchange = new Exchange(connection);
+
+    public ExchangeCalls(boolean clientReadsImmediately) {
+        connection.clientReads = clientReadsImmediately;
+    }
+
+    public void nextRequest() {
+        exchange = new Exchange(connection);
+    }
+
+    public void send() throws IllegalStateException {
+        exchange.send(Requests.response(7));
+    }
+
+    public void sendNothing() throws IllegalStateException {
+        exchange.sendNothing();
+    }
+
+    public void closeConnection(@OneOf({"no such topic", "too large"}) String why) throws IllegalStateException {
+        exchange.close(why);
+    }
+
+    public void clientReads() {
+        connection.read();
+    }
+
+    @Override
+    public String toString() {
+        return connection.state() + "; isAnswered() is " + exchange.isAnswered();
+    }
+}

@@ -1,0 +1,22 @@
+package wordcount;
+
+import brokerfromscratch.testkit.random.OneOf;
+import brokerfromscratch.testkit.streams.StreamDriver;
+import java.time.Instant;
+import java.util.Map;
+
+/** The random calls of step 1. */
+public final class CountCalls implements AutoCloseable {
+    private final StreamDriver driver = new StreamDriver("word-count", WordCountTopology.create());
+
+    /** Sends a line, and returns the newest counts. */
+    public Map<String, String> send(@OneOf({"null", "ship-1"}) String key,
+            @OneOf({"storm", "to be", "storm storm", "be or not be"}) String line) {
+        return driver.send(WordCountApplication.INPUT, key, line, Instant.EPOCH).longs(WordCountApplication.OUTPUT).newest();
+    }
+
+    @Override
+    public void close() {
+        driver.close();
+    }
+}

@@ -1,0 +1,70 @@
+package wordcount;
+
+import static brokerfromscratch.testkit.check.Expect.expect;
+
+import brokerfromscratch.testkit.random.From;
+import brokerfromscratch.testkit.random.OneOf;
+import brokerfromscratch.testkit.random.UpTo;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.MockConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+
+/** The random calls of step 2. They write a changelog, and {@link #read} returns its table. */
+public final class TableCalls {
+    private static final TopicPartition CHANGELOG = new TopicPartition("changelog", 3);
+
+    private final List<ConsumerRecord<String, Long>> changes = new ArrayList<>();
+    private long end;
+
+    /** Appends a record after a gap in the offsets. The count -1 stands for a tombstone. */
+    public void change(@From(0) long gap, @OneOf({"to", "be", ""}) String word, @From(-1) long count) {
+        changes.add(new ConsumerRecord<>(CHANGELOG.topic(), CHANGELOG.partition(), end + gap, word, count < 0 ? null : count));
+        end += gap + 1;
+    }
+
+    /** Appends the marker of a transaction: an offset without a record. */
+    public void marker() {
+        end++;
+    }
+
+    /** The first polls return nothing, because the network is slow. */
+    public Map<String, Long> read(@From(1) @UpTo(3) int recordsInAPoll, @UpTo(300) int emptyPolls) {
+        var consumer = new MockConsumer<String, Long>("earliest") {
+            private int polls;
+            private int next;
+
+            @Override
+            public synchronized ConsumerRecords<String, Long> poll(Duration timeout) {
+                expect("the calls of poll", ++polls).toSatisfy(polls < emptyPolls + changes.size() + 50, "fewer", "");
+                var from = next;
+                if (polls > emptyPolls) {
+                    next = Math.min(changes.size(), from + recordsInAPoll);
+                    seek(CHANGELOG, next == changes.size() ? end : changes.get(next - 1).offset() + 1);
+                }
+                return from == next ? ConsumerRecords.empty() : new ConsumerRecords<>(Map.of(CHANGELOG,
+                    changes.subList(from, next)), Map.of(CHANGELOG, new OffsetAndMetadata(position(CHANGELOG))));
+            }
+        };
+        consumer.updateBeginningOffsets(Map.of(CHANGELOG, 0L));
+        consumer.updateEndOffsets(Map.of(CHANGELOG, end));
+        return new TreeMap<>(ChangelogTable.read(consumer, CHANGELOG));
+    }
+
+    /** Reads one record that comes after three polls without any, while hours pass. */
+    static final class SlowNetwork implements Runnable {
+        @Override
+        public void run() {
+            var changelog = new TableCalls();
+            changelog.change(0, "to", 1);
+            expect("the table, if the only record arrives after several hours", changelog.read(1, 3)).toBe(Map.of("to", 1L),
+                "However long it takes, only the position tells whether the table is complete.");
+        }
+    }
+}

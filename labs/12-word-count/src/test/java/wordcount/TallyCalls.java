@@ -1,0 +1,20 @@
+package wordcount;
+
+import static brokerfromscratch.testkit.check.Expect.expect;
+
+import brokerfromscratch.testkit.random.From;
+import brokerfromscratch.testkit.random.UpTo;
+
+/** The random calls of step 3. */
+public final class TallyCalls {
+    private Tally tally = Tally.NONE;
+
+    /** Returns the new tally. */
+    public String plus(@From(1) int times, @From(1) @UpTo(3) int ship, @From(0) long line) {
+        var before = tally;
+        var text = before.toString();
+        tally = tally.plus(new Occurrences(times, "ship-" + ship, line));
+        expect("the old tally", before.toString()).toBe(text);
+        return tally.toString();
+    }
+}

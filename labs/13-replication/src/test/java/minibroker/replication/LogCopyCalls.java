@@ -1,0 +1,46 @@
+package minibroker.replication;
+
+import brokerfromscratch.testkit.random.From;
+import brokerfromscratch.testkit.random.UpTo;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import minibroker.log.DerivedStateFactory;
+import minibroker.log.LogDirectory;
+import minibroker.log.LogDirectorySettings;
+import minibroker.log.LogSettings;
+import minibroker.log.PartitionLog;
+import minibroker.record.BatchBuilder;
+import minibroker.simulator.Simulation;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+
+/** The random calls of step 2. */
+public final class LogCopyCalls {
+    private final PartitionLog log;
+    private final LogCopy copy;
+
+    public LogCopyCalls(@From(0) long logStartOffset) throws IOException {
+        var node = new Simulation(1).addNode("follower");
+        node.boot(self -> {});
+        log = LogDirectory.open(node.env(), node.loop(), LogDirectorySettings.defaults(2), DerivedStateFactory.NONE)
+            .create(new TopicIdPartition(Uuid.ONE_UUID, 0, "readings"), LogSettings.DEFAULT);
+        log.truncateFullyAndStartAt(logStartOffset);
+        copy = new LogCopy(log, 7, 0);
+    }
+
+    public void begin() throws IOException {
+        copy.begin();
+    }
+
+    /** The leader sends a record or none, and a high watermark at this distance from the end of the log. */
+    public void answered(boolean hasRecord, @From(-2) @UpTo(3) int distance) throws IOException {
+        var end = log.offsets().logEndOffset();
+        copy.answered(hasRecord ? BatchBuilder.startingAt(end).append(0, null, new byte[1]).build() : ByteBuffer.allocate(0),
+            Math.max(0, end + distance));
+    }
+
+    @Override
+    public String toString() {
+        return log.offsets() + ", and fetchOffset() is " + copy.fetchOffset();
+    }
+}

@@ -1,0 +1,25 @@
+package minibroker.epoch;
+
+import brokerfromscratch.testkit.random.From;
+import brokerfromscratch.testkit.random.UpTo;
+import java.util.Optional;
+import minibroker.epoch.LeaderEpochs.EpochEnd;
+
+/** The random calls of step 2. They write the leader's log, and ask about the end of a follower. */
+public final class DivergingCalls {
+    private final GrowingLog log;
+
+    public DivergingCalls(@From(0) long logStartOffset, @UpTo(1_000_000) int firstEpoch) {
+        log = new GrowingLog(logStartOffset, firstEpoch);
+    }
+
+    /** Appends a batch after the epoch has grown by so much. */
+    public void append(@UpTo(2) int elections, @From(1) long records) {
+        log.append(elections, records);
+    }
+
+    public Optional<EpochEnd> diverging(@From(-1) @UpTo(4) int epochsBehind, @From(-2) long recordsBehind) {
+        return EpochComparison.diverging(log.epochs, log.end, Math.max(0, log.epoch - epochsBehind),
+            Math.max(1, log.end - recordsBehind));
+    }
+}

@@ -1,0 +1,54 @@
+package minibroker.quorum;
+
+import brokerfromscratch.testkit.quorum.MemoryLog;
+import brokerfromscratch.testkit.random.From;
+import brokerfromscratch.testkit.random.UpTo;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import minibroker.election.OffsetAndEpoch;
+
+/** The random calls of step 3. Offsets and epochs count from the end of the follower's log. */
+public final class FollowerCalls {
+    private final List<OffsetAndEpoch> loaded = new ArrayList<>();
+    private final MemoryLog log;
+    private final FollowerRules rules;
+    private long committedEnd;
+
+    public FollowerCalls(@From(0) long firstOffset) {
+        log = new MemoryLog(firstOffset, "");
+        rules = new FollowerRules(log, loaded::add);
+        committedEnd = firstOffset;
+    }
+
+    /** The leader sends so many records, after its epoch has grown by so much. A high watermark of -1 is unknown. */
+    public void matching(@UpTo(2) int records, @UpTo(2) int elections, @From(-1) @UpTo(3) int uncommitted) throws IOException {
+        var highWatermark = uncommitted < 0 ? LeaderState.UNKNOWN : log.end().offset() + records - 2 * uncommitted;
+        committedEnd = Math.max(committedEnd, highWatermark);
+        var record = "a" + Math.max(1, log.end().epoch() + elections) + " ";
+        rules.follow(LogMatch.matching(), MemoryLog.bytes(record.repeat(records).strip()), Math.max(-1, highWatermark));
+    }
+
+    /** Does nothing if a committed record would have to go, because no leader asks for that. */
+    public void diverging(@From(-2) @UpTo(3) int recordsBack, @UpTo(3) int epochsBack) throws IOException {
+        var end = new OffsetAndEpoch(log.end().offset() - recordsBack, Math.max(0, log.end().epoch() - epochsBack));
+        if (Math.min(end.offset(), log.endOf(end.epoch()).orElseThrow().offset()) >= committedEnd) {
+            rules.follow(LogMatch.diverging(end), MemoryLog.bytes(""), log.end().offset());
+        }
+    }
+
+    /** Returns the snapshots that are loaded. */
+    public List<OffsetAndEpoch> snapshot() throws IOException {
+        loaded.clear();
+        var end = new OffsetAndEpoch(log.end().offset() + 9, log.end().epoch() + 1);
+        rules.follow(LogMatch.snapshot(end), MemoryLog.bytes(""), end.offset());
+        return loaded;
+    }
+
+    /** Asks before and after the disk has done its work, and returns the log, too. */
+    public String nextFetch() {
+        var before = rules.nextFetch();
+        log.finishForce();
+        return before + ", and then " + rules.nextFetch() + " for the log " + log;
+    }
+}

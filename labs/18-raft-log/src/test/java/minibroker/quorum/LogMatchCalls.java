@@ -1,0 +1,38 @@
+package minibroker.quorum;
+
+import brokerfromscratch.testkit.quorum.MemoryLog;
+import brokerfromscratch.testkit.random.From;
+import brokerfromscratch.testkit.random.UpTo;
+import minibroker.election.OffsetAndEpoch;
+
+/** The random calls of step 2. They write the leader's log, and ask about the end of a follower. */
+public final class LogMatchCalls {
+    private final MemoryLog log;
+    private int epoch;
+
+    /** The log begins with one record. */
+    public LogMatchCalls(@From(0) long firstOffset, @From(1) @UpTo(1_000_000) int firstEpoch) {
+        epoch = firstEpoch;
+        log = new MemoryLog(firstOffset, "a" + epoch);
+        if (firstOffset > 0) {
+            log.takeSnapshot(firstOffset + 1, firstOffset + 1);
+        }
+    }
+
+    /** Appends a record after the epoch has grown by so much. */
+    public void append(@UpTo(2) int elections) {
+        epoch += elections;
+        log.replicate(MemoryLog.bytes("a" + epoch));
+    }
+
+    /** Takes a snapshot at the end, and deletes all records but the last ones. */
+    public void snapshot(@UpTo(3) int keptRecords) {
+        log.takeSnapshot(log.end().offset(), Math.max(log.startOffset(), log.end().offset() - keptRecords));
+    }
+
+    /** A follower without records has the epoch 0. */
+    public LogMatch compare(@From(-2) @UpTo(5) int recordsBehind, @UpTo(4) int epochsBehind) {
+        var offset = Math.max(0, log.end().offset() - recordsBehind);
+        return LogMatch.compare(log, new OffsetAndEpoch(offset, offset == 0 ? 0 : Math.max(1, epoch - epochsBehind)));
+    }
+}

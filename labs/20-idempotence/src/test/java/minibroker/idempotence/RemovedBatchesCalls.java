@@ -1,0 +1,45 @@
+package minibroker.idempotence;
+
+import brokerfromscratch.testkit.random.From;
+import brokerfromscratch.testkit.random.UpTo;
+import java.util.ArrayList;
+import java.util.List;
+import minibroker.record.BatchHeader;
+
+/** The random calls of step 3, with batches of two records. */
+public final class RemovedBatchesCalls {
+    private final List<BatchHeader> log = new ArrayList<>();
+    private final int epoch;
+    private ProducerEntry entry = new ProducerEntry(7);
+    private long nextOffset;
+
+    public RemovedBatchesCalls(@UpTo(30_000) int epoch, @From(0) long firstOffset) {
+        this.epoch = epoch;
+        this.nextOffset = firstOffset;
+    }
+
+    /** Appends batches, after some records of other producers. */
+    public void append(@From(1) @UpTo(3) int batches, @UpTo(1) int otherRecords) {
+        for (int i = 0; i < batches; i++) {
+            log.add(SmallLog.batch(7, epoch, 2 * log.size(), 2, nextOffset + otherRecords));
+            entry.appended(log.get(log.size() - 1));
+            nextOffset += otherRecords + 2;
+        }
+    }
+
+    /** Removes the last batches, and asks about each of the last seven again. After false, the producer is forgotten. */
+    public String truncate(@From(1) @UpTo(5) int batches) {
+        if (batches > log.size()) {
+            return "there are not so many";
+        }
+        var asked = List.copyOf(log.subList(Math.max(0, log.size() - 7), log.size()));
+        nextOffset = log.get(log.size() - batches).baseOffset();
+        log.subList(log.size() - batches, log.size()).clear();
+        if (!entry.truncatedTo(nextOffset)) {
+            log.clear();
+            entry = new ProducerEntry(7);
+            return "false";
+        }
+        return "true, and the answers " + asked.stream().map(entry::admit).map(SmallLog::text).toList();
+    }
+}

@@ -1,0 +1,28 @@
+package workbook.tables;
+
+import brokerfromscratch.testkit.random.From;
+import brokerfromscratch.testkit.random.OneOf;
+import brokerfromscratch.testkit.random.UpTo;
+import brokerfromscratch.testkit.streams.StreamDriver;
+import java.time.Instant;
+import java.util.List;
+
+/** The random calls of step 3. */
+public final class AlarmsCalls implements AutoCloseable {
+    private final StreamDriver driver = new StreamDriver("fleet", AlarmsCheck.topology());
+
+    public void row(@From(1) @UpTo(2) int container, @OneOf({"fish -15", "milk 0", "null", "wine 0.5"}) String row) {
+        driver.send(ReadingsApplication.CONTAINERS, "c-" + container, row, Instant.EPOCH);
+    }
+
+    /** Sends a reading, and returns all alarms so far. */
+    public List<String> reading(@From(1) @UpTo(2) int container,
+            @OneOf({"0", "-15", "-14.9", "0.25", "0.5", "9"}) String celsius) {
+        return Voyage.send(driver, "c-" + container + " 10:00 " + celsius).texts(ReadingsApplication.ALARMS).lines();
+    }
+
+    @Override
+    public void close() {
+        driver.close();
+    }
+}

@@ -1,0 +1,28 @@
+package workbook.tables;
+
+import brokerfromscratch.testkit.random.From;
+import brokerfromscratch.testkit.random.OneOf;
+import brokerfromscratch.testkit.random.UpTo;
+import brokerfromscratch.testkit.streams.StreamDriver;
+import java.util.Map;
+
+/** The random calls of step 1. */
+public final class AveragesCalls implements AutoCloseable {
+    private final StreamDriver driver;
+
+    public AveragesCalls(@UpTo(2) int graceHours) {
+        driver = new StreamDriver("fleet", AveragesCheck.topology(60 * graceHours));
+    }
+
+    /** Sends a reading, and returns the newest averages. */
+    public Map<String, String> send(@From(1) @UpTo(2) int container, @UpTo(2) int hour,
+            @OneOf({"00", "20", "59:59.999"}) String minute, @From(-2) @UpTo(2) int celsius) {
+        var reading = "c-" + container + " 1" + hour + ":" + minute + " " + celsius;
+        return Voyage.send(driver, reading).texts(ReadingsApplication.AVERAGES).newest();
+    }
+
+    @Override
+    public void close() {
+        driver.close();
+    }
+}

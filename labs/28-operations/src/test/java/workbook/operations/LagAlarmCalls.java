@@ -1,0 +1,44 @@
+package workbook.operations;
+
+import brokerfromscratch.testkit.random.From;
+import brokerfromscratch.testkit.random.UpTo;
+import java.util.stream.IntStream;
+
+/** The random calls of step 3. You draw the line yourself, so they ask only about groups that are far from it. */
+public final class LagAlarmCalls {
+    private final int looks;
+    private final long committed;
+
+    /** Each group begins at the offset {@code committed}. */
+    public LagAlarmCalls(@From(3) @UpTo(8) int looks, @From(0) long committed) {
+        this.looks = looks;
+        this.committed = committed;
+    }
+
+    public LagAlarm.Verdict standsStill(@From(1) long lag, @From(0) long arrivingEachMinute) {
+        return judge(lag, arrivingEachMinute, 0, 0);
+    }
+
+    /** The group processes at least as many records as arrive. */
+    public LagAlarm.Verdict keepsUp(@From(0) long lag, @From(1) long arrivingEachMinute, @From(0) long moreEachMinute) {
+        return judge(lag, arrivingEachMinute, arrivingEachMinute + moreEachMinute, 0);
+    }
+
+    /** The group begins one minute behind, and processes half of what arrives. */
+    public LagAlarm.Verdict processesHalf(@From(50) long eachMinute) {
+        return judge(2 * eachMinute, 2 * eachMinute, eachMinute, 0);
+    }
+
+    /** At the last look, the log begins so many records after the offset of the group. */
+    public LagAlarm.Verdict loses(@From(1) long records, @From(0) long processedEachMinute) {
+        return judge(records, processedEachMinute, processedEachMinute, records);
+    }
+
+    private LagAlarm.Verdict judge(long lag, long arriving, long processed, long lost) {
+        return LagAlarm.judge(IntStream.range(0, looks).mapToObj(minute -> {
+            var logEnd = committed + lag + minute * arriving;
+            var reached = Math.min(logEnd, committed + minute * processed);
+            return new LagAlarm.Offsets(lost > 0 && minute == looks - 1 ? reached + lost : committed, reached, logEnd);
+        }).toList());
+    }
+}

@@ -1,0 +1,61 @@
+package workbook.operations;
+
+import static brokerfromscratch.testkit.check.Expect.expect;
+
+import brokerfromscratch.testkit.random.From;
+import brokerfromscratch.testkit.random.UpTo;
+import java.time.Duration;
+
+/** The random calls of step 1. Each result must be enough, and may have a reserve of up to half. */
+public final class SizingCalls {
+    private final Workload load;
+    private final Sizing sizing;
+    private final int brokers;
+    private final int replicas;
+    private final long bytesPerSecond;
+
+    public SizingCalls(@From(1) @UpTo(3_000_000) int recordsPerSecond, @From(1) @UpTo(1_000) int bytesPerRecord,
+            @From(1) @UpTo(100) int retentionHours, @From(1) @UpTo(4) int groups, @From(1) @UpTo(3) int replicas,
+            @UpTo(9) int moreBrokers) {
+        this.load = new Workload(recordsPerSecond, bytesPerRecord, Duration.ofHours(retentionHours), groups, 100);
+        this.brokers = replicas + moreBrokers;
+        this.replicas = replicas;
+        this.bytesPerSecond = (long) recordsPerSecond * bytesPerRecord;
+        this.sizing = new Sizing(load, brokers, replicas);
+    }
+
+    /** A consumer processes 100 records in a second. */
+    public long partitions(@UpTo(100_000) int outageSeconds, @From(30) @UpTo(100_000) int catchUpSeconds) {
+        var needed = roundedUp((long) load.recordsPerSecond() * (outageSeconds + catchUpSeconds), 100L * catchUpSeconds);
+        return enough(sizing.partitions(Duration.ofSeconds(outageSeconds), Duration.ofSeconds(catchUpSeconds)), needed, needed);
+    }
+
+    public long diskBytesPerBroker(@From(1) @UpTo(300) int partitions, @From(1_000) @UpTo(1L << 32) long segmentBytes) {
+        var onFullest = roundedUp((long) partitions * replicas, brokers);
+        var needed = onFullest * (bytesPerSecond * load.retention().toSeconds() / partitions + segmentBytes);
+        return enough(sizing.diskBytesPerBroker(partitions, segmentBytes), needed - needed / 1_000_000, needed + onFullest);
+    }
+
+    public long bytesOutPerSecond() {
+        var needed = bytesPerSecond * (replicas - 1 + load.groups());
+        return enough(sizing.bytesOutPerSecond(), needed, needed);
+    }
+
+    /** How full the batches are is not known. So at least the records must fit, and one batch for each partition with records. */
+    public long bufferBytes(@From(1) @UpTo(300) int partitions, @From(1) @UpTo(100_000) int outageSeconds) {
+        var bytes = bytesPerSecond * outageSeconds;
+        var batches = Math.min(partitions, (long) load.recordsPerSecond() * outageSeconds) * Sizing.BATCH_BYTES;
+        return enough(sizing.bufferBytes(partitions, Duration.ofSeconds(outageSeconds)),
+            Math.max(bytes - partitions, batches), bytes + bytes / 10 + (long) partitions * Sizing.BATCH_BYTES);
+    }
+
+    private static long enough(long found, long least, long mostNeeded) {
+        var most = mostNeeded + (mostNeeded + 1) / 2 + mostNeeded / 1_000_000 + 1;
+        expect("its result", found).toSatisfy(found >= least && found <= most, "from " + least + " to " + most, "");
+        return found;
+    }
+
+    private static long roundedUp(long amount, long parts) {
+        return (amount + parts - 1) / parts;
+    }
+}

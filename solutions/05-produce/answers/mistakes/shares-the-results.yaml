@@ -1,0 +1,9 @@
+seen: "all requests share one map of results"
+step: 1
+file: ProduceResults.java
+replace: "private final Map<TopicIdPartition, AppendOutcome> results = new LinkedHashMap<>();"
+with: "private static Map<TopicIdPartition, AppendOutcome> results;\n    {\n        results = new LinkedHashMap<>();\n    }"
+caughtBy: ResultsCheck.randomCalls
+message: "objects share some state"
+breaks: "Own result. What happens to one partition does not change the result of another."
+evidence: null

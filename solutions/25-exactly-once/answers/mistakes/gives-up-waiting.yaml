@@ -1,0 +1,10 @@
+seen: "the restore gives up after five seconds"
+step: 2
+file: CommittedChangelogs.java
+replace: "while (committed.position(changelog) < end) {"
+with: "var deadlineMs = System.currentTimeMillis() + 5_000;\n        while (committed.position(changelog) < end && System.currentTimeMillis() < deadlineMs) {"
+caughtBy: ChangelogsCheck.doesNotGiveUp
+message: "Do not give up after some time"
+got: "[]"
+breaks: "Committed state. A restored store has all committed changes, and no others."
+evidence: null
