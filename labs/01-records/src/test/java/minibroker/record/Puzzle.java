@@ -1,6 +1,7 @@
 package minibroker.record;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** {@code lab diagnose 01}: shows what the classes of this lab, with one bug, make of some bytes. */
@@ -17,7 +18,7 @@ final class Puzzle {
         System.out.println("Kafka's producer writes two records, c-1=\"-18.1\" and c-2=\"\". The code reads them:");
         var batch = Readings.batch(0, Readings.reading(1_000, "c-1", "-18.1"), Readings.reading(1_001, "c-2", ""));
         for (var record : BatchRecords.of(batch, 0)) {
-            System.out.println("  key " + RecordCheck.shown(record.key()) + ", value " + RecordCheck.shown(record.value()));
+            System.out.println("  key " + text(record.key()) + ", value " + text(record.value()));
         }
         System.out.printf("Their batch has %d bytes. Only the first 70 arrive, and the code inspects them:%n", batch.limit());
         System.out.println("  " + inspected(Readings.copy(batch.duplicate().limit(70))));
@@ -34,6 +35,10 @@ final class Puzzle {
         } catch (RuntimeException e) {
             return e.getClass().getSimpleName() + ": " + e.getMessage();
         }
+    }
+
+    private static String text(ByteBuffer bytes) {
+        return bytes == null ? "null" : '"' + StandardCharsets.UTF_8.decode(bytes).toString() + '"';
     }
 
     private static String shown(BatchHeader header) {

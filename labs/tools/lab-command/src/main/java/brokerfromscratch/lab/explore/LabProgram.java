@@ -51,7 +51,8 @@ public final class LabProgram {
     private static LabProgram compile(Repository repository, String name, List<Path> layers, Path sources) throws IOException {
         var folder = Folders.empty(repository.root().resolve("target/lab").resolve(name));
         var all = new ArrayList<>(layers);
-        all.add(FaultyLayer.copy(sources, folder.resolve("program"), file -> !file.toString().endsWith("Check.java")));
+        all.add(FaultyLayer.copy(sources, folder.resolve("program"),
+            file -> !file.toString().endsWith("Check.java") && !file.toString().endsWith("Calls.java")));
         var program = new LabProgram(Layers.compile(repository, all, folder.resolve("classes")));
         program.options.add("-Dlab.folder=" + repository.show(folder));
         return program;
