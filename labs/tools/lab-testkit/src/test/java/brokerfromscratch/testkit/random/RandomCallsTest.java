@@ -8,7 +8,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Random calls")
-class RandomCallsTest {
+public class RandomCallsTest {
     /** Keeps its sum in an int. */
     public static final class Sum {
         private int sum;
