@@ -102,7 +102,7 @@ public final class ClusterByHand {
     }
 
     /**
-     * Cuts the power of a broker, and starts it again so quickly that the controller notices no silence. The broker loses its last
+     * Cuts the power of a broker, and restarts it so quickly that the controller notices no silence. The broker loses its last
      * reading, which was not on its disk yet.
      */
     public void reboot(int broker) {
