@@ -1,15 +1,13 @@
 package brokerfromscratch.book;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
-/** Builds the slides: {@code Decks ROOT TARGET}. */
+/** Builds each deck twice, without and with its solutions: {@code Decks ROOT TARGET}. */
 final class Decks {
     private static final Map<String, Object> ATTRIBUTES = Map.ofEntries(
         Map.entry("revealjsdir", "reveal.js"),
@@ -40,9 +38,6 @@ final class Decks {
 
     private void make() throws IOException {
         var decks = decks();
-        for (var deck : decks) {
-            new Timing(root.relativize(deck), Files.readString(deck)).check(problems);
-        }
         var printed = printed(decks);
         problems.exitIfAny();
 
@@ -53,6 +48,7 @@ final class Decks {
         }
         Trees.copy(root.resolve("slides/theme/vendor/reveal.js"), folder.resolve("reveal.js"));
         Files.copy(root.resolve("slides/theme/deck.css"), folder.resolve("deck.css"));
+        Files.copy(root.resolve("slides/theme/deck.js"), folder.resolve("deck.js"));
         Files.copy(root.resolve("book/theme/code.css"), folder.resolve("code.css"));
         Files.copy(root.resolve("book/pictures/picture.css"), folder.resolve("picture.css"));
         Files.writeString(folder.resolve("index.html"), index(decks));
@@ -62,13 +58,25 @@ final class Decks {
     private Map<String, String> printed(List<Path> decks) throws IOException {
         var pictures = target.resolve("pictures");
         Trees.copy(root.resolve("book/pictures"), pictures);
+        Trees.copy(root.resolve("slides/pictures"), pictures);
         var printed = new LinkedHashMap<String, String>();
         try (var press = new PageRenderer(root, pictures, problems)) {
             for (var deck : decks) {
-                printed.put(htmlName(deck), Listings.withPrompts(press.deck(deck, ATTRIBUTES)));
+                var html = Timing.forTheClock(Listings.withPrompts(press.deck(deck, checkedText(deck), ATTRIBUTES)))
+                    .replace("</body>", "<script src=\"deck.js\"></script></body>");
+                printed.put(name(deck) + ".html", Solutions.removedFrom(html));
+                printed.put(name(deck) + "-solutions.html", html);
             }
         }
         return printed;
+    }
+
+    private String checkedText(Path deck) throws IOException {
+        var text = Files.readString(deck).replace("\r\n", "\n");
+        var steps = new StepSlides(root, name(deck));
+        new Timing(root.relativize(deck), text).check(problems);
+        Solutions.check(Sources.slashes(root.relativize(deck)), text, steps.files(), problems);
+        return steps.includedIn(text, target.resolve("steps"), problems);
     }
 
     private List<Path> decks() throws IOException {
@@ -77,24 +85,22 @@ final class Decks {
         }
     }
 
-    private static String htmlName(Path deck) {
-        return deck.getFileName().toString().replaceFirst("\\.adoc$", ".html");
+    private static String name(Path deck) {
+        return deck.getFileName().toString().replaceFirst("\\.adoc$", "");
     }
 
     private String index(List<Path> decks) throws IOException {
-        var items = decks.stream()
-            .map(deck -> "<li><a href=\"%s\">%s</a></li>".formatted(htmlName(deck), Html.escaped(title(deck))))
-            .collect(Collectors.joining("\n"));
+        var items = new StringBuilder();
+        for (var deck : decks) {
+            items.append(item(name(deck), Files.readString(deck)));
+        }
         return Files.readString(root.resolve("slides/theme/index.html")).replace("{{decks}}", items);
     }
 
-    private static String title(Path deck) {
-        try (var lines = Files.lines(deck)) {
-            var number = deck.getFileName().toString().substring(0, 2);
-            var title = lines.filter(line -> line.startsWith("= ")).findFirst().orElse("= ").substring(2);
-            return number + " " + title.replaceFirst("^\\d\\d ", "");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private static String item(String name, String text) {
+        var title = text.lines().filter(line -> line.startsWith("= ")).findFirst().orElse("= ").replaceFirst("= (\\d\\d )?", "");
+        var more = Solutions.lesson(text).equals(text) ? "" : " <small><a href=\"%s-solutions.html\">with solutions</a></small>";
+        return "<li><a href=\"%s.html\">%s %s</a>%s</li>\n".formatted(name, name.substring(0, 2), Html.escaped(title),
+            more.formatted(name));
     }
 }

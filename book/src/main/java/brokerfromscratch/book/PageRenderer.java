@@ -51,11 +51,11 @@ final class PageRenderer implements AutoCloseable {
         return new Printed(document.getDoctitle(), Diagrams.inTheColoursOfThePage(html));
     }
 
-    /** Returns the HTML of a complete deck. */
-    String deck(Path source, Map<String, Object> attributes) {
+    /** Returns the HTML of a complete deck. Its text has the same line numbers as its source. */
+    String deck(Path source, String text, Map<String, Object> attributes) {
         current = source;
         asciidoctor.requireLibrary("asciidoctor-revealjs");
-        var html = asciidoctor.loadFile(source.toFile(), options("revealjs", true, attributes)).convert();
+        var html = asciidoctor.load(text, options("revealjs", true, attributes)).convert();
         return Diagrams.inTheColoursOfThePage(Glossary.withoutLinks(html));
     }
 

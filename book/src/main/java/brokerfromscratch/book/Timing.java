@@ -1,38 +1,49 @@
 package brokerfromscratch.book;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Tests the timing of a deck: the notes of each slide begin with its minutes, and their sum must be the duration of the lesson.
+ * The timing of a deck. The notes of each slide begin with its minutes, and their sum without the solutions must be the duration
+ * of the lesson.
  *
  * @param deck relative to the repository
  * @param text of the deck
  */
 record Timing(Path deck, String text) {
+    /** For the slide of a step that has no notes of its own: the time to read it, not to do it. */
+    static final int STEP_MINUTES = 1;
+
     private static final Pattern LESSON = Pattern.compile("(?m)^:minutes: *(\\d+)");
-    private static final Pattern NOTES = Pattern.compile("(?m)^\\[\\.notes]\\R--\\R(?:(\\d+) minutes?\\b)?");
+    private static final Pattern SLIDE =
+        Pattern.compile("(?m)^\\[\\.notes]\\R--\\R(?:(\\d+) minutes?\\b)?|^step::\\d+\\[](?!\\s*\\[\\.notes])");
+    private static final Pattern PRINTED =
+        Pattern.compile("(?s)<section(?=.*?<aside class=\"notes\">(?:<[^>]*>|\\s)*(\\d+) minute)");
 
     void check(Problems problems) {
+        SLIDE.matcher(text).results().filter(slide -> slide.group().startsWith("[") && slide.group(1) == null).forEach(notes ->
+            problems.add(Sources.slashes(deck) + ":" + (text.substring(0, notes.start()).lines().count() + 3),
+                "notes begin with how long the slide takes: `3 minutes.`"));
         var lesson = LESSON.matcher(text);
+        var sum = minutesOfSlides(Solutions.lesson(text)).stream().mapToInt(Integer::intValue).sum();
         if (!lesson.find()) {
             problems.add(Sources.slashes(deck), "say below the title how long the lesson is: `:minutes: 45`");
-        } else if (slides(problems) != Integer.parseInt(lesson.group(1))) {
-            problems.add(Sources.slashes(deck), "the slides take %d minutes together, and the deck says %s"
-                .formatted(slides(new Problems()), lesson.group(1)));
+        } else if (sum != Integer.parseInt(lesson.group(1))) {
+            problems.add(Sources.slashes(deck),
+                "the slides take %d minutes together, and the deck says %s".formatted(sum, lesson.group(1)));
         }
     }
 
-    private int slides(Problems problems) {
-        var sum = 0;
-        for (var notes : NOTES.matcher(text).results().toList()) {
-            if (notes.group(1) == null) {
-                problems.add(Sources.slashes(deck) + ":" + (text.substring(0, notes.start()).lines().count() + 3),
-                    "notes begin with how long the slide takes: `3 minutes.`");
-            } else {
-                sum += Integer.parseInt(notes.group(1));
-            }
-        }
-        return sum;
+    static List<Integer> minutesOfSlides(String text) {
+        return SLIDE.matcher(text).results().map(slide -> slide.group(1) != null ? Integer.parseInt(slide.group(1))
+            : slide.group().startsWith("step") ? STEP_MINUTES : 0).toList();
+    }
+
+    /** Gives each printed slide the seconds from its notes. The speaker's clock reads them, and shows who is behind. */
+    static String forTheClock(String html) {
+        return PRINTED.matcher(html).replaceAll(slide ->
+            Matcher.quoteReplacement("<section data-timing=\"" + Integer.parseInt(slide.group(1)) * 60 + "\""));
     }
 }

@@ -19,7 +19,6 @@ record TeachingSteps(Path root) {
     private static final Pattern SLIDES = Pattern.compile("deck (\\d\\d), slides? (\\d+)(?:-(\\d+))?");
     private static final Pattern PAGE = Pattern.compile("page (.+)");
     private static final Pattern OF_A_LAB = Pattern.compile("(?:debrief|`\\./lab [a-z]+) (\\d\\d)`?");
-    private static final Pattern NOTES = Pattern.compile("(?m)^\\[\\.notes]\\R--\\R(\\d+) minutes?\\b");
     private static final Set<String> FREE = Set.of("break", "spare", "talk", "`./lab demo`", "`./lab console`");
 
     /** Empty if there is no such thing. What has no minutes of its own takes as long as the row says. */
@@ -47,7 +46,7 @@ record TeachingSteps(Path root) {
 
     private Optional<Integer> slides(MatchResult slides) {
         var minutes = adocs("slides").stream().filter(deck -> deck.getFileName().toString().startsWith(slides.group(1) + "-"))
-            .flatMap(deck -> NOTES.matcher(text(deck)).results()).map(notes -> Integer.parseInt(notes.group(1))).toList();
+            .flatMap(deck -> Timing.minutesOfSlides(text(deck)).stream()).toList();
         var first = Integer.parseInt(slides.group(2));
         var last = slides.group(3) == null ? first : Integer.parseInt(slides.group(3));
         return last > minutes.size() ? Optional.empty()

@@ -26,6 +26,22 @@ class TimingTest {
         assertThat(problems("= A\n")).singleElement().asString().contains(":minutes: 45");
     }
 
+    @Test
+    @DisplayName("counts a minute for a step without notes, and nothing for solutions")
+    void stepsAndSolutions() {
+        assertThat(problems("= A\n:minutes: 4\n\nstep::1[]\n\nstep::2[]\n\n[.notes]\n--\n3 minutes. Ask.\n--\n\n"
+            + "[.solution]\n== Ours\n\n[.notes]\n--\n5 minutes. Compare.\n--\n")).isEmpty();
+    }
+
+    @Test
+    @DisplayName("reaches the speaker's clock, in seconds for each slide")
+    void clock() {
+        var slide = "<section><p>9 minutes</p><aside class=\"notes\"><div><p>%s. Ask.</p></div></aside></section>";
+
+        assertThat(Timing.forTheClock(slide.formatted("1 minute") + slide.formatted("15 minutes")))
+            .containsSubsequence("<section data-timing=\"60\">", "<section data-timing=\"900\">");
+    }
+
     private static List<String> problems(String deck) {
         var problems = new Problems();
         new Timing(Path.of("slides", "02-a.adoc"), deck).check(problems);

@@ -5,6 +5,7 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "slides", description = {
@@ -15,6 +16,9 @@ public final class SlidesCommand extends ReadCommand implements Callable<Integer
         description = "The lab, for example 02.")
     private String typed;
 
+    @Option(names = "--solutions", description = "Add the slides with our solution at the end, for the lesson after the lab.")
+    private boolean solutions;
+
     @Override
     public Integer call() throws Exception {
         var decks = namesIn(Repository.ofThisCommand().root().resolve("slides"));
@@ -23,7 +27,7 @@ public final class SlidesCommand extends ReadCommand implements Callable<Integer
             terminal.say(decks.isEmpty() ? "There are no slides yet." : "The slides:");
             decks.forEach(deck -> terminal.say("  %s slides %s", OperatingSystem.labCommand(), deck));
         } else {
-            read(Publication.SLIDES, chosen(typed, decks, "deck") + ".html");
+            read(Publication.SLIDES, chosen(typed, decks, "deck") + (solutions ? "-solutions.html" : ".html"));
         }
         return 0;
     }

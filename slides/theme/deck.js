@@ -1,0 +1,27 @@
+// Slides take their pieces from chapters and from code, which change. So each slide finds the largest size at which it fits.
+
+/** Lowers a variable of the style sheet, in percent, until `fits` returns true. */
+function shrink(element, variable, most, least, fits) {
+  for (let percent = most; percent >= least; percent -= 2) {
+    element.style.setProperty(variable, percent / 100);
+    if (fits()) {
+      return;
+    }
+  }
+}
+
+function fit({currentSlide: slide}) {
+  slide.style.setProperty('--fit', 1);
+  slide.style.setProperty('--fit-listings', 1.3);
+  for (const listing of slide.querySelectorAll('pre')) {
+    listing.classList.add('unbroken');
+    shrink(listing, '--fit-width', 130, 68, () => listing.scrollWidth <= listing.clientWidth);
+    listing.classList.remove('unbroken');
+  }
+  const fits = () => slide.scrollHeight <= slide.clientHeight;
+  shrink(slide, '--fit-listings', 130, 100, fits);
+  shrink(slide, '--fit', 100, 66, fits);
+}
+
+Reveal.on('ready', fit);
+Reveal.on('slidechanged', fit);
