@@ -36,6 +36,11 @@
       <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>
     <dependency>
+      <!-- reads the roster of `lab grade` -->
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-csv</artifactId>
+    </dependency>
+    <dependency>
       <!-- silenced by simplelogger.properties: what the clients have to say while a broker is dead is not for the reader -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>

@@ -12,7 +12,9 @@ import brokerfromscratch.lab.marks.OwnBrokerSource;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -40,7 +42,7 @@ record Exam(CourseLab lab, MarkedLayer layer, Map<String, String> extra, List<Ou
     }
 
     /** A file that is missing is replaced by its starter, never by the finished one. */
-    Grade grade(Submission submission) throws IOException {
+    Grade grade(Submission submission, Grade.Origin origin) throws IOException {
         var sources = new TreeMap<>(StarterFiles.of(lab).texts());
         sources.putAll(submission.written());
         var outcome = examiner.outcome(lab, sources, extra);
@@ -50,11 +52,17 @@ record Exam(CourseLab lab, MarkedLayer layer, Map<String, String> extra, List<Ou
         var isCoreGreen = core.stream().map(scores::get).allMatch(Grade.Score::isGreen);
         scores.put(Grade.MOMENT, score(Grade.MOMENT, outcome, isCoreGreen));
 
-        var failure = Optional.ofNullable(outcome.problem())
-            .or(() -> failureIn(outcome, check -> check.status() == Status.FAILED))
-            .or(() -> failureIn(outcome, check -> check.status() != Status.PASSED && core.contains(check.step())));
         var state = outcome.isDoubtful() ? Grade.State.RUN_AGAIN : isCoreGreen ? Grade.State.CORE_GREEN : Grade.State.INCOMPLETE;
-        return new Grade(submission, state, scores, failure.orElse(""), notes(submission));
+        return new Grade(origin, lab.folder(), state, scores, failures(outcome, core), notes(submission), copies(submission));
+    }
+
+    /** Returns the checks that have failed, and then the first reason of each core step that is open. */
+    private static List<String> failures(Outcome outcome, List<Integer> core) {
+        var failed = outcome.checks().stream().filter(check -> check.status() == Status.FAILED).toList();
+        var open = core.stream().filter(step -> failed.stream().noneMatch(check -> check.step() == step))
+            .flatMap(step -> failureIn(outcome, check -> check.status() != Status.PASSED && check.step() == step).stream());
+        return Stream.of(Stream.ofNullable(outcome.problem()), failed.stream().map(Outcome.Check::failure), open)
+            .flatMap(failures -> failures).distinct().toList();
     }
 
     private Stream<Integer> steps() {
@@ -63,7 +71,8 @@ record Exam(CourseLab lab, MarkedLayer layer, Map<String, String> extra, List<Ou
 
     private Grade.Score score(int step, Outcome outcome, boolean counts) {
         var names = plan.stream().filter(check -> check.step() == step).map(Outcome.Check::name).toList();
-        return new Grade.Score(counts ? (int) names.stream().filter(outcome::passed).count() : 0, names.size());
+        var title = step == Grade.MOMENT ? Objects.toString(lab.file().moment(), "") : lab.file().step(step).title();
+        return new Grade.Score(title, counts ? (int) names.stream().filter(outcome::passed).count() : 0, names.size());
     }
 
     private static Optional<String> failureIn(Outcome outcome, Predicate<Outcome.Check> which) {
@@ -98,14 +107,40 @@ record Exam(CourseLab lab, MarkedLayer layer, Map<String, String> extra, List<Ou
         return code.replaceAll("(?<!\\S)(//|#).*|\\s", "");
     }
 
-    /** A short step can be the same as ours by chance, so the instructor decides about copies. */
     private List<String> notes(Submission submission) {
         Predicate<Integer> given = submission.given()::contains;
         Predicate<Integer> finished = step -> hasFinishedCode(step, submission);
+        var missing = String.join(", ", submission.work().missing());
         return Stream.of(submission.notes().stream(),
+            Stream.of("Missing or empty, and graded as not written: " + missing + ".").filter(any -> !missing.isEmpty()),
             note("No points for the finished code from `lab start --step`", given.and(finished)),
-            note("Filled in by `lab start --step`, and changed since", given.and(finished.negate())),
-            note("Contains the finished code", finished.and(given.negate()))).flatMap(notes -> notes).toList();
+            note("Filled in by `lab start --step`, and changed since", given.and(finished.negate())))
+            .flatMap(notes -> notes).toList();
+    }
+
+    /** Code can be the same by chance, so the instructor decides about copies. */
+    private Grade.Copies copies(Submission submission) {
+        var own = new OwnCode(known(submission));
+        var fingerprints = new TreeMap<String, String>();
+        submission.written().forEach((path, text) ->
+            own.fingerprint(text).ifPresent(print -> fingerprints.put(StarterFiles.simple(path), print)));
+        return new Grade.Copies(note("Contains the finished code", step -> !submission.given().contains(step)
+            && hasFinishedCode(step, submission) && !mayBeFromHints(step, submission, own)).toList(), fingerprints);
+    }
+
+    /** Returns what a participant gets without copying. In Part VIII, anybody may begin with our broker. */
+    private Stream<String> known(Submission submission) {
+        var given = lab.isOwnBroker() ? Course.of(lab.repository()).labs().stream().filter(CourseLab::isOwnBroker)
+            .flatMap(each -> OwnBrokerSource.after(each).files().values().stream())
+            : layer.starters(Set.copyOf(submission.given())).values().stream();
+        return Stream.concat(given, lab.file().steps().stream().flatMap(step -> step.hints().stream()).map(LabFile.Hint::text));
+    }
+
+    /** The marks of a lesson are only in our sources, and in no hint. */
+    private boolean mayBeFromHints(int step, Submission submission, OwnCode own) {
+        var finished = layer.regionsOf(step).stream().map(LessonRegion::text).collect(Collectors.joining("\n"));
+        return !lab.isOwnBroker() && own.fingerprint(finished).isEmpty()
+            && submission.written().values().stream().noneMatch(text -> text.contains("lesson::step" + step));
     }
 
     private Stream<String> note(String text, Predicate<Integer> which) {

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.classroom;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -7,24 +8,28 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A row of the table.
+ * The result of one submission, as the grade book stores it.
  *
- * @param scores  by step; empty if it was not graded, which is not the same as no points
- * @param failure the first one, in words; may be empty
+ * @param lab      {@code 02-segments}; empty if it is not known
+ * @param scores   by step; empty if it was not graded, which is not the same as no points
+ * @param failures in words, the most important one first
+ * @param notes    which its author may read, too
  */
-record Grade(Submission submission, State state, Map<Integer, Score> scores, String failure, List<String> notes) {
+record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores, List<String> failures, List<String> notes,
+        Copies copies) {
     /** The key of the moment in {@link #scores}. */
     static final int MOMENT = 0;
 
     enum State {
-        CORE_GREEN, INCOMPLETE, NOT_GRADED, RUN_AGAIN;
+        CORE_GREEN, INCOMPLETE, NOT_GRADED, RUN_AGAIN, MISSING;
 
         String inWords() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');
         }
     }
 
-    record Score(int points, int maxPoints) {
+    record Score(String title, int points, int maxPoints) {
+        @JsonIgnore
         boolean isGreen() {
             return points > 0 && points == maxPoints;
         }
@@ -34,8 +39,48 @@ record Grade(Submission submission, State state, Map<Integer, Score> scores, Str
         }
     }
 
-    static Grade without(Submission submission, State state, String why) {
-        return new Grade(submission, state, Map.of(), why, submission.notes());
+    /**
+     * Where a submission comes from.
+     *
+     * @param folder the one that was graded
+     * @param file   below that folder
+     * @param signed the name in a hand-in file; may be empty, as may its {@code time}
+     * @param hash   of all that is written in it
+     */
+    record Origin(String folder, String file, Sender sender, String name, String signed, String time, String hash) {
+        static final Origin NONE = new Origin("", "", Sender.NONE, "", "", "", "");
+
+        static Origin of(Submission sent, String folder) {
+            return new Origin(folder, sent.file(), sent.sender(), sent.who(), sent.sheet().name(), sent.sheet().time(),
+                TextFiles.hash(sent.written().toString()));
+        }
+
+        boolean fromPlatform() {
+            return sender.platform() != Sender.Platform.NONE;
+        }
+
+        /** Returns a text that is the same for all people in one download. */
+        String download() {
+            return folder + "/" + file.substring(0, file.lastIndexOf('/') + 1);
+        }
+    }
+
+    /**
+     * For the instructor only.
+     *
+     * @param notes        about our finished code
+     * @param fingerprints of what is beyond starter and hints, by the name of the source
+     */
+    record Copies(List<String> notes, Map<String, String> fingerprints) {
+        static final Copies NONE = new Copies(List.of(), Map.of());
+    }
+
+    static Grade without(Origin origin, String lab, State state, String why) {
+        return new Grade(origin, lab, state, Map.of(), List.of(why), List.of(), Copies.NONE);
+    }
+
+    String firstFailure() {
+        return failures.isEmpty() ? "" : failures.get(0);
     }
 
     Optional<Score> score(int step) {
@@ -44,7 +89,17 @@ record Grade(Submission submission, State state, Map<Integer, Score> scores, Str
 
     Optional<Score> total() {
         return scores.values().stream()
-            .reduce((one, other) -> new Score(one.points + other.points, one.maxPoints + other.maxPoints));
+            .reduce((one, other) -> new Score("", one.points + other.points, one.maxPoints + other.maxPoints));
+    }
+
+    /** Returns the points, and -1 if it was not graded. */
+    int rank() {
+        return total().map(Score::points).orElse(-1);
+    }
+
+    /** Returns {@code 7 of 9}, or else the state. */
+    String result() {
+        return total().map(Score::inWords).orElse(state.inWords());
     }
 
     /** Returns {@code 1 2 4}. */

@@ -11,13 +11,13 @@ import brokerfromscratch.lab.course.CourseLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -25,19 +25,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "grade", description = {
-    "Grades a folder of hand-in files, zip files or clones, and writes a table as CSV and as a page.",
+    "Grades hand-in files, zip files, clones, or a download of Moodle or Canvas, and adds the results to a grade book.",
+    "It writes tables as CSV and as a page, with the total of each person, and a page of feedback for each person.",
     GradeCommand.WARNING,
     "Each submission runs in a process of its own, with 256 MB of heap and 10 s for each check (30 s for the moment).",
     "After an interruption, the same command continues. The exit code is 3 if something must be run again.",
-    "Example: lab grade ../week-1 --lab 02"})
+    "Example: lab grade ../week-1 --lab 02 --out ../grades --roster ../class.csv"})
 public final class GradeCommand implements Callable<Integer> {
     static final String WARNING = "This runs other people's code with your rights: it can read your files and use your network.%n"
         + "To prevent that, see \"Grade in a container\" in book/teaching.adoc.";
 
-    private static final String OUT = "lab-grades";
-    private static final String NO_SUBMISSION = "(?i)\\..*|__MACOSX|Thumbs\\.db|desktop\\.ini|" + OUT;
+    private static final String OUT = Inbox.OUT;
 
-    @Parameters(paramLabel = "FOLDER", description = "It has a file or a folder for each submission. They are only read.")
+    @Parameters(paramLabel = "FOLDER",
+        description = "It has a file or a folder for each submission, or is one file or clone. They are only read.")
     private Path folder;
 
     @Option(names = "--lab", paramLabel = "NN", description = "Grade only this lab (default: all in which something is written).")
@@ -46,8 +47,13 @@ public final class GradeCommand implements Callable<Integer> {
     @Option(names = "--checks", paramLabel = "DIR", description = "Add the checks in this folder to those of the labs.")
     private Path checks;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "The folder for the table (default: FOLDER/" + OUT + ").")
+    @Option(names = "--out", paramLabel = "DIR",
+        description = "The folder of the grade book (default: " + OUT + " in FOLDER, or beside one file or clone).")
     private Path out;
+
+    @Option(names = "--roster", paramLabel = "CSV",
+        description = "The people of the class, with a column Name, or First name and Last name. The grade book remembers them.")
+    private Path roster;
 
     @Option(names = "--jobs", paramLabel = "N", description = "How many run at the same time (default: 2; on one core, 1).")
     private int jobs = Math.min(2, Runtime.getRuntime().availableProcessors());
@@ -65,21 +71,53 @@ public final class GradeCommand implements Callable<Integer> {
         if (jobs < 1) {
             throw new WrongUse("--jobs must be at least 1, but it was " + jobs);
         }
-        out = out == null ? folder.resolve(OUT) : out;
         var course = Course.of(repository);
-        var reader = new SubmissionReader(course, onlyLab(course));
+        var only = onlyLab(course);
         var extra = checks == null ? ExtraChecks.NONE : ExtraChecks.in(checks, course);
-        var sent = sent(repository);
+        var people = roster == null ? null : RosterFile.read(roster);
+        var inbox = Inbox.of(folder, repository);
+        out = out == null ? inbox.folder().resolve(OUT) : out;
+        var sent = inbox.sent(ours(repository));
+        var book = new GradeBook(out);
         var work = workFolder(repository);
         var examiner = new Examiner(engines, work, savedOutcomes());
+        keepOlderTable(terminal);
+        if (people != null) {
+            book.use(people);
+        }
         Runtime.getRuntime().addShutdownHook(new Thread(examiner::stop));
         terminal.say("%s%nYou can stop with Ctrl-C. The same command then continues.%n", WARNING.formatted());
         try {
-            var submissions = read(sent, reader, work.resolve("unpacked"));
+            var submissions = inbox.read(sent, course, only, work.resolve("unpacked"));
             var exams = exams(submissions, extra, examiner, terminal);
-            return summary(new Grading(submissions, terminal, out).run(exams, jobs), repository, terminal);
+            var grades = new Grading(submissions, inbox.folder().toString(), terminal, run -> save(book, run, false))
+                .run(exams, jobs);
+            return summary(grades, save(book, grades, true), repository, terminal);
         } finally {
             Folders.deleteIfPossible(work);
+        }
+    }
+
+    private Term save(GradeBook book, List<Grade> run, boolean withFeedback) {
+        try {
+            var term = book.save(run);
+            var feedback = new Feedback(term);
+            new GradeTable(term, feedback).writeTo(out);
+            if (withFeedback) {
+                feedback.writeTo(out);
+            }
+            return term;
+        } catch (IOException e) {
+            throw new LabException(("the tables cannot be written to %s (%s). Close them if they are open in another program, or "
+                + "choose another folder with --out").formatted(out, e), e);
+        }
+    }
+
+    /** A table without a book is from a version that had none. It may have labs that are not graded now. */
+    private void keepOlderTable(Terminal terminal) throws IOException {
+        var copy = out.resolve("grades-before.csv");
+        if (Files.exists(out.resolve(GradeTable.CSV)) && !Files.exists(out.resolve(GradeBook.FOLDER)) && !Files.exists(copy)) {
+            terminal.say("The table that was there is kept as %s.", Files.copy(out.resolve(GradeTable.CSV), copy));
         }
     }
 
@@ -90,21 +128,10 @@ public final class GradeCommand implements Callable<Integer> {
         return lab == null ? null : course.lab(lab);
     }
 
-    private List<Path> sent(Repository repository) throws IOException {
-        if (!Files.isDirectory(folder) || Files.exists(folder.resolve("labs/pom.xml"))) {
-            throw new WrongUse(!Files.exists(folder) ? "there is no folder " + folder
-                : folder + " is one file or clone. Name a folder that contains the submissions");
-        }
-        var ours = Stream.of(out, out.resolve(GradeTable.CSV), out.resolve(GradeTable.PAGE), checks, repository.root())
-            .filter(Objects::nonNull).map(path -> path.toAbsolutePath().normalize()).toList();
-        try (var all = Files.list(folder.toAbsolutePath())) {
-            var sent = all.filter(path -> !ours.contains(path.normalize()))
-                .filter(path -> !path.getFileName().toString().matches(NO_SUBMISSION)).sorted().toList();
-            if (sent.isEmpty()) {
-                throw new WrongUse("there are no submissions in " + folder);
-            }
-            return sent;
-        }
+    /** Returns the files and folders that are no submissions, although they may be among them. */
+    private List<Path> ours(Repository repository) {
+        return Stream.of(out, out.resolve(GradeTable.PAGE), out.resolve(GradeBook.FOLDER), out.resolve(Feedback.FOLDER), checks,
+            roster, repository.root()).filter(Objects::nonNull).map(path -> path.toAbsolutePath().normalize()).toList();
     }
 
     private Path savedOutcomes() {
@@ -126,14 +153,6 @@ public final class GradeCommand implements Callable<Integer> {
         return Folders.empty(all.resolve(String.valueOf(ProcessHandle.current().pid())));
     }
 
-    private static List<Submission> read(List<Path> sent, SubmissionReader reader, Path work) throws IOException {
-        var submissions = new ArrayList<Submission>();
-        for (var each : sent) {
-            submissions.addAll(new Unpacking(reader, Folders.empty(work)).of(each));
-        }
-        return submissions;
-    }
-
     private static Map<CourseLab, Exam> exams(List<Submission> submissions, ExtraChecks extra, Examiner examiner,
             Terminal terminal) throws IOException {
         var exams = new HashMap<CourseLab, Exam>();
@@ -145,12 +164,27 @@ public final class GradeCommand implements Callable<Integer> {
         return exams;
     }
 
-    private int summary(List<Grade> grades, Repository repository, Terminal terminal) {
+    private int summary(List<Grade> grades, Term term, Repository repository, Terminal terminal) {
         var counts = grades.stream().collect(Collectors.groupingBy(Grade::state, TreeMap::new, Collectors.counting()));
         terminal.say("");
         counts.forEach((state, count) -> terminal.tell(state.inWords(), "%d", count));
+        for (var graded : grades.stream().map(Grade::lab).distinct().sorted().toList()) {
+            tellWho("missing", graded + ": ", term, row -> row.grade().lab().equals(graded)
+                && row.grade().state() == Grade.State.MISSING, terminal);
+        }
+        var known = term.roster().people().stream().map(Roster.Person::shown).toList();
+        tellWho("unknown", "not in the roster: ", term, row -> !known.isEmpty() && !known.containsAll(row.people()), terminal);
         terminal.tell("page", "%s", repository.show(out.resolve(GradeTable.PAGE)));
         terminal.tell("CSV", "%s", repository.show(out.resolve(GradeTable.CSV)));
+        terminal.tell("totals", "%s", repository.show(out.resolve(GradeTable.TOTALS)));
+        terminal.tell("feedback", "%s", repository.show(out.resolve(Feedback.FOLDER)));
         return counts.containsKey(Grade.State.RUN_AGAIN) ? NotJudged.EXIT_CODE : 0;
+    }
+
+    private static void tellWho(String about, String heading, Term term, Predicate<Term.Row> which, Terminal terminal) {
+        var names = term.rows().stream().filter(which).map(Term.Row::name).distinct().toList();
+        if (!names.isEmpty()) {
+            terminal.tell(about, "%s%s", heading, String.join("; ", names));
+        }
     }
 }

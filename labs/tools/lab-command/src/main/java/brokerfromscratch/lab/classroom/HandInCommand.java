@@ -31,8 +31,6 @@ import picocli.CommandLine.Parameters;
     "It checks your code first. You can hand in a lab that is not finished. Nothing is sent anywhere.",
     "Example: lab hand-in 02 --name \"YOUR NAME\""})
 public final class HandInCommand implements Callable<Integer> {
-    private static final int LONGEST_FILE_NAME = 50;
-
     @Parameters(arity = "0..1", paramLabel = "NN", description = "The lab (default: the current one).")
     private String typed;
 
@@ -68,7 +66,7 @@ public final class HandInCommand implements Callable<Integer> {
         sheet.given().forEach(step -> terminal.say("Step %d was filled in by `lab start --step`: its finished code earns no "
             + "points.", step));
 
-        var file = out.resolve("hand-in-%s-%s.zip".formatted(lab.lab(), forFile(sheet.name())));
+        var file = out.resolve("hand-in-%s-%s.zip".formatted(lab.lab(), TextFiles.forFileName(sheet.name())));
         TextFiles.write(file, zipped(entries));
         terminal.say("%nLab %s by %s. Give this file to your instructor:%n  %s", lab.folder(), sheet.name(),
             repository.show(file));
@@ -78,10 +76,6 @@ public final class HandInCommand implements Callable<Integer> {
     private String name(Terminal terminal) {
         var answer = name == null && terminal.isInteractive() ? terminal.ask("Your name:") : name;
         return answer == null || answer.isBlank() ? System.getProperty("user.name") : answer;
-    }
-
-    private static String forFile(String name) {
-        return TextFiles.inOneLine(name, LONGEST_FILE_NAME).replaceAll("[^\\p{L}\\p{M}\\p{N}]+", " ").strip().replace(' ', '-');
     }
 
     /** Empty if the checks cannot run. That must not keep anybody from handing in. */

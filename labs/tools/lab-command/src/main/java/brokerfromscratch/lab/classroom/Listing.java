@@ -9,8 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -18,32 +21,71 @@ import java.util.zip.ZipFile;
 /**
  * The files in a folder or in a zip file, without build output, hidden files and what macOS adds.
  *
- * @param files by path, with slashes. No path contains {@code ..}
+ * @param files by path, with slashes. No path contains {@code ..}. One that ends with a slash is a folder, which may be all that
+ *              is left of somebody's upload
  */
 record Listing(Map<String, Content> files) {
-    private static final Pattern IGNORED = Pattern.compile("(^|/)(target/|__MACOSX/|src/test/|\\.(?!lab/(progress\\.json)?$))");
+    /** Platforms number the uploads of a file: {@code A.java}, {@code A-9.java}, {@code A-10.java}. */
+    static final Comparator<String> IN_ORDER_OF_UPLOAD =
+        Comparator.comparing(Listing::withLongNumbers).thenComparing(Comparator.naturalOrder());
+
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,20}");
+    private static final Pattern IGNORED =
+        Pattern.compile("(?<=^|/)(target/|__MACOSX/|src/test/|lab-grades/|\\.(?!lab/(progress\\.json)?$))");
 
     /** Opens a file. */
     interface Content {
         InputStream open() throws IOException;
     }
 
-    /** Symbolic links in the folder are left out, because they can lead to the finished code. */
-    static Listing of(Path folder) throws IOException {
+    record OnDisk(Path file) implements Content {
+        @Override
+        public InputStream open() throws IOException {
+            return Files.newInputStream(file);
+        }
+    }
+
+    static Listing empty() {
+        return new Listing(new TreeMap<>());
+    }
+
+    private static String withLongNumbers(String path) {
+        return NUMBER.matcher(path.replace('.', '\0')).replaceAll(number -> "0".repeat(20 - number.group().length()) + "$0");
+    }
+
+    /** Returns the paths without those of folders. */
+    List<String> names() {
+        return files.keySet().stream().filter(path -> !path.endsWith("/")).toList();
+    }
+
+    /**
+     * Symbolic links in the folder are left out, because they can lead to the finished code.
+     *
+     * @param wanted tests the names of what is directly in the folder
+     */
+    static Listing of(Path folder, Predicate<String> wanted) throws IOException {
         var root = folder.toRealPath();
-        var listing = new Listing(new TreeMap<>());
+        var listing = empty();
         Files.walkFileTree(root, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path inner, BasicFileAttributes attributes) {
-                return isIgnored(MarkedLayer.name(root, inner) + "/") ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+                return inner.equals(root) || add(inner, false) ? FileVisitResult.CONTINUE : FileVisitResult.SKIP_SUBTREE;
             }
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (attributes.isRegularFile()) {
-                    listing.add(MarkedLayer.name(root, file), () -> Files.newInputStream(file));
-                }
+                add(file, attributes.isRegularFile());
                 return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+                return file.equals(root) || add(file, false) ? super.visitFileFailed(file, failure) : FileVisitResult.CONTINUE;
+            }
+
+            private boolean add(Path path, boolean isFile) {
+                var name = MarkedLayer.name(root, path);
+                return wanted.test(name.split("/")[0]) && listing.add(isFile ? name : name + "/", new OnDisk(path));
             }
         });
         return listing;
@@ -51,7 +93,7 @@ record Listing(Map<String, Content> files) {
 
     /** Some programs on Windows separate folders by backslashes. */
     static Listing of(ZipFile zip) {
-        var listing = new Listing(new TreeMap<>());
+        var listing = empty();
         zip.stream().forEach(entry ->
             listing.add(entry.getName().replace('\\', '/').replaceFirst("^\\./", ""), () -> zip.getInputStream(entry)));
         return listing;
@@ -66,13 +108,13 @@ record Listing(Map<String, Content> files) {
         }
     }
 
-    private void add(String path, Content content) {
-        if (!isIgnored(path)) {
-            files.put(path, content);
+    /** Returns false if the path is ignored. Then only the folder above the ignored part is added. */
+    private boolean add(String path, Content content) {
+        var ignored = IGNORED.matcher(path);
+        var kept = ignored.find() ? path.substring(0, ignored.start()) : path;
+        if (!kept.isEmpty()) {
+            files.put(kept, content);
         }
-    }
-
-    private static boolean isIgnored(String path) {
-        return IGNORED.matcher(path).find();
+        return kept.equals(path);
     }
 }

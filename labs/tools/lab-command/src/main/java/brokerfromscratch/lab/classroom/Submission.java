@@ -1,30 +1,74 @@
 package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.learner.StarterFiles;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What one participant has written in one lab.
  *
  * @param file      the name of what was sent
  * @param lab       in the clone that grades; null if it is not known
- * @param written   the sources that differ from the starters, by path below {@code src/main/java}
- * @param given     the steps that {@code lab start --step} has filled in with the finished code
- * @param notes     for the instructor
  * @param rejection why it cannot be graded; null if it can
  */
-record Submission(String file, CoverSheet sheet, CourseLab lab, Map<String, String> written, List<Integer> given,
-        List<String> notes, String rejection) {
+record Submission(String file, Sender sender, CoverSheet sheet, CourseLab lab, Work work, List<String> notes, String rejection) {
     private static final int LONGEST_NAME = 200;
 
-    static Submission rejected(String file, CoverSheet sheet, CourseLab lab, String why) {
-        return new Submission(file, sheet, lab, Map.of(), List.of(), List.of(), why);
+    /**
+     * @param written the sources that differ from the starters, by path below {@code src/main/java}
+     * @param missing the names of the lab's files that were not sent
+     * @param given   the steps that {@code lab start --step} has filled in with the finished code
+     */
+    record Work(Map<String, String> written, List<String> missing, List<Integer> given) {
+        static final Work NONE = new Work(Map.of(), List.of(), List.of());
     }
 
-    /** Returns the name in a hand-in file, or else the name of the file or folder. */
+    static Submission rejected(String file, CoverSheet sheet, CourseLab lab, String why) {
+        return new Submission(file, Sender.NONE, sheet, lab, Work.NONE, List.of(), why);
+    }
+
+    Submission from(Sender newSender, String newFile) {
+        return new Submission(newFile, newSender, sheet, lab, work, notes, rejection);
+    }
+
+    Submission in(CourseLab newLab) {
+        return new Submission(file, sender, sheet, newLab, work, notes, rejection);
+    }
+
+    Submission withNotes(List<String> more) {
+        return new Submission(file, sender, sheet, lab, work, joined(notes, more), rejection);
+    }
+
+    /** Puts two uploads of one person together. If both have written in a source, the later one counts. */
+    Submission updatedBy(Submission later) {
+        var both = new TreeMap<>(written());
+        both.putAll(later.written());
+        var replaced = written().keySet().stream().filter(path -> !both.get(path).equals(written().get(path)))
+            .map(path -> SmallClone.twice(StarterFiles.simple(path), later.file)).toList();
+        var missing = work.missing.stream().filter(later.work.missing::contains).toList();
+        return new Submission(file, sender, later.sheet, lab, new Work(both, missing, joined(given(), later.given())),
+            joined(notes, later.notes), null).withNotes(replaced);
+    }
+
+    private static <T> List<T> joined(List<T> one, List<T> other) {
+        return Stream.concat(one.stream(), other.stream()).distinct().toList();
+    }
+
+    Map<String, String> written() {
+        return work.written;
+    }
+
+    List<Integer> given() {
+        return work.given;
+    }
+
+    /** Returns the name that the platform has, or else that in a hand-in file, or else that of the file or folder. */
     String who() {
-        return TextFiles.inOneLine(sheet.name().isEmpty() ? file.replaceFirst("(?i)\\.zip$", "") : sheet.name(), LONGEST_NAME);
+        return TextFiles.inOneLine(!sender.name().isEmpty() ? sender.name() : !sheet.name().isEmpty() ? sheet.name()
+            : file.replaceAll("(?i)^hand-in-\\d\\d-(?!\\.)|\\.(zip|java|tar\\.gz|7z|rar)$", ""), LONGEST_NAME);
     }
 
     /** Returns {@code 02-segments}, or an empty text. */

@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 
 /** Reads what a participant has written in a clone. The clone may be older than this one, and any part of it may be missing. */
 final class SubmissionReader {
+    static final String OTHER_LAB = "nothing is written in this lab, only in ";
+
     private final Map<CourseLab, Map<String, String>> starters = new LinkedHashMap<>();
     private final CourseLab only;
 
@@ -38,12 +40,36 @@ final class SubmissionReader {
         return starters.keySet().stream().map(lab -> lab.home().getFileName().toString()).distinct().toList();
     }
 
-    /** Returns the path in a clone for a source that was sent without its folders. */
+    /** Returns the path in a clone for a source that was sent without its folders. Checks and their programs have none. */
     Optional<String> placeOf(String file, String text) {
         var folder = PackageLine.folderIn(text);
+        if (!file.matches("[^.:][^:]*\\.(java|yaml)") || text.contains("import org.junit.")) {
+            return Optional.empty();
+        }
         return starters.keySet().stream()
-            .filter(lab -> folder.equals(folderOf(lab)) || folder.isEmpty() && !lab.isOwnBroker() && hasStarter(lab, file))
-            .map(lab -> MarkedLayer.name(lab.repository().root(), lab.sources()) + "/" + file).findFirst();
+            .filter(lab -> folder.equals(folderOf(lab)) || (lab.isOwnBroker() ? folder.matches(folderOf(lab) + "/(?!checks).+")
+                : folder.isEmpty() && hasStarter(lab, file)))
+            .filter(lab -> lab.isOwnBroker() || !Files.exists(lab.program(file.replaceAll("\\.java$|\\W", ""))))
+            .map(lab -> "%s/%s/%s".formatted(MarkedLayer.name(lab.repository().root(), sources(lab)),
+                folder.isEmpty() ? folderOf(lab) : folder, file)).findFirst();
+    }
+
+    /** Returns the name of the starter that is a part of this name, as {@code a.yaml} is of {@code a-1.yaml}. */
+    String manifestNamed(String sent) {
+        return namesOfStarters().filter(name -> name.endsWith(".yaml") && sent.contains(name.replace(".yaml", ""))).findFirst()
+            .orElse(sent);
+    }
+
+    boolean isNameOfStarter(String file) {
+        return namesOfStarters().anyMatch(file::equals);
+    }
+
+    private Stream<String> namesOfStarters() {
+        return starters.values().stream().flatMap(texts -> texts.keySet().stream()).map(StarterFiles::simple);
+    }
+
+    boolean isStarter(String text) {
+        return starters.values().stream().anyMatch(texts -> texts.containsValue(text));
     }
 
     private boolean hasStarter(CourseLab lab, String file) {
@@ -67,8 +93,9 @@ final class SubmissionReader {
             if (!written.isEmpty() || lab.lab().equals(sheet.lab())) {
                 var edition = sheet.edition() > 0 ? sheet.edition() : edition(theirs, progress, lab);
                 var given = sheet == CoverSheet.NONE ? progress.lab(lab.lab()).givenSteps() : sheet.given();
+                var work = new Submission.Work(written, missing(theirs, lab), given);
                 found.add(edition != lab.file().edition() ? Submission.rejected(file, sheet, lab, otherEdition(edition, lab))
-                    : new Submission(file, sheet, lab, written, given, withMissing(notes, theirs, lab), null));
+                    : new Submission(file, Sender.NONE, sheet, lab, work, notes, null));
             }
         }
         var wanted = found.stream().filter(each -> only == null || each.lab().equals(only)).toList();
@@ -86,8 +113,8 @@ final class SubmissionReader {
     }
 
     private static String nothingWanted(List<Submission> others) {
-        return others.isEmpty() ? "nothing is written in any lab that this clone has" : "nothing is written in this lab, only in "
-            + others.stream().map(Submission::labName).collect(Collectors.joining(", "));
+        return others.isEmpty() ? "nothing is written in any lab that this clone has"
+            : OTHER_LAB + others.stream().map(Submission::labName).collect(Collectors.joining(", "));
     }
 
     private static CoverSheet sheet(Repository clone, List<String> notes) {
@@ -123,12 +150,10 @@ final class SubmissionReader {
         return texts;
     }
 
-    private List<String> withMissing(List<String> notes, CourseLab theirs, CourseLab ours) throws IOException {
+    private List<String> missing(CourseLab theirs, CourseLab ours) throws IOException {
         var texts = TextFiles.sourcesIn(sources(theirs));
-        var missing = starters.get(ours).keySet().stream().filter(name -> texts.getOrDefault(name, "").isBlank())
-            .map(StarterFiles::simple).collect(Collectors.joining(", "));
-        return missing.isEmpty() ? notes
-            : Stream.concat(notes.stream(), Stream.of("Missing or empty, and graded as not written: " + missing + ".")).toList();
+        return starters.get(ours).keySet().stream().filter(name -> texts.getOrDefault(name, "").isBlank())
+            .map(StarterFiles::simple).toList();
     }
 
     /** After {@code git pull}, the files are of the edition that the progress names. */

@@ -20,6 +20,8 @@ final class TextFiles {
     static final JsonMapper JSON = JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT)
         .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
+    private static final int LONGEST_FILE_NAME = 50;
+
     private TextFiles() {}
 
     /** Returns the sources in a folder by their paths below it, sorted. */
@@ -52,6 +54,15 @@ final class TextFiles {
         } finally {
             Files.deleteIfExists(fresh);
         }
+    }
+
+    static String hash(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    /** Returns the letters and digits of a name, with dashes between its words. */
+    static String forFileName(String name) {
+        return inOneLine(name, LONGEST_FILE_NAME).replaceAll("[^\\p{L}\\p{M}\\p{N}]+", " ").strip().replace(' ', '-');
     }
 
     /** Returns somebody's text as one line without control characters. macOS stores accents apart from their letters. */

@@ -2,24 +2,23 @@ package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.Repository;
-import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.learner.StarterFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.zip.ZipException;
 
 /**
  * Finds the submissions in one file or folder that somebody has sent. It copies each of them into the form of a small clone, in
  * UTF-8, so that they can all be read as {@code lab import} reads a clone.
+ *
+ * <p>An object counts what it has read. The limits are for one submission, so each person in a download gets a new object.
  */
 final class Unpacking {
     private static final int MB = 1 << 20;
@@ -28,41 +27,62 @@ final class Unpacking {
     private static final int MAX_ALL_ZIPS_MB = 500;
     private static final int MAX_FILES = 5_000;
     private static final int MAX_NESTED_ZIPS = 3;
+    private static final int FILES_IN_A_REASON = 5;
 
-    private static final Pattern SOURCE = Pattern.compile("(?<folder>.*/|)(?<file>[^/:]+\\.(java|yaml))");
+    private static final String COPY_NUMBER = "([ _-]*\\(?\\d+\\)?)?";
+    private static final Pattern SOURCE = Pattern.compile("(?is).+\\.(java|ya?ml|txt)" + COPY_NUMBER);
+    private static final Pattern ZIP = Pattern.compile("(?is).+\\.zip" + COPY_NUMBER);
+    private static final Pattern OTHER_ARCHIVE = Pattern.compile("(?is).+\\.(tar(\\.\\w+)?|tgz|7z|rar)");
+    private static final String NO_ZIP = "it is an archive, but no zip file. It has to be unpacked, or sent again as a zip file";
     private static final String OF_CLONE = "(?<clone>|.*?/)(?<path>hand-in\\.json|\\.lab/progress\\.json"
         + "|(labs/|solutions/)?(%s)/(lab\\.yaml|src/main/java/.+\\.(java|yaml)))";
 
     private final SubmissionReader reader;
     private final Pattern ofClone;
     private final Path work;
+    private final boolean isOnePerson;
     private long sourceBytes;
     private long zipBytes;
     private int files;
 
+    /** A clone, a folder with loose sources, or an archive. */
+    private interface Part {
+        List<Submission> read(String name) throws Exception;
+    }
+
     Unpacking(SubmissionReader reader, Path work) {
+        this(reader, work, false);
+    }
+
+    private Unpacking(SubmissionReader reader, Path work, boolean isOnePerson) {
         this.reader = reader;
         this.ofClone = Pattern.compile(OF_CLONE.formatted(String.join("|", reader.labFolders())));
         this.work = work;
+        this.isOnePerson = isOnePerson;
     }
 
     /** Returns at least one submission. If something cannot be read, its submission has the reason. */
     List<Submission> of(Path sent) {
-        var name = sent.getFileName().toString();
-        return orRejected(name, () -> {
+        return orRejected(sent.getFileName().toString(), name -> {
             if (Files.isDirectory(sent)) {
-                return in(Listing.of(sent), name, 0);
+                return in(Listing.of(sent, any -> true), name, 0);
             }
             require(Files.isRegularFile(sent), "it is neither a file nor a folder");
             require(Files.size(sent) > 0, "the file is empty");
-            Listing.Content content = () -> Files.newInputStream(sent);
-            return MarkedLayer.isSource(sent) ? in(new Listing(Map.of(name, content)), name, 0) : inZip(content, name, 1);
+            var content = new Listing.OnDisk(sent);
+            return SOURCE.matcher(name).matches() ? in(new Listing(Map.of(name, content)), name, 0) : inZip(content, name, 1);
         });
     }
 
-    private static List<Submission> orRejected(String name, Callable<List<Submission>> reading) {
+    /** Returns the submissions of the people in a download. */
+    List<Submission> of(Download download, String prefix) {
+        return download.submissions(prefix,
+            upload -> orRejected("", name -> new Unpacking(reader, work, true).in(upload, "", 0)));
+    }
+
+    private static List<Submission> orRejected(String name, Part part) {
         try {
-            return reading.call();
+            return part.read(name);
         } catch (Exception e) {
             var why = e instanceof LabException ? e.getMessage() : e instanceof ZipException
                 ? "it is not a zip file, or it is damaged (" + e.getMessage() + ")" : "it cannot be read (" + e + ")";
@@ -71,77 +91,128 @@ final class Unpacking {
     }
 
     private List<Submission> inZip(Listing.Content content, String name, int depth) throws IOException {
+        require(!OTHER_ARCHIVE.matcher(name).matches(), NO_ZIP);
         require(depth <= MAX_NESTED_ZIPS, "more than " + MAX_NESTED_ZIPS + " zip files are inside each other");
         var copy = Files.createTempFile(work, "sent", ".zip");
-        try (var in = content.open(); var out = Files.newOutputStream(copy)) {
+        try (var zip = Listing.open(content instanceof Listing.OnDisk onDisk ? onDisk.file() : copied(content, copy))) {
+            return in(Listing.of(zip), name, depth);
+        } finally {
+            Files.delete(copy);
+        }
+    }
+
+    private Path copied(Listing.Content zip, Path copy) throws IOException {
+        try (var in = zip.open(); var out = Files.newOutputStream(copy)) {
             for (var part = in.readNBytes(MB); part.length > 0; part = in.readNBytes(MB)) {
                 zipBytes += part.length;
                 require(zipBytes <= MAX_ALL_ZIPS_MB * MB, "it is larger than " + MAX_ALL_ZIPS_MB + " MB");
                 out.write(part);
             }
         }
-        try (var zip = Listing.open(copy)) {
-            return in(Listing.of(zip), name, depth);
-        }
+        require(Files.size(copy) > 0, "the file is empty");
+        return copy;
     }
 
-    /** Zip files and loose sources count only outside of clones, because a clone has answers and old hand-in files. */
-    private List<Submission> in(Listing listing, String name, int depth) throws IOException {
-        var clones = clonesIn(listing);
-        var others = new TreeMap<>(listing.files());
-        others.keySet().removeIf(path -> clones.keySet().stream().anyMatch(path::startsWith));
-        clones.putAll(looseSourcesIn(others));
-        others.keySet().removeIf(path -> !path.toLowerCase(Locale.ROOT).endsWith(".zip"));
-
-        var count = clones.size() + others.size();
-        require(count > 0, "it contains no sources of a lab");
-        UnaryOperator<String> named = path -> count == 1 ? name : (name + "/" + path).replaceFirst("/$", "");
-        var found = new ArrayList<Submission>();
-        for (var clone : clones.entrySet()) {
-            var folder = TextFiles.writeAll(Files.createTempDirectory(work, "clone"), clone.getValue());
-            found.addAll(reader.read(new Repository(folder), named.apply(clone.getKey())));
-        }
-        others.forEach((path, zip) ->
-            found.addAll(orRejected(named.apply(path), () -> inZip(zip, named.apply(path), depth + 1))));
+    private List<Submission> in(Listing listing, String name, int depth) {
+        var download = isOnePerson ? new Download(Map.of(), listing) : Download.in(listing);
+        var found = new ArrayList<>(of(download, name + "/"));
+        var parts = partsOf(download.rest(), depth);
+        var isAlone = found.isEmpty() && parts.size() == 1 && !name.isEmpty();
+        parts.forEach((path, part) ->
+            found.addAll(orRejected(isAlone ? name : (name + "/" + path).replaceAll("^/|/$", ""), part)));
+        require(!found.isEmpty(), "it contains no sources of a lab" + only(listing));
         return found;
     }
 
-    /** Returns the texts of each clone by its folder. The folder {@code labs} alone will do, or that of one lab. */
-    private Map<String, Map<String, String>> clonesIn(Listing listing) throws IOException {
-        var clones = new TreeMap<String, Map<String, String>>();
+    private static String only(Listing listing) {
+        var names = listing.names();
+        return names.isEmpty() ? "" : names.stream().limit(FILES_IN_A_REASON).map(StarterFiles::simple)
+            .collect(Collectors.joining(", ", ", only ", names.size() > FILES_IN_A_REASON ? " and more" : ""));
+    }
+
+    /** Archives and loose sources count only outside of clones, because a clone has answers and old hand-in files. */
+    private Map<String, Part> partsOf(Listing listing, int depth) {
+        var parts = new TreeMap<String, Part>(Listing.IN_ORDER_OF_UPLOAD);
+        var clones = clonesIn(listing);
+        clones.forEach((folder, clone) -> parts.put(folder, name -> forPart(depth).copyOf(clone).read(work, name)));
+        var loose = new TreeMap<String, Listing>();
+        for (var path : listing.names().stream().filter(each -> clones.keySet().stream().noneMatch(each::startsWith)).toList()) {
+            var content = listing.files().get(path);
+            if (OTHER_ARCHIVE.matcher(path).matches()) {
+                parts.put(path, failing(new LabException(NO_ZIP)));
+            } else if (ZIP.matcher(path).matches()) {
+                parts.put(path, name -> forPart(depth).inZip(content, name, depth + 1));
+            } else if (SOURCE.matcher(path).matches()) {
+                loose.computeIfAbsent(path.substring(0, path.lastIndexOf('/') + 1), any -> Listing.empty()).files()
+                    .put(path, content);
+            }
+        }
+        loose.forEach((folder, sources) -> forPart(depth).addLoose(sources, folder, parts));
+        return parts;
+    }
+
+    /** A folder or a zip file can also contain a class that somebody has put together by hand. */
+    private Unpacking forPart(int depth) {
+        return isOnePerson || depth > 1 ? this : new Unpacking(reader, work);
+    }
+
+    private static Part failing(Exception failure) {
+        return name -> {
+            throw failure;
+        };
+    }
+
+    /** Returns the files of each clone by its folder. The folder {@code labs} alone will do, or that of one lab. */
+    private Map<String, Listing> clonesIn(Listing listing) {
+        var clones = new TreeMap<String, Listing>();
+        listing.files().forEach((path, content) -> {
+            var found = ofClone.matcher(path);
+            if (found.matches()) {
+                clones.computeIfAbsent(found.group("clone"), any -> Listing.empty()).files()
+                    .put(found.group("path").replaceFirst("^\\d", "labs/$0"), content);
+            }
+        });
+        return clones;
+    }
+
+    private SmallClone copyOf(Listing listing) throws IOException {
+        var clone = new SmallClone(reader);
         for (var file : listing.files().entrySet()) {
-            var found = ofClone.matcher(file.getKey());
-            if (found.matches()) {
-                clones.computeIfAbsent(found.group("clone"), any -> new TreeMap<>())
-                    .put(found.group("path").replaceFirst("^\\d", "labs/$0"), text(file));
-            }
+            clone.add(file.getKey(), text(file.getKey(), start(file.getValue())));
         }
-        return clones;
+        return clone;
     }
 
-    /** Makes a clone of each folder with sources that belong to a lab. */
-    private Map<String, Map<String, String>> looseSourcesIn(Map<String, Listing.Content> others) throws IOException {
-        var clones = new TreeMap<String, Map<String, String>>();
-        for (var file : others.entrySet()) {
-            var found = SOURCE.matcher(file.getKey());
-            if (found.matches()) {
-                var text = text(file);
-                reader.placeOf(found.group("file"), text)
-                    .ifPresent(path -> clones.computeIfAbsent(found.group("folder"), any -> new TreeMap<>()).put(path, text));
+    /** A text file is a source only if it declares a class. A large one is a log. */
+    private void addLoose(Listing sources, String folder, Map<String, Part> parts) {
+        try {
+            var clone = new SmallClone(reader);
+            for (var path : sources.names().stream().sorted(Listing.IN_ORDER_OF_UPLOAD).toList()) {
+                var bytes = start(sources.files().get(path));
+                if (bytes.length <= MAX_SOURCE_MB * MB || !path.endsWith(".txt")) {
+                    clone.addLoose(StarterFiles.simple(path), text(path, bytes));
+                }
             }
+            if (!clone.isEmpty()) {
+                parts.put(folder, name -> clone.read(work, name));
+            }
+        } catch (IOException | LabException e) {
+            parts.put(folder, failing(e));
         }
-        return clones;
     }
 
-    private String text(Map.Entry<String, Listing.Content> file) throws IOException {
-        try (var in = file.getValue().open()) {
-            var bytes = in.readNBytes(MAX_SOURCE_MB * MB + 1);
-            sourceBytes += bytes.length;
-            require(bytes.length <= MAX_SOURCE_MB * MB, file.getKey() + " is larger than " + MAX_SOURCE_MB + " MB");
-            require(++files <= MAX_FILES && sourceBytes <= MAX_ALL_SOURCES_MB * MB,
-                "it has more than " + MAX_FILES + " sources, or more than " + MAX_ALL_SOURCES_MB + " MB of them");
-            return EditorText.decoded(bytes);
+    private static byte[] start(Listing.Content file) throws IOException {
+        try (var in = file.open()) {
+            return in.readNBytes(MAX_SOURCE_MB * MB + 1);
         }
+    }
+
+    private String text(String path, byte[] bytes) {
+        sourceBytes += bytes.length;
+        require(bytes.length <= MAX_SOURCE_MB * MB, path + " is larger than " + MAX_SOURCE_MB + " MB");
+        require(++files <= MAX_FILES && sourceBytes <= MAX_ALL_SOURCES_MB * MB,
+            "it has more than " + MAX_FILES + " sources, or more than " + MAX_ALL_SOURCES_MB + " MB of them");
+        return EditorText.decoded(bytes);
     }
 
     private static void require(boolean condition, String otherwise) {

@@ -2,8 +2,9 @@
  * Collects and grades the work of a class: {@code lab hand-in} and {@code lab grade}.
  *
  * <pre>
- *   a file or a folder --Unpacking--&gt; small clones --SubmissionReader--&gt; a Submission for each lab
- *                      --Examiner--&gt; an Outcome, which is saved --Exam--&gt; a Grade in the GradeTable
+ *   the Inbox --Unpacking, Download--&gt; a SmallClone for each person --SubmissionReader--&gt; a Submission for each lab
+ *             --Examiner--&gt; an Outcome, which is saved --Exam--&gt; a Grade in the GradeBook
+ *   the GradeBook and its Roster --People--&gt; a Term --&gt; the GradeTable, and Feedback for each person
  * </pre>
  *
  * <p>Only the participant's sources run. Checks, signatures and finished layers are those of the clone that grades.

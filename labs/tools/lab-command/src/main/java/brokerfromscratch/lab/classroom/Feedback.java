@@ -1,0 +1,100 @@
+package brokerfromscratch.lab.classroom;
+
+import static brokerfromscratch.lab.classroom.Cells.each;
+import static brokerfromscratch.lab.classroom.Cells.html;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Writes a page for each person, which can be handed back.
+ *
+ * <p><b>Invariant:</b> a page shows nothing of anybody else. So it has no notes about copies, and if different files have the
+ * same name in them, each gets a page of its own.
+ */
+final class Feedback {
+    static final String FOLDER = "feedback";
+
+    private static final String PREFIX = "feedback-";
+
+    private final Term term;
+    private final Map<String, String> files = new HashMap<>();
+    private final Set<String> taken = new HashSet<>();
+
+    Feedback(Term term) {
+        this.term = term;
+        term.everybody().forEach(person -> files.put(person, newFile(person)));
+    }
+
+    /** Returns its path from the folder of the tables. */
+    String pageOf(String person) {
+        return FOLDER + "/" + files.get(person);
+    }
+
+    /** Some file systems ignore case, and some systems cannot write accents into the name of a file. */
+    private String newFile(String name) {
+        var stem = PREFIX + TextFiles.forFileName(name);
+        try {
+            Path.of(stem);
+        } catch (InvalidPathException e) {
+            stem = stem.replaceAll("\\P{ASCII}", "_");
+        }
+        var file = stem + ".html";
+        for (int more = 2; !taken.add(file.toLowerCase(Locale.ROOT)); more++) {
+            file = stem + "_" + more + ".html";
+        }
+        return file;
+    }
+
+    /** Replaces all pages, because a new roster can change whose page a file is. */
+    void writeTo(Path out) throws IOException {
+        var folder = Files.createDirectories(out.resolve(FOLDER));
+        try (var old = Files.newDirectoryStream(folder, PREFIX + "*.html")) {
+            for (var page : old) {
+                Files.delete(page);
+            }
+        }
+        for (var person : term.everybody()) {
+            TextFiles.write(folder.resolve(files.get(person)), page(person));
+        }
+        for (var row : term.rows().stream().filter(Term.Row::isUncertain).toList()) {
+            TextFiles.write(folder.resolve(newFile(row.grade().lab() + " " + row.grade().origin().file())),
+                Cells.page("Feedback for " + row.name(), heading(row.grade().lab()) + section(row)));
+        }
+    }
+
+    private String page(String person) throws IOException {
+        var rows = term.rowsOf(person);
+        var labs = Stream.concat(term.labs().stream(), rows.stream().map(row -> row.grade().lab())).distinct().toList();
+        var total = rows.stream().anyMatch(Term.Row::isUncertain) ? ""
+            : "You have <b>%d of %d</b> points. ".formatted(term.points(person), term.maxPoints());
+        return Cells.page("Feedback for " + person, "<p>" + total + "Each check that passes earns one point, also in stretch "
+            + "steps. The moment counts when all core steps are green.</p>\n" + each(labs, lab -> heading(lab)
+            + term.counted(person, lab).filter(row -> row.grade().state() != Grade.State.MISSING)
+                .map(row -> !row.isUncertain() ? section(row)
+                    : "<p>Several files have your name. Each has a page of its own.</p>\n")
+                .orElse("<p>Nothing was handed in.</p>\n")));
+    }
+
+    private static String heading(String lab) {
+        return "<h2>" + (lab.isEmpty() ? "Without a lab" : "Lab " + html(lab)) + "</h2>\n";
+    }
+
+    private static String section(Term.Row row) {
+        var grade = row.grade();
+        var steps = each(GradeTable.steps(List.of(row)), step -> "<tr><th scope=\"row\">%s</th>%s<td>%s</td></tr>\n"
+            .formatted(GradeTable.title(step), Cells.cell(grade.scores().get(step)), html(grade.scores().get(step).title())));
+        var remarks = Stream.concat(grade.failures().stream(), grade.notes().stream()).toList();
+        return "<p><b>%s</b><small>%s</small></p>\n<table class=\"steps\">\n%s</table>\n<ul>\n%s</ul>\n".formatted(grade.result(),
+            html(grade.origin().file()), steps, each(remarks, remark -> "<li>" + html(remark) + "</li>\n"));
+    }
+}

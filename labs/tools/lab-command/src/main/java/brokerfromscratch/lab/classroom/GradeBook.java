@@ -1,0 +1,106 @@
+package brokerfromscratch.lab.classroom;
+
+import brokerfromscratch.lab.LabException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Remembers the grades and the roster of a term, in the folder {@code book}: one file for each lab. All tables and pages are
+ * made from it.
+ *
+ * <p><b>Invariant:</b> points are replaced only by grading the same file again.
+ */
+final class GradeBook {
+    static final String FOLDER = "book";
+
+    private static final int SCHEMA = 1;
+    private static final String ROSTER = "roster.json";
+    private static final String WITHOUT_LAB = "without-a-lab";
+
+    private final Path folder;
+    private final List<Grade> earlier = new ArrayList<>();
+    private Roster roster = Roster.NONE;
+
+    /** The content of the file of one lab. */
+    record Page(int schema, List<Grade> grades) {}
+
+    /** Reads the book in {@code out}, if there is one. */
+    GradeBook(Path out) throws IOException {
+        folder = out.resolve(FOLDER);
+        try (var files = Files.isDirectory(folder) ? Files.list(folder) : Stream.<Path>empty()) {
+            files.filter(file -> file.getFileName().toString().matches("(\\d\\d-[a-z-]+|" + WITHOUT_LAB + ")\\.json")).sorted()
+                .forEach(file -> earlier.addAll(grades(file)));
+        }
+        if (Files.exists(folder.resolve(ROSTER))) {
+            roster = read(folder.resolve(ROSTER), Roster.class);
+        }
+    }
+
+    private static List<Grade> grades(Path file) {
+        var page = read(file, Page.class);
+        if (page.schema != SCHEMA || page.grades == null) {
+            throw new LabException(file + " is not a grade book of this version. Update this clone, or choose another --out");
+        }
+        return page.grades;
+    }
+
+    private static <T> T read(Path file, Class<T> type) {
+        try {
+            return TextFiles.JSON.readValue(file.toFile(), type);
+        } catch (IOException e) {
+            throw new LabException(file + " cannot be read. Restore it, or delete it and grade that lab again", e);
+        }
+    }
+
+    void use(Roster newRoster) throws IOException {
+        roster = newRoster;
+        TextFiles.write(folder.resolve(ROSTER), TextFiles.JSON.writeValueAsBytes(roster));
+    }
+
+    /** Saves the grades of this run, as far as it has come, and returns the whole term. */
+    Term save(List<Grade> run) throws IOException {
+        var labs = Stream.concat(Stream.of(""), run.stream().map(Grade::lab)).collect(Collectors.toSet());
+        var all = new ArrayList<>(earlier);
+        all.removeIf(old -> labs.contains(old.lab()) && run.stream().anyMatch(grade -> replaces(grade, old)));
+        run.forEach(grade -> all.add(orEarlier(grade)));
+        for (var lab : labs) {
+            var grades = all.stream().filter(grade -> grade.lab().equals(lab)).toList();
+            var file = folder.resolve((lab.isEmpty() ? WITHOUT_LAB : lab) + ".json");
+            if (grades.isEmpty()) {
+                Files.deleteIfExists(file);
+            } else {
+                TextFiles.write(file, TextFiles.JSON.writeValueAsBytes(new Page(SCHEMA, grades)));
+            }
+        }
+        return new Term(all, roster);
+    }
+
+    /** A row for a stray or damaged file is made again by each run, so it disappears with its file. */
+    private static boolean replaces(Grade grade, Grade old) {
+        var isSameFolder = grade.origin().folder().equals(old.origin().folder());
+        var isSameFile = grade.origin().file().equals(old.origin().file());
+        if (old.scores().isEmpty()) {
+            return isSameFolder && (old.lab().isEmpty() || old.lab().equals(grade.lab()))
+                && (isSameFile || old.state() == Grade.State.NOT_GRADED && !old.origin().fromPlatform());
+        }
+        return isSameFile && old.lab().equals(grade.lab()) && grade.origin().name().equals(old.origin().name())
+            && (isUnchanged(grade, old) || isSameFolder && !grade.scores().isEmpty());
+    }
+
+    private static boolean isUnchanged(Grade grade, Grade old) {
+        return Objects.equals(grade.origin().hash(), old.origin().hash());
+    }
+
+    /** A run that is interrupted takes no points from a submission that has not changed. */
+    private Grade orEarlier(Grade grade) {
+        return grade.state() != Grade.State.RUN_AGAIN ? grade : earlier.stream()
+            .filter(old -> old.state() != Grade.State.RUN_AGAIN && !old.scores().isEmpty() && isUnchanged(grade, old)
+                && replaces(grade, old)).findFirst().orElse(grade);
+    }
+}

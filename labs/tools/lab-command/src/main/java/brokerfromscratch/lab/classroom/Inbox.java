@@ -1,0 +1,86 @@
+package brokerfromscratch.lab.classroom;
+
+import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.CourseLab;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * What the instructor has named: a folder with submissions, or one file or clone.
+ *
+ * @param folder that contains the submissions
+ * @param single the only one of them that is graded; null for all
+ */
+record Inbox(Path folder, Path single) {
+    /** The default folder of the grade book. */
+    static final String OUT = "lab-grades";
+
+    private static final String NO_SUBMISSION = "(?i)\\..*|__MACOSX|Thumbs\\.db|desktop\\.ini|.*\\.csv|" + OUT;
+
+    static Inbox of(Path named, Repository repository) {
+        var path = named.toAbsolutePath().normalize();
+        if (!Files.exists(path)) {
+            throw new WrongUse("there is no file or folder " + named);
+        }
+        if (path.equals(repository.root().toAbsolutePath().normalize())) {
+            throw new WrongUse(named + " is the clone that grades. Name a submission, or a folder that contains them");
+        }
+        return Files.isDirectory(path) && !Files.exists(path.resolve("labs/pom.xml")) ? new Inbox(path, null)
+            : new Inbox(path.getParent(), path);
+    }
+
+    /** Returns the files and folders to grade, and at least one. */
+    List<Path> sent(List<Path> except) throws IOException {
+        if (single != null) {
+            return List.of(single);
+        }
+        try (var all = Files.list(folder)) {
+            var sent = all.filter(path -> !except.contains(path))
+                .filter(path -> isFromPlatform(path) || !name(path).matches(NO_SUBMISSION)).sorted().toList();
+            if (sent.isEmpty()) {
+                throw new WrongUse("there are no submissions in " + folder);
+            }
+            return sent;
+        }
+    }
+
+    /**
+     * Returns the submissions. If a download was unpacked here, one person can have several of the files.
+     *
+     * @param only the lab to grade; null for all
+     */
+    List<Submission> read(List<Path> sent, Course course, CourseLab only, Path work) throws IOException {
+        var reader = new SubmissionReader(course, only);
+        var unpacked = sent.stream().filter(Inbox::isFromPlatform).map(Inbox::name).collect(Collectors.toSet());
+        var found = new ArrayList<List<Submission>>();
+        found.add(new Unpacking(reader, Folders.empty(work)).of(Download.in(Listing.of(folder, unpacked::contains)), ""));
+        for (var each : sent.stream().filter(path -> !isFromPlatform(path)).toList()) {
+            found.add(new Unpacking(reader, Folders.empty(work)).of(each));
+        }
+        if (found.stream().flatMap(List::stream).anyMatch(each -> each.rejection() == null)) {
+            found.removeIf(Inbox::isDownloadOfAnotherLab);
+        }
+        return found.stream().flatMap(List::stream).map(each -> each.lab() == null ? each.in(only) : each).toList();
+    }
+
+    /** One folder can have the downloads of several weeks. Their people have not failed in this week's lab. */
+    private static boolean isDownloadOfAnotherLab(List<Submission> submissions) {
+        return submissions.stream().allMatch(each -> !each.sender().equals(Sender.NONE) && each.rejection() != null)
+            && submissions.stream().filter(each -> each.rejection().contains(SubmissionReader.OTHER_LAB)).count() > 1;
+    }
+
+    private static boolean isFromPlatform(Path path) {
+        return !name(path).startsWith(".") && Sender.of(name(path)).isPresent();
+    }
+
+    private static String name(Path path) {
+        return path.getFileName().toString();
+    }
+}

@@ -1,0 +1,38 @@
+package brokerfromscratch.lab.classroom;
+
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+
+/** Turns names into keys, which are equal if two spellings mean the same person. */
+final class Names {
+    private Names() {}
+
+    /** Ignores case, blanks and signs. {@code Last, First} is the same as {@code First Last}. */
+    static String exact(String name) {
+        return String.join("", words(name));
+    }
+
+    /** Also ignores accents. */
+    static String plain(String name) {
+        return Normalizer.normalize(exact(name), Normalizer.Form.NFD).replaceAll("\\p{M}", "").replace("\u00df", "ss");
+    }
+
+    /** Returns the plain keys with the last name first, as Canvas writes it, wherever the last name begins. */
+    static List<String> turned(String name) {
+        var words = new ArrayList<>(words(name));
+        var keys = new ArrayList<String>();
+        for (int i = 1; i < words.size(); i++) {
+            Collections.rotate(words, 1);
+            keys.add(plain(String.join("", words)));
+        }
+        return keys;
+    }
+
+    private static List<String> words(String name) {
+        return List.of(Normalizer.normalize(name, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT)
+            .replaceFirst("^([^,]*),([^,]*)$", "$2 $1").replaceAll("[^\\p{L}\\p{M}\\p{N}]+", " ").strip().split(" "));
+    }
+}

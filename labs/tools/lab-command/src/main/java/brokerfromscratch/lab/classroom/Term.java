@@ -1,0 +1,147 @@
+package brokerfromscratch.lab.classroom;
+
+import java.text.Collator;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The grade book as the tables show it: by lab and person, with those who are missing and with the notes that compare rows. */
+final class Term {
+    private static final int NAMES_IN_A_NOTE = 10;
+    private static final Comparator<Object> BY_NAME = Collator.getInstance(Locale.ROOT);
+
+    private final Roster roster;
+    private final People people;
+    private final List<Row> rows = new ArrayList<>();
+    private final Map<String, List<Row>> byPerson = new TreeMap<>(Comparator.<String, String>comparing(name -> name, BY_NAME)
+        .thenComparing(Comparator.naturalOrder()));
+    private final Map<List<String>, List<Grade>> byFingerprint = new HashMap<>();
+
+    /**
+     * @param notes       for the instructor. They can name other people
+     * @param isUncertain true if another file has the same name in it, and may be the work of somebody else
+     */
+    record Row(List<String> people, Grade grade, String notes, boolean isUncertain) {
+        String name() {
+            return String.join(" & ", people);
+        }
+    }
+
+    Term(List<Grade> grades, Roster roster) {
+        this.roster = roster;
+        this.people = new People(roster, grades.stream().map(Grade::origin).toList());
+        grades.forEach(grade -> grade.copies().fingerprints().values().forEach(print ->
+            byFingerprint.computeIfAbsent(List.of(grade.lab(), print), any -> new ArrayList<>()).add(grade)));
+        grades.stream().collect(Collectors.groupingBy(grade -> List.of(grade.lab(), peopleOf(grade)), LinkedHashMap::new,
+            Collectors.toList())).values().forEach(this::addRows);
+        roster.people().forEach(person -> labs().stream().filter(lab -> counted(person.shown(), lab).isEmpty()).toList()
+            .forEach(lab -> add(new Row(List.of(person.shown()),
+                Grade.without(Grade.Origin.NONE, lab, Grade.State.MISSING, "nothing was handed in"), "", false))));
+        rows.sort(Comparator.comparing((Row row) -> row.grade.lab().isEmpty()).thenComparing(row -> row.grade.lab())
+            .thenComparing(Row::name, BY_NAME));
+    }
+
+    private List<String> peopleOf(Grade grade) {
+        return people.of(grade.origin()).people();
+    }
+
+    /** A platform knows who has sent a file, so such a person gets one row. Otherwise the name is all that we have. */
+    private void addRows(List<Grade> ofOneName) {
+        var best = Collections.max(ofOneName, Comparator.comparingInt(Grade::rank));
+        var shown = ofOneName.stream().filter(grade -> grade == best || !isSamePerson(grade, best)).toList();
+        var isUncertain = shown.stream().map(grade -> grade.origin().hash()).distinct().count() > 1
+            && !people.of(best.origin()).isKnown();
+        for (var grade : shown) {
+            var more = ofOneName.stream().filter(other -> other != grade).flatMap(other -> shown.contains(other)
+                ? Stream.of("The same name is in " + other.origin().file() + ".") : alsoSent(other, grade));
+            var notes = Stream.of(grade.notes().stream(), ofOrigin(grade.origin()), more, grade.copies().notes().stream(),
+                sameCode(grade)).flatMap(part -> part).filter(note -> !note.isEmpty()).distinct();
+            add(new Row(peopleOf(grade), grade, notes.collect(Collectors.joining(" ")), isUncertain));
+        }
+    }
+
+    private static boolean isSamePerson(Grade one, Grade other) {
+        return one.origin().fromPlatform() && other.origin().fromPlatform() && one.state() != Grade.State.RUN_AGAIN
+            && (!one.origin().download().equals(other.origin().download()) || one.origin().file().equals(other.origin().file()));
+    }
+
+    private static Stream<String> alsoSent(Grade other, Grade best) {
+        return other.origin().hash().equals(best.origin().hash()) ? Stream.empty()
+            : Stream.of("Also sent: %s (%s).".formatted(other.origin().file(), other.result()));
+    }
+
+    private Stream<String> ofOrigin(Grade.Origin origin) {
+        var signed = Names.plain(origin.signed());
+        var name = Names.plain(origin.name());
+        var differs = !signed.isEmpty() && !signed.equals(name) && !Names.turned(origin.signed()).contains(name);
+        return Stream.of(people.of(origin).note(), origin.sender().late() ? "Canvas marks it as late." : "",
+            differs && !origin.sender().hidesName() ? "The hand-in file has the name " + origin.signed() + "." : "");
+    }
+
+    private Stream<String> sameCode(Grade grade) {
+        var sourcesByOthers = new LinkedHashMap<List<String>, List<String>>();
+        grade.copies().fingerprints().forEach((source, print) -> sourcesByOthers.computeIfAbsent(
+            byFingerprint.get(List.of(grade.lab(), print)).stream().map(this::peopleOf)
+                .filter(others -> Collections.disjoint(others, peopleOf(grade))).map(others -> String.join(" & ", others))
+                .distinct().sorted(BY_NAME).toList(), any -> new ArrayList<>()).add(source));
+        sourcesByOthers.remove(List.of());
+        return sourcesByOthers.entrySet().stream().map(entry -> "Beyond starter and hints, the same code as %s: %s."
+            .formatted(listed(entry.getKey()), String.join(", ", entry.getValue())));
+    }
+
+    private static String listed(List<String> names) {
+        return names.size() <= NAMES_IN_A_NOTE ? String.join("; ", names) : names.size() + " others";
+    }
+
+    private void add(Row row) {
+        rows.add(row);
+        row.people.forEach(person -> byPerson.computeIfAbsent(person, any -> new ArrayList<>()).add(row));
+    }
+
+    /** Returns the rows by lab and name. Those without a lab come last. */
+    List<Row> rows() {
+        return rows;
+    }
+
+    List<String> labs() {
+        return rows.stream().map(row -> row.grade.lab()).filter(lab -> !lab.isEmpty()).distinct().sorted().toList();
+    }
+
+    List<String> everybody() {
+        return List.copyOf(byPerson.keySet());
+    }
+
+    Roster roster() {
+        return roster;
+    }
+
+    List<Row> rowsOf(String person) {
+        return byPerson.getOrDefault(person, List.of());
+    }
+
+    /** Returns the row of a person that counts in a lab: the one with the most points. */
+    Optional<Row> counted(String person, String lab) {
+        return rowsOf(person).stream().filter(row -> row.grade.lab().equals(lab))
+            .max(Comparator.comparingInt(row -> row.grade.rank()));
+    }
+
+    int points(String person) {
+        return rowsOf(person).stream().map(row -> row.grade.lab()).distinct()
+            .mapToInt(lab -> Math.max(0, counted(person, lab).orElseThrow().grade.rank())).sum();
+    }
+
+    /** Returns the points of all labs together. */
+    int maxPoints() {
+        return rows.stream().collect(Collectors.toMap(row -> row.grade.lab(),
+            row -> row.grade.total().map(Grade.Score::maxPoints).orElse(0), Math::max)).values().stream().reduce(0, Integer::sum);
+    }
+}

@@ -1,0 +1,61 @@
+package brokerfromscratch.lab.classroom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("A roster")
+class RosterTest {
+    private static final String PLAIN = "First name,Last name,ID\nStudent,\u00c4,11\nStudent,B,12\n";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    @DisplayName("is the same with other separators, encodings and line ends, and with a title")
+    void asSaved() throws IOException {
+        var expected = read(PLAIN, "UTF-8");
+
+        assertThat(expected).extracting(Roster.Person::shown).containsExactly("Student \u00c4", "Student B");
+        for (var encoding : List.of("UTF-8", "windows-1252", "UTF-16", "x-UTF-16LE-BOM")) {
+            assertThat(read("sep=;\r\nClass list, autumn;;\r\n;;\r\n" + PLAIN.replace(',', ';').replace("\n", " \r\n") + ";;\r\n",
+                encoding)).as(encoding).isEqualTo(expected);
+        }
+        assertThat(read("\ufeff" + PLAIN.replace(',', '\t').replace('\n', '\r'), "UTF-8")).isEqualTo(expected);
+        assertThat(read("ID;Name;Vorname\n11;\u00c4;Student\n12;B;Student\n", "UTF-8")).isEqualTo(expected);
+    }
+
+    @Test
+    @DisplayName("can have the last name first, also in a single column, and can be the grade book of Canvas")
+    void lastNameFirst() throws IOException {
+        for (var text : List.of("Name\nA, Student\n", "Student,ID,Section\n    Points Possible,,\n\"A, Student\",11,1\n")) {
+            assertThat(read(text, "UTF-8")).extracting(Roster.Person::shown).containsExactly("A, Student");
+        }
+    }
+
+    @Test
+    @DisplayName("keeps namesakes apart")
+    void namesakes() throws IOException {
+        assertThat(read("Name,ID\nStudent A,11\nStudent A,12\nStudent A,11\n", "UTF-8")).extracting(Roster.Person::shown)
+            .containsExactly("Student A (11)", "Student A (12)");
+    }
+
+    @Test
+    @DisplayName("is rejected with the reason if it has no header or no names, or is not CSV")
+    void rejected() {
+        assertThatThrownBy(() -> read("Student A\nStudent B\n", "UTF-8")).hasMessageContaining("no header with a column Name");
+        assertThatThrownBy(() -> read("Name\n\n", "UTF-8")).hasMessageContaining("no names");
+        assertThatThrownBy(() -> read("PK\3\4\0\0", "UTF-8")).hasMessageContaining("save the roster as CSV");
+    }
+
+    private List<Roster.Person> read(String text, String encoding) throws IOException {
+        return RosterFile.read(Files.write(folder.resolve("roster.csv"), text.getBytes(encoding))).people();
+    }
+}
