@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Builds each deck twice, without and with its solutions: {@code Decks ROOT TARGET}. */
 final class Decks {
@@ -22,6 +24,8 @@ final class Decks {
         Map.entry("revealjs_history", "true"),
         Map.entry("revealjs_plugin_zoom", "disabled"),
         Map.entry("revealjs_plugin_search", "disabled"));
+
+    private static final Pattern TRANSCRIPT = Pattern.compile("(?s)<span class=\"prompt\">jshell.*?(?=</code>)");
 
     private final Path root;
     private final Path target;
@@ -62,13 +66,20 @@ final class Decks {
         var printed = new LinkedHashMap<String, String>();
         try (var press = new PageRenderer(root, pictures, problems)) {
             for (var deck : decks) {
-                var html = Timing.forTheClock(Listings.withPrompts(press.deck(deck, checkedText(deck), ATTRIBUTES)))
+                var slides = Listings.withPrompts(press.deck(deck, checkedText(deck), ATTRIBUTES));
+                var html = Timing.forTheClock(withAnswersOnKeys(slides))
                     .replace("</body>", "<script src=\"deck.js\"></script></body>");
                 printed.put(name(deck) + ".html", Solutions.removedFrom(html));
                 printed.put(name(deck) + "-solutions.html", html);
             }
         }
         return printed;
+    }
+
+    /** JShell's answer to a line appears with the next key, so that the room can predict it. */
+    static String withAnswersOnKeys(String html) {
+        return TRANSCRIPT.matcher(html).replaceAll(code -> Matcher.quoteReplacement("<span>"
+            + code.group().replaceAll("</kbd>\n(?!<span class=\"prompt\">)", "$0</span><span class=\"fragment\">") + "</span>"));
     }
 
     private String checkedText(Path deck) throws IOException {

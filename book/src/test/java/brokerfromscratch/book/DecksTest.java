@@ -36,6 +36,16 @@ class DecksTest {
     }
 
     @Test
+    @DisplayName("shows each answer of JShell only after a key")
+    void answers() {
+        var html = Listings.withPrompts(
+            "<code class=\"\" data-lang=\"jshell\">jshell&gt; a()\njshell&gt; b()\n$1\njshell&gt; c()\n2</code>");
+
+        assertThat(Decks.withAnswersOnKeys(html).split("<span class=\"fragment\">")).map(Html::text)
+            .containsExactly("jshell> a() jshell> b()", "$1 jshell> c()", "2");
+    }
+
+    @Test
     @DisplayName("must mark the code that the learner writes as a solution, and have it at the end")
     void unmarked() {
         var listing = "== Ours\n\ninclude::{layer}/Group.java[tag=join]\n\n";
