@@ -58,11 +58,6 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
         boolean fromPlatform() {
             return sender.platform() != Sender.Platform.NONE;
         }
-
-        /** Returns a text that is the same for all people in one download. */
-        String download() {
-            return folder + "/" + file.substring(0, file.lastIndexOf('/') + 1);
-        }
     }
 
     /**
@@ -77,6 +72,11 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
 
     static Grade without(Origin origin, String lab, State state, String why) {
         return new Grade(origin, lab, state, Map.of(), List.of(why), List.of(), Copies.NONE);
+    }
+
+    /** Returns a text that is the same for all people in one download. The next week's can have the same name. */
+    String download() {
+        return lab + " " + origin.folder + "/" + origin.file.substring(0, origin.file.lastIndexOf('/') + 1);
     }
 
     String firstFailure() {

@@ -84,6 +84,7 @@ public final class GradeCommand implements Callable<Integer> {
         keepOlderTable(terminal);
         if (people != null) {
             book.use(people);
+            terminal.say("People in the roster: %d", people.people().size());
         }
         Runtime.getRuntime().addShutdownHook(new Thread(examiner::stop));
         terminal.say("%s%nYou can stop with Ctrl-C. The same command then continues.%n", WARNING.formatted());

@@ -9,12 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
@@ -56,6 +59,23 @@ record Listing(Map<String, Content> files) {
     /** Returns the paths without those of folders. */
     List<String> names() {
         return files.keySet().stream().filter(path -> !path.endsWith("/")).toList();
+    }
+
+    /** Returns the folders beside those that have these paths in them. In a class, they are people without sources. */
+    List<String> foldersBeside(Collection<String> paths) {
+        var common = paths.iterator().next();
+        while (!common.isEmpty() && !(common.endsWith("/") && startAllWith(paths, common))) {
+            common = common.substring(0, common.lastIndexOf('/', common.length() - 2) + 1);
+        }
+        var parent = common;
+        UnaryOperator<String> below = path -> path.substring(0, path.indexOf('/', parent.length()) + 1);
+        var taken = paths.stream().map(below).collect(Collectors.toSet());
+        return taken.contains("") ? List.of() : files.keySet().stream().filter(path -> path.startsWith(parent)).map(below)
+            .filter(folder -> !folder.isEmpty() && !taken.contains(folder)).distinct().toList();
+    }
+
+    private static boolean startAllWith(Collection<String> paths, String folder) {
+        return paths.stream().allMatch(path -> path.startsWith(folder));
     }
 
     /**

@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.classroom;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +20,7 @@ final class People {
     private final Index roster = new Index();
     private final Index others = new Index();
     private final Set<String> namesakes = new HashSet<>();
-    private final Map<String, Grade.Origin> firstOfCanvasId = new HashMap<>();
+    private final Map<String, Grade> firstOfCanvasId = new HashMap<>();
     private final Map<Grade.Origin, Match> matches = new HashMap<>();
 
     /**
@@ -29,21 +30,22 @@ final class People {
      */
     record Match(List<String> people, boolean isKnown, String note) {}
 
-    People(Roster known, List<Grade.Origin> origins) {
+    People(Roster known, List<Grade> grades) {
         known.people().forEach(roster::add);
-        findNamesakes(origins);
-        Stream.concat(origins.stream().filter(each -> !isCanvas(each)), origins.stream().filter(People::isCanvas))
-            .forEach(each -> matches.computeIfAbsent(each, origin -> inRoster(origin).orElseGet(() -> other(origin))));
+        findNamesakes(grades);
+        grades.stream().sorted(Comparator.comparing(grade -> isCanvas(grade.origin())))         // its names are the worst to read
+            .forEach(grade -> matches.computeIfAbsent(grade.origin(), origin -> inRoster(origin).orElseGet(() -> other(grade))));
     }
 
     Match of(Grade.Origin origin) {
         return matches.get(origin);
     }
 
-    private void findNamesakes(List<Grade.Origin> origins) {
+    private void findNamesakes(List<Grade> grades) {
         var ids = new HashMap<String, String>();
-        for (var origin : origins.stream().filter(Grade.Origin::fromPlatform).toList()) {
-            var whereIdsStay = isCanvas(origin) ? "" : origin.download() + origin.sender().platform();
+        for (var grade : grades.stream().filter(each -> each.origin().fromPlatform()).toList()) {
+            var origin = grade.origin();
+            var whereIdsStay = isCanvas(origin) ? "" : grade.download();
             var id = origin.sender().id();
             if (!ids.computeIfAbsent(whereIdsStay + "/" + Names.plain(origin.name()), any -> id).equals(id)) {
                 namesakes.add(Names.plain(origin.name()));
@@ -85,12 +87,13 @@ final class People {
             : Optional.of(new Match(people.stream().map(Roster.Person::shown).toList(), true, note));
     }
 
-    private Match other(Grade.Origin origin) {
+    private Match other(Grade grade) {
+        var origin = grade.origin();
         if (isAmbiguous(origin)) {
             return new Match(List.of(origin.sender().label()), false, "The name does not tell who this is. In a roster, write "
                 + origin.sender().label() + " into the column Alias of this person.");
         }
-        var name = isCanvas(origin) ? firstNameInCanvas(origin) : origin.name();
+        var name = isCanvas(origin) ? firstNameInCanvas(grade) : origin.name();
         var seen = one(isCanvas(origin) ? others.namedInCanvas(name) : others.get("exact", Names.exact(name)));
         if (seen.isEmpty() && !isCanvas(origin)) {
             others.add(new Roster.Person(name, name, "", List.of(), List.of()));
@@ -100,9 +103,9 @@ final class People {
     }
 
     /** The id stays when somebody changes their name between two downloads. */
-    private String firstNameInCanvas(Grade.Origin origin) {
-        var first = firstOfCanvasId.computeIfAbsent(origin.sender().id(), any -> origin);
-        return first.download().equals(origin.download()) ? origin.name() : first.name();
+    private String firstNameInCanvas(Grade grade) {
+        var first = firstOfCanvasId.computeIfAbsent(grade.origin().sender().id(), any -> grade);
+        return (first.download().equals(grade.download()) ? grade : first).origin().name();
     }
 
     /** Finds people by the keys of their names. */

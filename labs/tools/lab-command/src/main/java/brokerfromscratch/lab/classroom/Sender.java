@@ -26,7 +26,8 @@ record Sender(Platform platform, String name, String id, boolean late) {
 
     private static final String ANONYMOUS = "anon";
     private static final Pattern MOODLE = Pattern.compile("(?<name>.+?)(_(?<id>\\d+))?_assignsubmission_[a-z0-9]+(_.*)?");
-    private static final Pattern CANVAS = Pattern.compile("(?!(lab|week)_)((?<name>[\\p{L}\\p{M}\\p{N}_&&\\P{Lu}]+?)_)??"
+    private static final Pattern CANVAS = Pattern.compile(
+        "(?!(lab|week)\\d*_|hand-in)((?<name>[-\\p{L}\\p{M}\\p{N}_&&\\P{Lu}]+?)_)??"
         + "(?<late>(LATE|late)_)?(?<id>[1-9]\\d*|anon_\\p{Alnum}+)_([1-9]\\d*_.+|(text|link)\\.html)");
 
     enum Platform { NONE, MOODLE, CANVAS }

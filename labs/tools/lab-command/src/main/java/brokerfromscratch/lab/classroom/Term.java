@@ -38,7 +38,7 @@ final class Term {
 
     Term(List<Grade> grades, Roster roster) {
         this.roster = roster;
-        this.people = new People(roster, grades.stream().map(Grade::origin).toList());
+        this.people = new People(roster, grades);
         grades.forEach(grade -> grade.copies().fingerprints().values().forEach(print ->
             byFingerprint.computeIfAbsent(List.of(grade.lab(), print), any -> new ArrayList<>()).add(grade)));
         grades.stream().collect(Collectors.groupingBy(grade -> List.of(grade.lab(), peopleOf(grade)), LinkedHashMap::new,
@@ -71,7 +71,7 @@ final class Term {
 
     private static boolean isSamePerson(Grade one, Grade other) {
         return one.origin().fromPlatform() && other.origin().fromPlatform() && one.state() != Grade.State.RUN_AGAIN
-            && (!one.origin().download().equals(other.origin().download()) || one.origin().file().equals(other.origin().file()));
+            && (!one.download().equals(other.download()) || one.origin().file().equals(other.origin().file()));
     }
 
     private static Stream<String> alsoSent(Grade other, Grade best) {

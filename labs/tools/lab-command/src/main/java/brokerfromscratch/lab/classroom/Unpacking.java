@@ -33,6 +33,7 @@ final class Unpacking {
     private static final Pattern SOURCE = Pattern.compile("(?is).+\\.(java|ya?ml|txt)" + COPY_NUMBER);
     private static final Pattern ZIP = Pattern.compile("(?is).+\\.zip" + COPY_NUMBER);
     private static final Pattern OTHER_ARCHIVE = Pattern.compile("(?is).+\\.(tar(\\.\\w+)?|tgz|7z|rar)");
+    private static final String NO_SOURCES = "it contains no sources of a lab";
     private static final String NO_ZIP = "it is an archive, but no zip file. It has to be unpacked, or sent again as a zip file";
     private static final String OF_CLONE = "(?<clone>|.*?/)(?<path>hand-in\\.json|\\.lab/progress\\.json"
         + "|(labs/|solutions/)?(%s)/(lab\\.yaml|src/main/java/.+\\.(java|yaml)))";
@@ -117,10 +118,14 @@ final class Unpacking {
         var download = isOnePerson ? new Download(Map.of(), listing) : Download.in(listing);
         var found = new ArrayList<>(of(download, name + "/"));
         var parts = partsOf(download.rest(), depth);
+        if (!isOnePerson && parts.size() > 1) {
+            download.rest().foldersBeside(parts.keySet())
+                .forEach(folder -> parts.put(folder, failing(new LabException(NO_SOURCES))));
+        }
         var isAlone = found.isEmpty() && parts.size() == 1 && !name.isEmpty();
         parts.forEach((path, part) ->
             found.addAll(orRejected(isAlone ? name : (name + "/" + path).replaceAll("^/|/$", ""), part)));
-        require(!found.isEmpty(), "it contains no sources of a lab" + only(listing));
+        require(!found.isEmpty(), NO_SOURCES + only(listing));
         return found;
     }
 

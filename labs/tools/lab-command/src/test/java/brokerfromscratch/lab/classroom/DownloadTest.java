@@ -81,6 +81,16 @@ class DownloadTest {
     }
 
     @Test
+    @DisplayName("that somebody has put together by hand has a row for each folder, too")
+    void byHand() throws IOException {
+        var found = read(Map.of("class/A/src/Step1.java", ONE, "class/B/lab.zip", zip(Map.of("Step1.java", ONE)),
+            "class/C/a.pdf", ""));
+
+        assertThat(found).extracting(Submission::file, each -> each.written().size()).containsExactly(
+            tuple("download.zip/class/A/src", 1), tuple("download.zip/class/B/lab.zip", 1), tuple("download.zip/class/C", 0));
+    }
+
+    @Test
     @DisplayName("places a source by its class, and takes the last version that is not the starter")
     void renamed() throws IOException {
         var starter = TextFiles.sourcesIn(small.lab().sources()).get("Step2.java");
