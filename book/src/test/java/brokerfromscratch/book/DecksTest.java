@@ -41,7 +41,7 @@ class DecksTest {
         var html = Listings.withPrompts(
             "<code class=\"\" data-lang=\"jshell\">jshell&gt; a()\njshell&gt; b()\n$1\njshell&gt; c()\n2</code>");
 
-        assertThat(Decks.withAnswersOnKeys(html).split("<span class=\"fragment\">")).map(Html::text)
+        assertThat(List.of(Decks.withAnswersOnKeys(html).split("<span class=\"fragment\">"))).map(Html::text)
             .containsExactly("jshell> a() jshell> b()", "$1 jshell> c()", "2");
     }
 
