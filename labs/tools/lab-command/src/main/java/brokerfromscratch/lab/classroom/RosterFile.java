@@ -65,7 +65,8 @@ final class RosterFile {
             throw new WrongUse(file + " is not a text file. In your spreadsheet, save the roster as CSV");
         }
         var people = SEPARATORS.chars().mapToObj(separator -> table(text, (char) separator)).flatMap(Optional::stream)
-            .max(Comparator.comparingLong(RosterFile::knownTitles).thenComparingLong(RosterFile::rowsThatFit))
+            .max(Comparator.comparingLong(RosterFile::knownTitles).thenComparingLong(RosterFile::rowsThatFit)
+                .thenComparingInt(table -> table.header.size()))
             .orElseThrow(() -> new WrongUse(("%s has no header with a column Name, or with First name and Last name; or a "
                 + "quotation mark in it is not closed. It begins with: %s").formatted(file, TextFiles.inOneLine(text, 80))))
             .people();
@@ -88,7 +89,8 @@ final class RosterFile {
             .with(CsvParser.Feature.TRIM_SPACES).with(CsvSchema.emptySchema().withColumnSeparator(separator));
         try (var rows = reader.<String[]>readValues(text)) {
             return rows.readAll().stream().map(row -> Stream.of(row)
-                .map(cell -> TextFiles.inOneLine(cell.replaceAll("\\h", " "), LONGEST_CELL)).toList()).toList();
+                .map(cell -> TextFiles.inOneLine(cell.replaceAll("\\h", " "), LONGEST_CELL))
+                .map(cell -> cell.replaceFirst("^(\\d+)[.,]0+$", "$1")).toList()).toList();              // an id as a number
         } catch (IOException e) {
             return List.of();
         }

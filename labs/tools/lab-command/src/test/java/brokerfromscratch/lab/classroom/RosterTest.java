@@ -29,7 +29,8 @@ class RosterTest {
                 encoding)).as(encoding).isEqualTo(expected);
         }
         assertThat(read("\ufeff" + PLAIN.replace(',', '\t').replace('\n', '\r'), "UTF-8")).isEqualTo(expected);
-        assertThat(read("ID;Name;Vorname\n11;\u00c4;Student\n12;B;Student\n", "UTF-8")).isEqualTo(expected);
+        assertThat(read("Name,\nStudent B,\n", "UTF-8")).extracting(Roster.Person::shown).containsExactly("Student B");
+        assertThat(read("ID;Name;Vorname\n11,0;\u00c4;Student\n12;B;Student\n", "UTF-8")).isEqualTo(expected);
     }
 
     @Test
