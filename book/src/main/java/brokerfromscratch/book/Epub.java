@@ -15,7 +15,7 @@ final class Epub {
         "chapter-signifier", "",
         "idprefix", "@",                                  // each page sets its own value
         "imagesdir", "pictures",                          // also the folder inside of the EPUB, so it must be relative
-        "uuid", "broker-from-scratch",
+        "uuid", "urn:uuid:75e9cdb2-0ed6-4224-b770-07b6f6638b23",
         "rouge-style", "bw");
 
     private Epub() {}

@@ -40,33 +40,21 @@ final class Manuscript {
 
     private String wholeBook() throws IOException {
         var front = Stream.of(Path.of("book", "index.adoc"), Path.of("book", "outline.adoc"));
-        var whole = new StringBuilder("= Broker from Scratch: " + subtitle(writtenParts()) + "\n\n");
-        whole.append(part("Before you start", Stream.concat(front, sources.beforeYouStart().stream()).toList()));
+        var whole = new StringBuilder("= Broker from Scratch: Build a broker that Kafka's own clients can use\n\n");
+        whole.append(part("front", "Before you start", Stream.concat(front, sources.beforeYouStart().stream()).toList()));
         for (var part : sources.course().parts()) {
-            whole.append(part(part.title(), chapters(part)));
+            whole.append(part(part.key(), part.title(), pagesOf(part)));
         }
-        whole.append(part("At the back", sources.appendices()));
+        whole.append(part("back", "At the back", sources.appendices()));
         return whole.toString();
     }
 
-    /** {@code Parts I and II}. */
-    static String subtitle(List<String> numbers) {
-        var last = numbers.size() - 1;
-        return last < 1 ? "Part " + String.join("", numbers)
-            : "Parts " + String.join(", ", numbers.subList(0, last)) + " and " + numbers.get(last);
-    }
-
-    private List<String> writtenParts() {
-        return sources.course().parts().stream().filter(part -> !chapters(part).isEmpty())
-            .map(part -> part.title().replaceFirst("\\..*", "")).toList();
-    }
-
-    private List<Path> chapters(Course.Part part) {
+    private List<Path> pagesOf(Course.Part part) {
         return Sources.pagesOf(part).filter(pages::contains).toList();
     }
 
-    private static String part(String title, List<Path> pages) {
-        return pages.isEmpty() ? "" : "= " + title + "\n\n" + pages.stream()
+    private static String part(String key, String title, List<Path> pages) {
+        return pages.isEmpty() ? "" : "[#part-%s]\n= %s\n\n".formatted(key, title) + pages.stream()
             .map(page -> "[#%s]\ninclude::%s[leveloffset=1]\n\n".formatted(PaperPage.anchor(page), Sources.slashes(page)))
             .collect(Collectors.joining());
     }

@@ -58,14 +58,6 @@ class PaperPageTest {
         assertThat(paper(listing)).isEqualTo(listing);
     }
 
-    @Test
-    @DisplayName("belongs to a book that is called after its written parts")
-    void subtitle() throws Exception {
-        assertThat(Manuscript.subtitle(List.of("I"))).isEqualTo("Part I");
-        assertThat(Manuscript.subtitle(List.of("I", "II"))).isEqualTo("Parts I and II");
-        assertThat(Manuscript.subtitle(List.of("I", "II", "III"))).isEqualTo("Parts I, II and III");
-    }
-
     private static String paper(String source) {
         return new PaperPage(WIRE, Set.of(WIRE, ANSWERS, OUTLINE, GLOSSARY), new Sources(Path.of("."), COURSE),
             Glossary.of("[[crc]]((CRC-32C)):: A checksum. 01\n")).of(source);
