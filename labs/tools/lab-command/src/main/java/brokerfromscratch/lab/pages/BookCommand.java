@@ -16,7 +16,7 @@ public final class BookCommand extends ReadCommand implements Callable<Integer> 
     private String typed;
 
     @Option(names = "--all",
-        description = "Build the PDF, too, and show where it is (downloads 6 MB more, once; half a minute).")
+        description = "Build the PDF, too, and show where it is (downloads 6 MB more, once; some minutes).")
     private boolean all;
 
     @Option(names = "--epub", description = "Build the EPUB, too, and show where it is (downloads 14 MB more, once).")
