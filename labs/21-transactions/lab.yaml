@@ -43,7 +43,7 @@ steps:
     hints:
       - level: question
         text: |
-          The open transaction has epoch 3. Which epoch does its own marker have with hasNextEpoch, and which without?
+          Each of the two epochs of a marker can be smaller than that of the log, equal, or larger. Which of these cases are late?
       - level: idea
         text: |
           Compare the two epochs of the marker with those that the log has. Smaller is late, and larger is fine. Equal is fine,
