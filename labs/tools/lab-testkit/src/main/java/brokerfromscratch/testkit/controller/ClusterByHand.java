@@ -102,8 +102,8 @@ public final class ClusterByHand {
     }
 
     /**
-     * Cuts the power of a broker, and restarts it so quickly that the controller notices no silence. The broker loses its last
-     * reading, which was not on its disk yet.
+     * Cuts the power of a broker, and restarts it so quickly that the controller notices no silence. The broker loses its
+     * last reading, which was not on its disk yet.
      */
     public void reboot(int broker) {
         var log = logs.get(known(broker));
