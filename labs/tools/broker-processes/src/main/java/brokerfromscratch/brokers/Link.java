@@ -81,6 +81,7 @@ public final class Link implements AutoCloseable {
     }
 
     private final ServerSocket entrance;
+    private final Thread acceptor;
     private final IntSupplier brokerPort;
     private final Supplier<Tap> taps;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
@@ -101,7 +102,7 @@ public final class Link implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("The link cannot listen on port " + port, e);
         }
-        inBackground(() -> {
+        acceptor = inBackground(() -> {
             while (!entrance.isClosed()) {
                 var client = entrance.accept();
                 inBackground(() -> connect(client));
@@ -131,11 +132,17 @@ public final class Link implements AutoCloseable {
         notifyAll();
     }
 
+    /** Returns when the port is free. It is in use as long as a thread is inside of {@code accept}. */
     @Override
     public void close() {
         closeQuietly(entrance);
         sockets.forEach(this::drop);
         heal();
+        try {
+            acceptor.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void connect(Socket client) throws IOException {
@@ -249,7 +256,7 @@ public final class Link implements AutoCloseable {
         }
     }
 
-    private static void inBackground(Work work) {
+    private static Thread inBackground(Work work) {
         var thread = new Thread(() -> {
             try {
                 work.run();
@@ -259,5 +266,6 @@ public final class Link implements AutoCloseable {
         }, "link");
         thread.setDaemon(true);
         thread.start();
+        return thread;
     }
 }
