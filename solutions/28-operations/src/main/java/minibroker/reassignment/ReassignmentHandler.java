@@ -52,6 +52,10 @@ public final class ReassignmentHandler {
             return;
         }
         var request = ((AlterPartitionReassignmentsRequest) body).data();
+        if (request.topics().isEmpty()) {                       // as in Kafka, this cannot time out
+            responder.reply(new AlterPartitionReassignmentsResponse(new AlterPartitionReassignmentsResponseData()));
+            return;
+        }
         var wanted = request.topics().stream()
                 .flatMap(topic -> topic.partitions().stream().map(partition -> new Wanted(topic.name(), partition))).toList();
         new AdminResponse(loop, request.timeoutMs(), body, responder).decide(metadata, wanted, false,
