@@ -64,6 +64,8 @@ function render() {
   select($('topic'), topic);
   select($('acks'), view.traffic?.topic === topic ? view.traffic.acks : 'off');
   show($('traffic'), views.traffic(view, topic));
+  show($('lost'), views.lost(view, topic));
+  show($('code'), views.whoseCode(view));
   show($('replicas'), tab() === 'replicas' && views.replicas(view, topic, page));
   show($('groups'), tab() === 'groups' && views.groups(view, topic));
   show($('description'), views.description(view, topic));

@@ -32,6 +32,14 @@ export function traffic({traffic}, topic) {
   return traffic && (traffic.topic === topic ? `${number(traffic.acknowledged)} acknowledged` : `writing to ${traffic.topic}`);
 }
 
+export function lost({lost}, topic) {
+  return Object.hasOwn(lost, topic) && `${number(lost[topic])} acknowledged and lost`;
+}
+
+export function whoseCode({whoseCode}) {
+  return whoseCode.map(line => h(line.startsWith('Yours') ? 'b' : 'span', `${line} `));
+}
+
 export function brokers(view) {
   return view.nodes.map(node => {
     const process = view.processes[node.id];
@@ -39,7 +47,7 @@ export function brokers(view) {
     const up = state === 'running';
     return h(`article.broker.${up ? '' : 'down'}`, {id: `broker-${node.id}`},
       h('div.row', h('h2', `Broker ${node.id}`), up && view.controller?.id === node.id && h('span.badge', 'controller'),
-        h('b.state', `${up ? '●' : '✕'} ${state}`)),
+        view.whoseCode.length > 0 && h('span.badge.mine', 'your code'), h('b.state', `${up ? '●' : '✕'} ${state}`)),
       h('p.soft', `${node.address} · leads ${count(node.leads, 'partition')}`),
       process && h('div.buttons', ['kill', state === 'paused' ? 'resume' : 'pause', 'stop', 'start'].map(button =>
         h('button', {'data-action': 'broker', 'data-id': node.id, 'data-button': button, title: BUTTONS[button],
@@ -113,8 +121,8 @@ function group({name, state, coordinator, members, positions}, monitors) {
       h('span.soft', `coordinator: broker ${coordinator}`)),
     h('div.members', members.map(member => h(`div.member.${is('killed', member) ? 'down' : ''}`,
       h('div.row', h('b', shortened(member.name)), h('span.soft', count(member.partitions.length, 'partition'))),
-      member.epoch != null && h('p.soft.epoch', `epoch ${member.epoch}`, String(member.target) !== String(member.partitions)
-        && `, target: ${shortened(member.target.join(' ')) || 'nothing'}`),
+      member.epoch != null && h('p.soft.epoch', `epoch ${member.epoch}`, member.target && String(member.target) !== String(member.partitions)
+        && [', target: ', shortened(member.target.join(' ') || 'nothing')]),
       is('killed', member) && h('p.warm', '✕ killed, still a member'),
       is('running', member) && h('div.buttons', button('kill', member), button('stop', member))))),
     table(['Partition', 'Read by', 'Committed', 'Lag'], positions.slice(0, POSITIONS_OF_A_GROUP)
@@ -157,8 +165,8 @@ export function alerts({alerts}) {
 }
 
 export function events({events}) {
-  return events.map(event => h(`li.${event.click ? 'click' : ''}`,
-    event.click || event.sinceClickMs == null ? h('time.soft', clock(event.timeMs))
+  return events.map(event => h(`li.${event.kind.toLowerCase()}`,
+    event.kind === 'CLICK' || event.sinceClickMs == null ? h('time.soft', clock(event.timeMs))
       : h('time', `+${seconds(event.sinceClickMs)}`),
-    shortened(event.text)));
+    h('p', shortened(event.text), event.times > 1 && h('i.soft', {title: 'This line shows the last time'}, ` ${event.times} times`))));
 }

@@ -30,17 +30,20 @@ final class Console implements AutoCloseable {
     /** What a page shows. It has the partitions of one topic, and the number of partitions of all. */
     record View(List<Cluster.Node> nodes, Map<Integer, BrokerProcess.Status> processes, ControllerWatch.Controller controller,
         Map<String, Integer> topics, List<Cluster.Partition> partitions, Traffic.Status traffic, List<GroupWatch.Group> groups,
-        Monitors.Status monitors, List<Alerts.Alert> alerts, List<Events.Event> events) {}
+        Monitors.Status monitors, List<Alerts.Alert> alerts, List<Events.Event> events, Map<String, Long> lost,
+        List<String> whoseCode) {}
 
     private interface Watch {
         void look() throws InterruptedException;
     }
 
     private final Events events = new Events();
+    private final Losses losses = new Losses(events);
     private final Map<Integer, BrokerProcess> processes = new TreeMap<>();
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(4);
     private final Deque<AutoCloseable> parts = new ConcurrentLinkedDeque<>();
     private volatile Traffic traffic;
+    private volatile List<String> whoseCode = List.of();
 
     // set by connect, before the web server starts
     private ClusterWatch cluster;
@@ -87,6 +90,7 @@ final class Console implements AutoCloseable {
         repeat(cluster::look, 200);
         repeat(controller::look, 300);
         repeat(groups::look, 500);
+        repeat(() -> losses.look(cluster.latest(), Events.nowMs()), 500);
     }
 
     String bootstrapServers() {
@@ -97,7 +101,12 @@ final class Console implements AutoCloseable {
         var now = cluster.latest();
         return new View(now.nodes(), mapped(processes, BrokerProcess::status), controller.latest(),
             mapped(now.topics(), List::size), now.partitions(topic), trafficStatus().orElse(null), groups.latest(),
-            monitors.status(), alerts == null ? null : alerts.latest(), events.latest());
+            monitors.status(), alerts == null ? null : alerts.latest(), events.latest(), losses.latest(), whoseCode);
+    }
+
+    /** Lets the page say which classes in the brokers are the learner's. */
+    void showWhoseCode(List<String> lines) {
+        whoseCode = List.copyOf(lines);
     }
 
     RecordFeed feed(String topic) {
@@ -161,7 +170,7 @@ final class Console implements AutoCloseable {
 
     private synchronized void setTraffic(String topic, String acks) {
         var old = traffic;
-        traffic = acks.equals("off") ? null : new Traffic(topic, acks, clients, cluster::latest, events);
+        traffic = acks.equals("off") ? null : new Traffic(topic, acks, clients, cluster::latest, events, losses);
         Utils.closeQuietly(old, "producer");
         events.add(traffic == null ? "The producer is off." : "A producer writes to " + topic + " with acks=" + acks + ".");
     }

@@ -6,13 +6,14 @@ import brokerfromscratch.brokers.BrokerJar;
 import io.javalin.util.JavalinBindException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 
 /**
  * The process of the console. {@code lab console} starts it in one of two ways; PORT is a number or {@code default}.
  *
  * <pre>
- *   PORT start FOLDER CLASS-PATH-OF-A-BROKER mini-broker.jar
+ *   PORT start FOLDER CLASS-PATH-OF-A-BROKER mini-broker.jar [LINES-ABOUT-THE-CODE-OF-THE-LEARNER]
  *   PORT connect BOOTSTRAP-SERVERS
  * </pre>
  *
@@ -32,6 +33,7 @@ public final class ConsoleMain {
                 console.connect(arguments[2], Login.of(System.getenv().getOrDefault("LAB_CONSOLE_LOGIN", "")));
             } else {
                 console.start(Path.of(arguments[2]), BrokerJar.of(arguments[3]), Path.of(arguments[4]));
+                console.showWhoseCode(List.of(arguments).subList(5, arguments.length));
             }
             var server = serve(console, arguments[0]);
             System.out.println("For your own clients: " + console.bootstrapServers());

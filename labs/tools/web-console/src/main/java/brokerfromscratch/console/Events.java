@@ -10,8 +10,13 @@ final class Events {
     private static final int KEPT = 100;
     private static final long EFFECT_OF_CLICK_MS = 60_000;
 
-    /** @param sinceClickMs null if nobody has clicked in the last minute */
-    record Event(long timeMs, Long sinceClickMs, boolean click, String text) {}
+    enum Kind { CLICK, CHANGE, LOSS }
+
+    /**
+     * @param sinceClickMs null if nobody has clicked in the last minute
+     * @param times        how often it has happened since the click before it. The other fields are those of the last time
+     */
+    record Event(long timeMs, Long sinceClickMs, Kind kind, String text, int times) {}
 
     private final Deque<Event> events = new ArrayDeque<>();
     private long clickedMs = nowMs() - EFFECT_OF_CLICK_MS;
@@ -19,16 +24,36 @@ final class Events {
     /** Adds what the user did. The following events are timed from here. */
     synchronized void click(String text) {
         clickedMs = nowMs();
-        add(text, true);
+        add(Kind.CLICK, text, 1);
     }
 
+    synchronized void loss(String text) {
+        add(Kind.LOSS, text, 1);
+    }
+
+    /** Adds a change. If the same has happened since the last click, perhaps with other seconds, it takes that one's place. */
     synchronized void add(String text) {
-        add(text, false);
+        var times = 1;
+        for (var older = events.descendingIterator(); older.hasNext() && times == 1;) {
+            var event = older.next();
+            if (event.kind == Kind.CLICK) {
+                break;
+            }
+            if (withoutSeconds(event.text).equals(withoutSeconds(text))) {
+                times += event.times;
+                older.remove();
+            }
+        }
+        add(Kind.CHANGE, text, times);
     }
 
-    private void add(String text, boolean click) {
+    private static String withoutSeconds(String text) {
+        return text.replaceAll("\\d+[.,]\\d s\\b", "");
+    }
+
+    private void add(Kind kind, String text, int times) {
         var sinceMs = nowMs() - clickedMs;
-        events.addLast(new Event(System.currentTimeMillis(), sinceMs < EFFECT_OF_CLICK_MS ? sinceMs : null, click, text));
+        events.addLast(new Event(System.currentTimeMillis(), sinceMs < EFFECT_OF_CLICK_MS ? sinceMs : null, kind, text, times));
         if (events.size() > KEPT) {
             events.removeFirst();
         }

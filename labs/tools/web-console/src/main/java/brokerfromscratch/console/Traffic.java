@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 
 /** A producer that sends readings to the partitions of a topic in turn, and measures how long it waits for acknowledgements. */
 final class Traffic implements AutoCloseable {
@@ -28,6 +29,7 @@ final class Traffic implements AutoCloseable {
     private final String acks;
     private final KafkaProducer<String, String> producer;
     private final Events events;
+    private final Losses losses;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private long turns;
 
@@ -37,11 +39,12 @@ final class Traffic implements AutoCloseable {
     private long longestWaitMs;                                      // since the last event about a wait
     private Class<?> lastFailure;
 
-    Traffic(String topic, String acks, Clients clients, Supplier<Cluster> cluster, Events events) {
+    Traffic(String topic, String acks, Clients clients, Supplier<Cluster> cluster, Events events, Losses losses) {
         this.topic = topic;
         this.acks = acks;
         this.producer = clients.producer(acks, Integer.MAX_VALUE);
         this.events = events;
+        this.losses = losses;
         thread.scheduleWithFixedDelay(() -> send(cluster.get().partitions(topic).size()), 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -64,7 +67,12 @@ final class Traffic implements AutoCloseable {
         var reading = "reading %d: %.1f °C".formatted(turns, -18 + Math.sin(turns / 50.0));
         try {
             producer.send(new ProducerRecord<>(topic, partition, "container-" + partition, reading),
-                (stored, failure) -> end(partition, sentMs, failure));
+                (stored, failure) -> {
+                    if (failure == null && stored.hasOffset()) {
+                        losses.acknowledged(new TopicPartition(topic, partition), stored.offset(), acks);
+                    }
+                    end(partition, sentMs, failure);
+                });
         } catch (KafkaException e) {
             end(partition, sentMs, e);
         }

@@ -107,6 +107,36 @@ class PageTest {
     }
 
     @Test
+    @Order(Integer.MAX_VALUE - 1)
+    @EnabledIfSystemProperty(named = "console.all", matches = "true", disabledReason = "runs with -Dconsole.all")
+    @DisplayName("readings that only a killed leader had are shown as lost, and the page names the learner's classes")
+    void loss() {
+        console.showWhoseCode(List.of("Yours in 13-replication: <AcksAll>"));
+        open("replicas", "readings");
+        browser.awaitText("#code b", "<AcksAll>");
+        browser.click("#acks [value='1']");
+        browser.awaitText("#traffic", "acknowledged");
+        var leader = console.view("readings").partitions().get(0).leader();
+        var followers = Stream.of(1, 2, 3).filter(id -> id != leader).toList();
+
+        followers.forEach(id -> press(id, "pause"));
+        Browser.eventually(() -> assertThat(console.view("readings").partitions().get(0))
+            .matches(partition -> partition.replicas().get(leader - 1).logEndOffset() > partition.highWatermark() + 10));
+        assertThat(browser.texts("#lost")).containsExactly("");
+        press(leader, "kill");
+        followers.forEach(id -> press(id, "resume"));
+
+        browser.awaitText("#events .loss", "readings are lost. They were acknowledged with acks=1");
+        browser.awaitText("#lost", "acknowledged and lost");
+        browser.click("#acks [value=off]");
+        press(leader, "start");
+    }
+
+    private static void press(int broker, String button) {
+        browser.click("#broker-" + broker + " [data-button=" + button + "]");
+    }
+
+    @Test
     @Order(Integer.MAX_VALUE)
     @DisplayName("a killed leader is replaced within five seconds, and each acknowledged line is still there, as it was typed")
     void kill() {

@@ -76,9 +76,14 @@ public final class ConsoleCommand implements Callable<Integer> {
 
     private List<String> newBrokers(Repository repository) throws IOException, InterruptedException {
         repository.requireBrokerJar();
-        var classPath = mine ? LearnerCode.classPath(repository, System.err::println) : List.of(repository.brokerJar());
+        var whose = new ArrayList<String>();
+        var classPath = mine ? LearnerCode.classPath(repository, whose::add) : List.of(repository.brokerJar());
+        whose.forEach(System.err::println);
         var folder = DemoFolder.fresh(repository.root().resolve("target/console"), ProcessHandle.current().pid()).resolve("data");
         System.out.println("Starting three brokers. Their data and their logs are in " + repository.show(folder) + ".");
-        return List.of("start", folder.toString(), ChildProcess.joined(classPath), repository.brokerJar().toString());
+        var arguments = new ArrayList<>(
+            List.of("start", folder.toString(), ChildProcess.joined(classPath), repository.brokerJar().toString()));
+        whose.forEach(line -> arguments.add(line.replace('"', '\'')));         // Windows removes quotation marks from arguments
+        return arguments;
     }
 }

@@ -1,0 +1,100 @@
+package brokerfromscratch.console;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Notices when readings that were acknowledged disappear. No client gets an error then, but the offsets show it: a log that has
+ * lost its end gives the same offsets to new records. Any thread may call it.
+ *
+ * <pre>
+ *   the old leader has acknowledged    97  98  99  100  101  102
+ *   the new leader acknowledges                    100             so three readings are lost
+ * </pre>
+ */
+final class Losses {
+    private static final int REMEMBERED = 10_000;                    // of one partition
+
+    /** A log can look too short for a moment, because the console asks for its end only now and then. */
+    private static final long CERTAIN_AFTER_MS = 3_000;
+
+    private record Acknowledged(long offset, String acks) {}
+
+    /** The end of a leader's log that has not reached an acknowledged offset since then. */
+    private record ShortLog(int leader, long end, long sinceMs) {}
+
+    private final Events events;
+    private final Map<TopicPartition, Deque<Acknowledged>> acknowledged = new HashMap<>();
+    private final Map<TopicPartition, ShortLog> shortLogs = new HashMap<>();
+    private final Map<String, Long> lost = new HashMap<>();
+
+    Losses(Events events) {
+        this.events = events;
+    }
+
+    /** Returns the number of lost readings by topic. */
+    synchronized Map<String, Long> latest() {
+        return Map.copyOf(lost);
+    }
+
+    /** Must be called in the order in which the producer gets its responses. */
+    synchronized void acknowledged(TopicPartition partition, long offset, String acks) {
+        var readings = acknowledged.computeIfAbsent(partition, first -> new ArrayDeque<>());
+        loseFrom(partition, offset);
+        readings.addLast(new Acknowledged(offset, acks));
+        if (readings.size() > REMEMBERED) {
+            readings.removeFirst();
+        }
+    }
+
+    /** Finds a loss while the producer is off, and forgets the topics that were deleted. */
+    synchronized void look(Cluster cluster, long nowMs) {
+        acknowledged.keySet().removeIf(partition -> cluster.partition(partition).isEmpty());
+        lost.keySet().retainAll(cluster.topics().keySet());
+        acknowledged.forEach((partition, readings) -> {
+            var log = logOfLeader(cluster, partition, nowMs)
+                .filter(found -> !readings.isEmpty() && found.end <= readings.getLast().offset).orElse(null);
+            var before = shortLogs.get(partition);
+            if (log == null || before == null || before.leader != log.leader || before.end != log.end) {
+                shortLogs.put(partition, log);
+            } else if (nowMs - before.sinceMs >= CERTAIN_AFTER_MS) {
+                loseFrom(partition, log.end);
+            }
+        });
+    }
+
+    /** Empty while the leader is silent, because its last offset is out of date then. */
+    private static Optional<ShortLog> logOfLeader(Cluster cluster, TopicPartition name, long nowMs) {
+        return cluster.partition(name).stream()
+            .filter(partition -> cluster.nodes().stream().anyMatch(node -> node.id() == partition.leader() && node.answers()))
+            .flatMap(partition -> partition.replicas().stream().filter(replica -> replica.broker() == partition.leader()))
+            .filter(replica -> replica.logEndOffset() != null)
+            .map(replica -> new ShortLog(replica.broker(), replica.logEndOffset(), nowMs)).findFirst();
+    }
+
+    private void loseFrom(TopicPartition partition, long offset) {
+        var readings = acknowledged.get(partition);
+        var gone = new ArrayDeque<Acknowledged>();
+        while (!readings.isEmpty() && readings.getLast().offset >= offset) {
+            gone.addFirst(readings.removeLast());
+        }
+        shortLogs.remove(partition);
+        if (!gone.isEmpty()) {
+            lost.merge(partition.topic(), (long) gone.size(), Long::sum);
+            events.loss(inWords(partition, gone));
+        }
+    }
+
+    private static String inWords(TopicPartition partition, Deque<Acknowledged> gone) {
+        var acks = Events.listed(gone.stream().map(reading -> "acks=" + reading.acks).distinct().toList());
+        return gone.size() == 1
+            ? "1 reading is lost. It was acknowledged with %s at offset %d of %s, but the leader does not have it."
+                .formatted(acks, gone.getFirst().offset, partition)
+            : "%d readings are lost. They were acknowledged with %s at offsets %d to %d of %s, but the leader does not have them."
+                .formatted(gone.size(), acks, gone.getFirst().offset, gone.getLast().offset, partition);
+    }
+}

@@ -1,0 +1,63 @@
+package brokerfromscratch.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Readings that were acknowledged")
+class LossesTest {
+    private static final TopicPartition PARTITION = new TopicPartition("readings", 0);
+
+    private final Events events = new Events();
+    private final Losses losses = new Losses(events);
+
+    @BeforeEach
+    void acknowledge() {
+        LongStream.of(97, 98, 100, 101, 103).forEach(offset -> losses.acknowledged(PARTITION, offset, "1"));
+    }
+
+    @Test
+    @DisplayName("are lost if one of their offsets is given again, and are counted once")
+    void givenAgain() {
+        losses.acknowledged(PARTITION, 100, "all");
+        losses.acknowledged(PARTITION, 101, "all");
+
+        assertThat(losses.latest()).isEqualTo(Map.of("readings", 3L));
+        assertThat(events.latest()).singleElement().extracting(Events.Event::text).asString()
+            .contains("3 readings are lost", "acks=1 at offsets 100 to 103 of readings-0");
+    }
+
+    @Test
+    @DisplayName("are lost if the log of the leader stays too short")
+    void shortLog() {
+        losses.look(cluster(101, true), 0);
+        losses.look(cluster(101, true), 3_000);
+
+        assertThat(losses.latest()).isEqualTo(Map.of("readings", 2L));
+    }
+
+    @Test
+    @DisplayName("are not lost because an offset on the page is out of date, or because their topic is deleted")
+    void notLost() {
+        losses.look(cluster(101, false), 0);
+        losses.look(cluster(101, false), 5_000);
+        losses.look(cluster(101, true), 6_000);
+        losses.look(cluster(103, true), 10_000);
+        losses.look(new Cluster(List.of(), new TreeMap<>()), 20_000);
+        losses.acknowledged(PARTITION, 0, "1");
+
+        assertThat(events.latest()).isEmpty();
+    }
+
+    private static Cluster cluster(long end, boolean answers) {
+        return new Cluster(List.of(new Cluster.Node(2, "", answers, 1)), new TreeMap<>(Map.of("readings",
+            List.of(new Cluster.Partition(0, 2, 1, end, List.of(new Cluster.Replica(2, true, end)))))));
+    }
+}
