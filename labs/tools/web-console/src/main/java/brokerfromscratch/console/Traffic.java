@@ -68,7 +68,7 @@ final class Traffic implements AutoCloseable {
         try {
             producer.send(new ProducerRecord<>(topic, partition, "container-" + partition, reading),
                 (stored, failure) -> {
-                    if (failure == null && stored.hasOffset()) {
+                    if (failure == null && stored.hasOffset() && !thread.isShutdown()) {       // or the next producer is ahead
                         losses.acknowledged(new TopicPartition(topic, partition), stored.offset(), acks);
                     }
                     end(partition, sentMs, failure);
