@@ -71,11 +71,11 @@ function render() {
   show($('description'), views.description(view, topic));
   $('existing').hidden = !topic;
   $('create').elements.replicas.defaultValue ||= Math.min(3, view.nodes.length);
-  show($('alerts'), views.alerts(view));
   const list = $('events');
-  const before = list.textContent;
+  const before = list.parentNode.textContent;
+  show($('alerts'), views.alerts(view));
   show(list, views.events(view));
-  if (list.textContent !== before) {
+  if (list.parentNode.textContent !== before) {
     list.scrollTop = list.scrollHeight;
   }
 }

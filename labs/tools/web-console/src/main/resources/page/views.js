@@ -37,7 +37,7 @@ export function lost({lost}, topic) {
 }
 
 export function whoseCode({whoseCode}) {
-  return whoseCode.map(line => h(line.startsWith('Yours') ? 'b' : 'span', `${line} `));
+  return whoseCode.map(line => line.startsWith('Yours') ? h('b', `${line}. `) : `${line} `);
 }
 
 export function brokers(view) {
@@ -47,7 +47,7 @@ export function brokers(view) {
     const up = state === 'running';
     return h(`article.broker.${up ? '' : 'down'}`, {id: `broker-${node.id}`},
       h('div.row', h('h2', `Broker ${node.id}`), up && view.controller?.id === node.id && h('span.badge', 'controller'),
-        view.whoseCode.length > 0 && h('span.badge.mine', 'your code'), h('b.state', `${up ? '●' : '✕'} ${state}`)),
+        h('b.state', `${up ? '●' : '✕'} ${state}`)),
       h('p.soft', `${node.address} · leads ${count(node.leads, 'partition')}`),
       process && h('div.buttons', ['kill', state === 'paused' ? 'resume' : 'pause', 'stop', 'start'].map(button =>
         h('button', {'data-action': 'broker', 'data-id': node.id, 'data-button': button, title: BUTTONS[button],
