@@ -121,7 +121,7 @@ function group({name, state, coordinator, members, positions}, monitors) {
       h('span.soft', `coordinator: broker ${coordinator}`)),
     h('div.members', members.map(member => h(`div.member.${is('killed', member) ? 'down' : ''}`,
       h('div.row', h('b', shortened(member.name)), h('span.soft', count(member.partitions.length, 'partition'))),
-      member.epoch != null && h('p.soft.epoch', `epoch ${member.epoch}`, member.target && String(member.target) !== String(member.partitions)
+      member.epoch != null && member.epoch >= 0 && h('p.soft.epoch', `epoch ${member.epoch}`, member.target && String(member.target) !== String(member.partitions)
         && [', target: ', shortened(member.target.join(' ') || 'nothing')]),
       is('killed', member) && h('p.warm', '✕ killed, still a member'),
       is('running', member) && h('div.buttons', button('kill', member), button('stop', member))))),

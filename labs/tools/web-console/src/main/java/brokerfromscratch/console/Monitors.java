@@ -46,7 +46,8 @@ final class Monitors implements AutoCloseable {
         }
         var name = "monitor-" + ++added;
         var consumer = clients.consumer(newProtocol
-            ? Map.of("group.id", "console-new-protocol:" + topic, "client.id", name, "group.protocol", "consumer")
+            ? Map.of("group.id", "console-new-protocol:" + topic, "client.id", name, "group.protocol", "consumer",
+                "group.instance.id", name + "-" + ProcessHandle.current().pid())
             : Map.of("group.id", "console-" + topic, "client.id", name, "session.timeout.ms", SESSION_TIMEOUT_MS,
                 "heartbeat.interval.ms", HEARTBEAT_INTERVAL_MS));
         if (newProtocol) {
@@ -59,7 +60,10 @@ final class Monitors implements AutoCloseable {
         new Thread(() -> read(name, consumer, ending), name).start();
     }
 
-    /** Closes a consumer's connections without leaving the group. To the coordinator, that is the same as a crash. */
+    /**
+     * Closes a consumer's connections without leaving the group. To the coordinator, that is the same as a crash. With the new
+     * protocol, only a static member stays in its group when it is closed, so ours have a {@code group.instance.id}.
+     */
     void kill(String name) {
         end(name, GroupMembershipOperation.REMAIN_IN_GROUP);
         killed.add(name);
