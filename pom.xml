@@ -557,7 +557,7 @@
       <id>long</id>
       <modules>
         <!-- it has no parent, so all its tests run -->
-        <module>examples/take-it-to-work</module>
+        <module>labs/take-it-to-work</module>
       </modules>
       <properties>
         <test>BrokerFaultsTest,PrintedTest,LabsHoldTogetherCheck,IncidentProofCheck,MirrorMakerCheck</test>
