@@ -5,7 +5,9 @@ import static brokerfromscratch.testkit.security.AclWords.acls;
 import static brokerfromscratch.testkit.security.AclWords.action;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -161,6 +163,11 @@ class AuthorizerCheck {
 
     private static Rules open(String... lines) {
         return new Rules(true, lines);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(AuthorizerCalls.class);
     }
 
     private static List<Rules> inBothOrders(String one, String other) {

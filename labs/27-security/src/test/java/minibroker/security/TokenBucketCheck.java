@@ -3,7 +3,9 @@ package minibroker.security;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +65,11 @@ class TokenBucketCheck {
         waits(bucket(-250), 250, "A wait can be a part of a second.");
         waits(new TokenBucket(300, 3_000, -600, 7_000), 2_000, "The result is a duration: 600 bytes at 300 a second.");
         waits(new TokenBucket(5_000_000, 5e7, -1e7, 0), 2_000, "Ten million times 1,000 is too large for an int.");
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.check(TokenBucketCalls.class);
     }
 
     /** Returns a bucket for 1,000 bytes a second, at the time 0. */
