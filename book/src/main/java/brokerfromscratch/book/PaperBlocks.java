@@ -6,14 +6,17 @@ import org.asciidoctor.ast.StructuralNode;
 import org.asciidoctor.extension.Treeprocessor;
 
 /**
- * Adapts listings and boxes for the PDF. If a line is slightly too long, the listing is printed smaller; longer lines are broken.
- * Boxes and short listings are not divided between two pages.
+ * Adapts listings and boxes for the PDF and the EPUB. If a line is slightly too long, the listing is printed smaller; longer
+ * lines are broken. Boxes and short listings are not divided between two pages.
  */
 final class PaperBlocks extends Treeprocessor {
     /** The longest line that is still readable in a smaller font. */
     private static final int LONGEST_LINE = 135;
     /** The longest listing that is not divided. */
     private static final int MOST_LINES = 16;
+    /** The EPUB's font lacks these signs, and a reader takes them from a wider one. So they become the letters below them. */
+    private static final String DRAWN = "─│┌┐└┘├┤┬┴┼▶◀▲▼";
+    private static final String TYPED = "-|+++++++++><^v";
 
     @Override
     public Document process(Document document) {
@@ -32,11 +35,26 @@ final class PaperBlocks extends Treeprocessor {
         if ("console".equals(node.getAttribute("language"))) {
             node.setAttribute("language", "text", true);
         }
+        if (node instanceof Block block && block.getContext().equals("listing") && isEpub(node)) {
+            block.setLines(block.getLines().stream().map(PaperBlocks::typed).toList());
+        }
         // a diagram comes with an absolute path, and an EPUB finds only relative ones
         if (node.getContext().equals("image")) {
             node.setAttribute("target", node.getAttribute("target").toString().replaceFirst(".*[/\\\\]", ""), true);
         }
         node.getBlocks().forEach(PaperBlocks::adapt);
+    }
+
+    private static boolean isEpub(StructuralNode node) {
+        return "epub3".equals(node.getDocument().getAttribute("backend"));
+    }
+
+    private static String typed(String line) {
+        var typed = line;
+        for (int i = 0; i < DRAWN.length(); i++) {
+            typed = typed.replace(DRAWN.charAt(i), TYPED.charAt(i));
+        }
+        return typed;
     }
 
     private static boolean isShort(Block block) {
