@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 final class House {
     /** Every class of the layers and of mini-broker; not the checks of the labs, which lie in the layers' packages. */
     static final JavaClasses ALL = new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .withImportOption(location -> !location.contains("/minibroker/testing/"))       // what a user's test calls
             .importPackages("minibroker");
 
     /** Bottom to top: each knows those before it. Later labs add their line. */
