@@ -560,7 +560,7 @@
         <module>labs/take-it-to-work</module>
       </modules>
       <properties>
-        <test>BrokerFaultsTest,PrintedTest,LabsHoldTogetherCheck,IncidentProofCheck,MirrorMakerCheck</test>
+        <test>BrokerFaultsTest,HostileCodeTest,PrintedTest,LabsHoldTogetherCheck,IncidentProofCheck,MirrorMakerCheck</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <checkstyle.skip>true</checkstyle.skip>
       </properties>

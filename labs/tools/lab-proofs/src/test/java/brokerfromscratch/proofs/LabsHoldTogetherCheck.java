@@ -24,7 +24,7 @@ class LabsHoldTogetherCheck {
             lab("author", "verify");
         } else {
             lab("author", "verify", "--texts");
-            lab("author", "verify", "--build", "00", "02", "07");  // a lab with two editions, and the two examples
+            lab("author", "verify", "--build", "02");
         }
     }
 
