@@ -51,6 +51,7 @@
     <module>labs/tools/zookeeper-server</module>
     <module>labs/tools/lab-testkit</module>
     <module>labs/tools/container-clusters</module>
+    <module>labs/tools/junit-extension</module>
     <module>labs/tools/lab-command</module>
     <module>labs/tools/lab-author</module>
     <module>labs/tools/web-console</module>
@@ -79,6 +80,7 @@
     <asciidoctorj.plantuml.version>1.2026.2</asciidoctorj.plantuml.version>
     <asciidoctorj.revealjs.version>5.1.0</asciidoctorj.revealjs.version>
     <asciidoctorj.pdf.version>2.3.23</asciidoctorj.pdf.version>
+    <asciidoctorj.epub3.version>2.2.0</asciidoctorj.epub3.version>
     <jackson.version>2.20.1</jackson.version>
   </properties>
 
@@ -388,6 +390,11 @@
       </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson.dataformat</groupId>
+        <artifactId>jackson-dataformat-csv</artifactId>
+        <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.dataformat</groupId>
         <artifactId>jackson-dataformat-yaml</artifactId>
         <version>${jackson.version}</version>
       </dependency>
@@ -433,6 +440,11 @@
         <groupId>org.asciidoctor</groupId>
         <artifactId>asciidoctorj-pdf</artifactId>
         <version>${asciidoctorj.pdf.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.asciidoctor</groupId>
+        <artifactId>asciidoctorj-epub3</artifactId>
+        <version>${asciidoctorj.epub3.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
@@ -543,8 +555,12 @@
     <!-- mvn verify -Plong: what the book promises and `mvn verify` has no time for. These tests ask for the property `long` -->
     <profile>
       <id>long</id>
+      <modules>
+        <!-- it has no parent, so all its tests run -->
+        <module>labs/take-it-to-work</module>
+      </modules>
       <properties>
-        <test>PrintedTest,LabsHoldTogetherCheck,IncidentProofCheck,MirrorMakerCheck</test>
+        <test>BrokerFaultsTest,HostileCodeTest,PrintedTest,LabsHoldTogetherCheck,IncidentProofCheck,MirrorMakerCheck</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <checkstyle.skip>true</checkstyle.skip>
       </properties>

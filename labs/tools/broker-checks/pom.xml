@@ -98,6 +98,7 @@
                 <source>../../24-stream-engine/src/test/java</source>
                 <source>../../25-exactly-once/src/test/java</source>
                 <source>../../26-kubernetes/src/test/java</source>
+                <source>../../27-security/src/test/java</source>
                 <source>../../28-operations/src/test/java</source>
                 <source>../../29-two-sites/src/test/java</source>
                 <source>../../30-next-generation-groups/src/test/java</source>
@@ -127,6 +128,8 @@
             <mini-broker.jar>${project.basedir}/../../../mini-broker/target/mini-broker.jar</mini-broker.jar>
             <cluster>${checks.cluster}</cluster>
             <moment.kills>1</moment.kills>
+            <!-- here, the finished classes are compared with themselves; `lab author verify` runs all cases -->
+            <random.percent>5</random.percent>
             <apache.kafka.libs>${apache.kafka.libs}</apache.kafka.libs>
           </systemPropertyVariables>
         </configuration>
@@ -212,6 +215,12 @@
         <dependency>
           <groupId>io.fabric8</groupId>
           <artifactId>kubernetes-model-apps</artifactId>
+          <version>${fabric8.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.fabric8</groupId>
+          <artifactId>kubernetes-model-networking</artifactId>
           <version>${fabric8.version}</version>
           <scope>test</scope>
         </dependency>

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * All pages of the book as one document, for the PDF. It does not contain the README files of labs.
+ * All pages of the book as one document, for the PDF and the EPUB. It does not contain the README files of labs.
  *
  * <pre>
  *   Before you start        the front page, the outline, the pages before the start
- *   a part of the course    its chapters, as far as they are written
+ *   a part of the course    its opening page, its chapters, its questions
  *   At the back             glossary, ... and the index
  * </pre>
  */
@@ -26,8 +26,8 @@ final class Manuscript {
         this.pages = sources.pages().stream().filter(page -> page.startsWith("book")).collect(Collectors.toSet());
     }
 
-    /** Copies the adapted pages to {@code work}, and returns the file that includes all of them. */
-    Path writeTo(Path work) throws IOException {
+    /** Copies the adapted pages to {@code work}, and returns the file that includes all of them, and then {@code end}. */
+    Path writeTo(Path work, String end) throws IOException {
         var glossary = Glossary.read(sources.root());
         for (var page : pages) {
             var copy = work.resolve(page);
@@ -35,38 +35,26 @@ final class Manuscript {
             var paper = new PaperPage(page, pages, sources, glossary);
             Files.writeString(copy, paper.of(Files.readString(sources.root().resolve(page))));
         }
-        return Files.writeString(work.resolve("book.adoc"), wholeBook());
+        return Files.writeString(work.resolve("book.adoc"), wholeBook() + end);
     }
 
     private String wholeBook() throws IOException {
         var front = Stream.of(Path.of("book", "index.adoc"), Path.of("book", "outline.adoc"));
-        var whole = new StringBuilder("= Broker from Scratch: " + subtitle(writtenParts()) + "\n\n");
-        whole.append(part("Before you start", Stream.concat(front, sources.beforeYouStart().stream()).toList()));
+        var whole = new StringBuilder("= Broker from Scratch: Build a broker that Kafka's own clients can use\n\n");
+        whole.append(part("front", "Before you start", Stream.concat(front, sources.beforeYouStart().stream()).toList()));
         for (var part : sources.course().parts()) {
-            whole.append(part(part.title(), chapters(part)));
+            whole.append(part(part.key(), part.title(), pagesOf(part)));
         }
-        whole.append(part("At the back", sources.appendices()));
-        return whole.append("[index]\n== Index\n").toString();
+        whole.append(part("back", "At the back", sources.appendices()));
+        return whole.toString();
     }
 
-    /** {@code Parts I and II}. */
-    static String subtitle(List<String> numbers) {
-        var last = numbers.size() - 1;
-        return last < 1 ? "Part " + String.join("", numbers)
-            : "Parts " + String.join(", ", numbers.subList(0, last)) + " and " + numbers.get(last);
+    private List<Path> pagesOf(Course.Part part) {
+        return Sources.pagesOf(part).filter(pages::contains).toList();
     }
 
-    private List<String> writtenParts() {
-        return sources.course().parts().stream().filter(part -> !chapters(part).isEmpty())
-            .map(part -> part.title().replaceFirst("\\..*", "")).toList();
-    }
-
-    private List<Path> chapters(Course.Part part) {
-        return part.chapters().stream().flatMap(Sources::chapterAndLab).filter(pages::contains).toList();
-    }
-
-    private static String part(String title, List<Path> pages) {
-        return pages.isEmpty() ? "" : "= " + title + "\n\n" + pages.stream()
+    private static String part(String key, String title, List<Path> pages) {
+        return pages.isEmpty() ? "" : "[#part-%s]\n= %s\n\n".formatted(key, title) + pages.stream()
             .map(page -> "[#%s]\ninclude::%s[leveloffset=1]\n\n".formatted(PaperPage.anchor(page), Sources.slashes(page)))
             .collect(Collectors.joining());
     }

@@ -51,22 +51,23 @@ final class PageRenderer implements AutoCloseable {
         return new Printed(document.getDoctitle(), Diagrams.inTheColoursOfThePage(html));
     }
 
-    /** Returns the HTML of a complete deck. */
-    String deck(Path source, Map<String, Object> attributes) {
+    /** Returns the HTML of a complete deck. Its text has the same line numbers as its source. */
+    String deck(Path source, String text, Map<String, Object> attributes) {
         current = source;
         asciidoctor.requireLibrary("asciidoctor-revealjs");
-        var html = asciidoctor.loadFile(source.toFile(), options("revealjs", true, attributes)).convert();
+        var html = asciidoctor.load(text, options("revealjs", true, attributes)).convert();
         return Diagrams.inTheColoursOfThePage(Glossary.withoutLinks(html));
     }
 
     /**
-     * One document as a PDF.
+     * Writes the whole book into one file.
      *
-     * @param drawn runs after all diagrams are drawn, before the PDF is written
+     * @param backend {@code pdf} or {@code epub3}
+     * @param drawn   runs after all diagrams are drawn, before the file is written
      */
-    void pdf(Path source, Map<String, Object> attributes, Path pdf, Runnable drawn) {
+    void book(String backend, Path source, Map<String, Object> attributes, Path file, Runnable drawn) {
         current = source;
-        asciidoctor.requireLibrary("asciidoctor-pdf");
+        asciidoctor.requireLibrary("asciidoctor-" + backend);
         asciidoctor.javaExtensionRegistry().treeprocessor(new PaperBlocks()).treeprocessor(new Treeprocessor() {
             @Override
             public Document process(Document document) {
@@ -74,8 +75,8 @@ final class PageRenderer implements AutoCloseable {
                 return document;
             }
         });
-        var options = options("pdf", true, attributes);
-        options.setToFile(pdf.toAbsolutePath().toString());
+        var options = options(backend, true, attributes);
+        options.setToFile(file.toAbsolutePath().toString());
         asciidoctor.convertFile(source.toFile(), options);
     }
 

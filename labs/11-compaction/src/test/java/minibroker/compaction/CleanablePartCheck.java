@@ -3,7 +3,9 @@ package minibroker.compaction;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import minibroker.compaction.CleanablePart.Part;
 import org.junit.jupiter.api.DisplayName;
@@ -50,7 +52,7 @@ class CleanablePartCheck {
     @Must("gap")
     void young() {
         expectCount(List.of(old(10), young(20), old(30), old(40)), ALL, 1,
-            "The second segment is too young. What comes after it must wait, because a compaction reads the log without gaps.");
+            "The second segment is too young. What comes after it must wait, because a compaction cannot skip a segment.");
         expectCount(List.of(young(10), old(20), old(30)), ALL, 0, "The first segment is too young, so nothing can be compacted.");
     }
 
@@ -67,5 +69,10 @@ class CleanablePartCheck {
     private static void expectWorth(long dirtyBytes, long bytes, boolean expected, String suspicion) {
         expect("isWorthIt(%d, %d, 0.5)".formatted(dirtyBytes, bytes), CleanablePart.isWorthIt(dirtyBytes, bytes, 0.5))
             .toBe(expected, suspicion);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(CleanablePartCalls.class);
     }
 }

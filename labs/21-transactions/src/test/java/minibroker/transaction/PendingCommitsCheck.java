@@ -3,7 +3,9 @@ package minibroker.transaction;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,12 +83,17 @@ class PendingCommitsCheck {
     private void add(long producerId, long offset) {
         calls.add("add(%s, %d)".formatted(NAMES.get(producerId), offset));
         var value = new OffsetAndMetadata(offset, -1, "", 0);
-        commits.add(producerId, new OffsetCommit("monitors", new TopicPartition("sensors", 0), value));
+        commits.add(producerId, new OffsetCommit("monitors", new TopicPartition("readings", 0), value));
     }
 
     private void expectEnd(long producerId, boolean isCommit, String expected, String suspicion) {
         calls.add("end(%s, %b)".formatted(NAMES.get(producerId), isCommit));
         var result = commits.end(producerId, isCommit).map(commit -> "offset " + commit.value().offset()).orElse(NOTHING);
         expect("the last of " + String.join(", ", calls), result).toBe(expected, suspicion);
+    }
+
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(PendingCommitsCalls.class);
     }
 }

@@ -64,16 +64,18 @@ function render() {
   select($('topic'), topic);
   select($('acks'), view.traffic?.topic === topic ? view.traffic.acks : 'off');
   show($('traffic'), views.traffic(view, topic));
+  show($('lost'), views.lost(view, topic));
+  show($('code'), views.whoseCode(view));
   show($('replicas'), tab() === 'replicas' && views.replicas(view, topic, page));
   show($('groups'), tab() === 'groups' && views.groups(view, topic));
   show($('description'), views.description(view, topic));
   $('existing').hidden = !topic;
   $('create').elements.replicas.defaultValue ||= Math.min(3, view.nodes.length);
-  show($('alerts'), views.alerts(view));
   const list = $('events');
-  const before = list.textContent;
+  const before = list.parentNode.textContent;
+  show($('alerts'), views.alerts(view));
   show(list, views.events(view));
-  if (list.textContent !== before) {
+  if (list.parentNode.textContent !== before) {
     list.scrollTop = list.scrollHeight;
   }
 }

@@ -1,5 +1,6 @@
 package brokerfromscratch.testkit;
 
+import brokerfromscratch.testkit.check.FailureText;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ public final class Clients implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final String bootstrapServers;
+    private final Map<String, Object> common = new HashMap<>();
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private Admin admin;                    // used by createTopic; null until then
 
@@ -54,6 +56,12 @@ public final class Clients implements AutoCloseable {
     /** Returns clients for a broker that was not started by this test kit. */
     public static Clients of(String bootstrapServers) {
         return new Clients(bootstrapServers);
+    }
+
+    /** Adds settings to all clients that are created from now on, for example a login. */
+    public Clients with(Map<String, ?> settings) {
+        common.putAll(settings);
+        return this;
     }
 
     // ---- writing ----
@@ -110,13 +118,23 @@ public final class Clients implements AutoCloseable {
         while (records.size() < count && System.nanoTime() < deadline) {
             consumer.poll(POLL).forEach(records::add);
         }
+        if (records.size() < count) {
+            FailureText.noteTimeout();
+        }
         return records;
     }
 
     // ---- administration ----
 
     public Admin admin() {
-        return opened(Admin.create(withTimeouts(new HashMap<>(Map.of("default.api.timeout.ms", TIMEOUT_MS)))));
+        return admin(Map.of());
+    }
+
+    /** Returns an admin client. {@code settings} override the defaults. */
+    public Admin admin(Map<String, Object> settings) {
+        var all = withTimeouts(new HashMap<>(Map.of("default.api.timeout.ms", TIMEOUT_MS)));
+        all.putAll(settings);
+        return opened(Admin.create(all));
     }
 
     /** Creates a topic and waits until the broker is the leader of its partitions. */
@@ -196,6 +214,7 @@ public final class Clients implements AutoCloseable {
         settings.put("request.timeout.ms", REQUEST_TIMEOUT_MS);
         settings.put("reconnect.backoff.ms", 20);
         settings.put("reconnect.backoff.max.ms", 200);
+        settings.putAll(common);
         return settings;
     }
 

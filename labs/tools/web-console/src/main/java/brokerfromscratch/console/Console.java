@@ -30,17 +30,20 @@ final class Console implements AutoCloseable {
     /** What a page shows. It has the partitions of one topic, and the number of partitions of all. */
     record View(List<Cluster.Node> nodes, Map<Integer, BrokerProcess.Status> processes, ControllerWatch.Controller controller,
         Map<String, Integer> topics, List<Cluster.Partition> partitions, Traffic.Status traffic, List<GroupWatch.Group> groups,
-        Monitors.Status monitors, List<Alerts.Alert> alerts, List<Events.Event> events) {}
+        Monitors.Status monitors, List<Alerts.Alert> alerts, List<Events.Event> events, Map<String, Long> lost,
+        List<String> whoseCode) {}
 
     private interface Watch {
         void look() throws InterruptedException;
     }
 
     private final Events events = new Events();
+    private final Losses losses = new Losses(events);
     private final Map<Integer, BrokerProcess> processes = new TreeMap<>();
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(4);
     private final Deque<AutoCloseable> parts = new ConcurrentLinkedDeque<>();
     private volatile Traffic traffic;
+    private volatile List<String> whoseCode = List.of();
 
     // set by connect, before the web server starts
     private ClusterWatch cluster;
@@ -66,7 +69,7 @@ final class Console implements AutoCloseable {
         for (var broker : three.brokers()) {
             broker.awaitReady();
         }
-        connect(three.bootstrapServers());
+        connect(three.bootstrapServers(), Login.NONE);
         topics.create(new NewTopic("readings", Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2))),
             new NewTopic("greetings", 3, (short) 3));
         setTraffic("readings", "all");
@@ -76,10 +79,10 @@ final class Console implements AutoCloseable {
     }
 
     /** Watches a running cluster. Nothing is written to it until the user asks for that. */
-    void connect(String bootstrapServers) throws InterruptedException {
-        cluster = own(new ClusterWatch(bootstrapServers, events));
+    void connect(String bootstrapServers, Login login) throws InterruptedException {
+        cluster = own(new ClusterWatch(bootstrapServers, login, events));
         cluster.connect();
-        clients = new Clients(cluster::bootstrapServers);
+        clients = new Clients(cluster::bootstrapServers, login);
         topics = new Topics(clients);
         controller = own(new ControllerWatch(clients, events));
         groups = own(new GroupWatch(clients, cluster::latest, events));
@@ -87,6 +90,7 @@ final class Console implements AutoCloseable {
         repeat(cluster::look, 200);
         repeat(controller::look, 300);
         repeat(groups::look, 500);
+        repeat(() -> losses.look(cluster.latest(), Events.nowMs()), 500);
     }
 
     String bootstrapServers() {
@@ -97,7 +101,12 @@ final class Console implements AutoCloseable {
         var now = cluster.latest();
         return new View(now.nodes(), mapped(processes, BrokerProcess::status), controller.latest(),
             mapped(now.topics(), List::size), now.partitions(topic), trafficStatus().orElse(null), groups.latest(),
-            monitors.status(), alerts == null ? null : alerts.latest(), events.latest());
+            monitors.status(), alerts == null ? null : alerts.latest(), events.latest(), losses.latest(), whoseCode);
+    }
+
+    /** Lets the page say which classes in the brokers are the learner's. */
+    void showWhoseCode(List<String> lines) {
+        whoseCode = List.copyOf(lines);
     }
 
     RecordFeed feed(String topic) {
@@ -161,7 +170,7 @@ final class Console implements AutoCloseable {
 
     private synchronized void setTraffic(String topic, String acks) {
         var old = traffic;
-        traffic = acks.equals("off") ? null : new Traffic(topic, acks, clients, cluster::latest, events);
+        traffic = acks.equals("off") ? null : new Traffic(topic, acks, clients, cluster::latest, events, losses);
         Utils.closeQuietly(old, "producer");
         events.add(traffic == null ? "The producer is off." : "A producer writes to " + topic + " with acks=" + acks + ".");
     }

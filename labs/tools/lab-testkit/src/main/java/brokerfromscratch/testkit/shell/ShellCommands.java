@@ -3,8 +3,7 @@ package brokerfromscratch.testkit.shell;
 import brokerfromscratch.brokers.WholeTopic;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
-import brokerfromscratch.testkit.InJvmCluster;
-import brokerfromscratch.testkit.ThreeBrokerCluster;
+import brokerfromscratch.testkit.faults.LinkedCluster;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
@@ -31,6 +30,12 @@ import org.apache.kafka.common.serialization.StringDeserializer;
  * {@link #help} lists them.
  */
 public final class ShellCommands {
+    /** The id of the admin clients with which commands look at the cluster. A trace leaves them out. */
+    static final String OBSERVER_ID = "jshell";
+    /** Their settings. They soon try another broker if one is paused. */
+    static final Map<String, Object> OBSERVER =
+        Map.of("client.id", OBSERVER_ID, "request.timeout.ms", 1_500, "default.api.timeout.ms", 15_000);
+
     private static final int BYTES_SHOWN = 512;
     private static final int TIMEOUT_MS = 30_000;         // if a broker of several was killed, another one takes over before
     private static final String HELP = """
@@ -45,7 +50,19 @@ public final class ShellCommands {
         hexdump(segment("readings"))            prints the bytes of its newest log file
         kill()   restart()                      ends the broker as SIGKILL does, and starts it again on the same data
         kill(2)   restart(2)                    the same with broker 2 of three; the others continue
+        leader("readings", 0)                   returns the broker that leads partition 0
+        pause(2)   resume(2)                    halts a broker as SIGSTOP does, and lets it continue
+        cut(1, 2)   heal()                      lets nothing pass between two brokers; ends all cuts
+        next(2, "Produce").failWith("NOT_ENOUGH_REPLICAS")   answers the next two requests of a kind with this error
+        next("Fetch").delayBy(Duration.ofSeconds(2))         lets the next one arrive late
+        next("Produce").loseResponse()                       carries the next one out, and loses its response
+        repair()                                ends all faults, and starts the brokers that are down
         metrics()   metrics("Produce", "Time")  returns each broker's main metrics, or those with these words in their names
+        trace()   trace("off")                  prints the requests of clients and their responses, as they happen
+        trace("Produce")   trace("heartbeats")  only these requests; also the heartbeats. trace("all") leaves out nothing
+        replicas("readings")                    returns a row for each replica; add .where(row -> !row.inSync()) to filter
+        group("monitors")   transactions()      return a group's partitions with member and lag; all transactions
+        console()                               opens this cluster in your browser
         clients().producer()                    Kafka's own producer; there are also .consumer() and .admin()
         sites()   site("west")                  starts the sites east and west with MirrorMaker; chooses one for the commands
         awaitRecords("east.readings", 3)        waits until three records have arrived, and prints them
@@ -74,6 +91,10 @@ public final class ShellCommands {
         out = stream;
     }
 
+    static PrintStream out() {
+        return out;
+    }
+
     /** Prints what can be typed. */
     public static void help() {
         out.print(HELP);
@@ -92,7 +113,7 @@ public final class ShellCommands {
             throw new IllegalArgumentException("a cluster has one broker or three: cluster(1) or cluster(3)");
         }
         close();
-        cluster = brokers == 1 ? InJvmCluster.start(settings) : ThreeBrokerCluster.startHere(settings);
+        cluster = LinkedCluster.inThisJvm(brokers, 0, settings);
         clients = Clients.of(cluster);
         cluster.brokerIds().forEach(id -> out.printf("broker %d serves at %s%n", id, address(id)));
     }
@@ -104,7 +125,7 @@ public final class ShellCommands {
         clients = Clients.of(running);
     }
 
-    private static String address(int brokerId) {
+    static String address(int brokerId) {
         return cluster.bootstrapServers().split(",")[cluster.brokerIds().indexOf(brokerId)];
     }
 
@@ -149,6 +170,7 @@ public final class ShellCommands {
     /** Stops the cluster and deletes its data. */
     public static void close() {
         if (cluster != null) {
+            ConsoleCommands.closeConsole();
             clients.close();
             cluster.close();
             cluster = null;
@@ -235,7 +257,7 @@ public final class ShellCommands {
     /** Returns the number of partitions of a topic, or 0 if it does not exist. */
     private static int partitions(String topic) {
         try (var own = Clients.of(cluster())) {
-            return own.admin().describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions().size();
+            return own.admin(OBSERVER).describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions().size();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof UnknownTopicOrPartitionException) {
                 return 0;
