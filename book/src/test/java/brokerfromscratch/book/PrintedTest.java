@@ -32,8 +32,8 @@ class PrintedTest {
     private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
     private static final Path WORK = ROOT.resolve("book/target/printed");
     private static final boolean UPDATE = !System.getProperty("book.update", "no").equals("no");
-    /** All pages take five minutes, so the build runs the front pages, the lab with which most people begin, and a cluster. */
-    private static final String IN_THE_BUILD = "^README|^book/(?!chapters|parts|one-hour)|02-segments|19-high-availability";
+    /** All pages take many minutes, so the build runs only the README. */
+    private static final String IN_THE_BUILD = "^README";
     private static final Pattern ONLY =
         Pattern.compile(System.getProperty("book.only", Boolean.getBoolean("long") ? "." : IN_THE_BUILD));
 

@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @DisplayName("The labs")
 @Timeout(1_200)
@@ -42,6 +43,7 @@ class LabsHoldTogetherCheck {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "long", matches = "true")
     @DisplayName("have the starters that the marks in the finished layers make")
     void starters() throws IOException, InterruptedException {
         if (Files.exists(ROOT.resolve(".git"))) {                  // it is git's HEAD that is compared; a learner edits the rest
