@@ -8,6 +8,5 @@ with: |-
               java.util.Collections.rotate(readers, assignment.values().stream().mapToInt(List::size).sum());
 caughtBy: RangeCheck.together
 message: "Begin with the first member for each topic"
-got: "[m2, m2, m3, m3, m1]"
 breaks: "Together. With RangeAssignment, partitions with the same number have the same reader, if their topics have the same size and the same subscribers."
 evidence: null

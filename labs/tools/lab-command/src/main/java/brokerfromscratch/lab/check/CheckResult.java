@@ -3,6 +3,7 @@ package brokerfromscratch.lab.check;
 import brokerfromscratch.lab.course.LabFile;
 import java.io.Serializable;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The result of a check, with everything that the reports show. It is sent from the process of the learner's code to this one.
@@ -103,11 +104,18 @@ public record CheckResult(String className, String method, String title, String 
         return method.equals("randomCalls");
     }
 
-    /** True if the actual value is this text, in one line. Three dots at its end stand for any rest. */
+    /**
+     * True if the actual value is this text, in one line. Three dots at its end stand for any rest. Otherwise its parts may come
+     * in any order, because the order of a set differs in each JVM.
+     */
     public boolean hasFound(String beginning) {
         var found = got == null ? null : got.strip().replaceAll("\\s+", " ");
         return found != null && (beginning.endsWith("...") ? found.startsWith(beginning.substring(0, beginning.length() - 3))
-            : found.equals(beginning));
+            : sortedParts(found).equals(sortedParts(beginning)));
+    }
+
+    private static List<String> sortedParts(String text) {
+        return Stream.of(text.split(", |[\\[\\]{}]")).filter(part -> !part.isEmpty()).sorted().toList();
     }
 
     /** True if it has timed out while the computer was busy, which may be the reason. */
