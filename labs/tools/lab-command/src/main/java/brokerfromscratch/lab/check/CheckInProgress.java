@@ -9,8 +9,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The check that is running, and all the ways in which it can end: it passes, fails, takes too long, calls {@code System.exit},
@@ -39,7 +37,6 @@ final class CheckInProgress {
     private volatile String endedElsewhere;         // the check whose result another thread has reported
     private CheckCalls calls;
     private long limitMs;
-    private List<String> likelyCauses = List.of();
     private boolean blamesBusyComputer;
     private volatile boolean isSilent;
     private CheckResult last;
@@ -70,10 +67,8 @@ final class CheckInProgress {
      *
      * @param learner finds the learner's lines in stack traces
      * @param limitMs time limit for a check; 0 for none
-     * @param likelyCauses of a failure
      */
-    void prepare(CheckCalls calls, LearnerStackTrace learner, long limitMs, List<String> likelyCauses) {
-        this.likelyCauses = likelyCauses;
+    void prepare(CheckCalls calls, LearnerStackTrace learner, long limitMs) {
         this.calls = calls;
         this.learner = learner;
         this.limitMs = limitMs;
@@ -150,13 +145,7 @@ final class CheckInProgress {
             return check.ended(Status.TODO, todo).in(learner.in(failure));
         }
         return check.ended(Status.FAILED, text.get("message")).in(learner.in(failure))
-            .comparing(text.get("expected"), text.get("got")).suspecting(likely(text.getOrDefault("suspicion", "")));
-    }
-
-    /** Puts what the learner's code contains before what the check suspects. */
-    private String likely(String suspicion) {
-        return Stream.concat(likelyCauses.stream().map(cause -> Explanations.FITS + cause), Stream.of(suspicion))
-            .collect(Collectors.joining("\n")).strip();
+            .comparing(text.get("expected"), text.get("got")).suspecting(text.getOrDefault("suspicion", ""));
     }
 
     /** Finds the message of a todo in the output of a broker in another process. */

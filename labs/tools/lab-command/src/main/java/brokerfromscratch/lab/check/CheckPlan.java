@@ -43,6 +43,10 @@ final class CheckPlan {
             }
         }
 
+        CheckClass only(CheckResult check) {
+            return new CheckClass(type, methods, checks, Set.of(check.method()));
+        }
+
         boolean isMoment() {
             return checks.get(0).isMoment();
         }

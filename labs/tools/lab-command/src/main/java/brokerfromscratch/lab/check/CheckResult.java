@@ -3,7 +3,6 @@ package brokerfromscratch.lab.check;
 import brokerfromscratch.lab.course.LabFile;
 import java.io.Serializable;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The result of a check, with everything that the reports show. It is sent from the process of the learner's code to this one.
@@ -17,7 +16,7 @@ import java.util.stream.Stream;
  * @param message   one line with the reason of a failure; empty if it passed
  * @param expected  the expected value as text, perhaps with several lines; null if nothing was compared
  * @param got       the actual value in the same form
- * @param suspicion the most likely misconception; empty for none
+ * @param suspicion facts about the input, and {@link #causes} that fit; empty for none
  * @param where     the learner's lines in the stack trace: {@code Segment.recover, Segment.java:210}
  * @param output    the lines that the code has printed
  * @param unshown   the number of bytes that were not captured
@@ -104,18 +103,9 @@ public record CheckResult(String className, String method, String title, String 
         return method.equals("randomCalls");
     }
 
-    /**
-     * True if the actual value is this text, in one line. Three dots at its end stand for any rest. Otherwise its parts may come
-     * in any order, because the order of a set differs in each JVM.
-     */
-    public boolean hasFound(String beginning) {
-        var found = got == null ? null : got.strip().replaceAll("\\s+", " ");
-        return found != null && (beginning.endsWith("...") ? found.startsWith(beginning.substring(0, beginning.length() - 3))
-            : sortedParts(found).equals(sortedParts(beginning)));
-    }
-
-    private static List<String> sortedParts(String text) {
-        return Stream.of(text.split(", |[\\[\\]{}]")).filter(part -> !part.isEmpty()).sorted().toList();
+    /** Returns the lines of the explanation that name a cause. The other lines are facts about the check. */
+    public List<String> causes() {
+        return suspicion.lines().filter(line -> line.startsWith(Explanations.FITS)).toList();
     }
 
     /** True if it has timed out while the computer was busy, which may be the reason. */

@@ -4,7 +4,6 @@ import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.check.CheckJob.When;
 import brokerfromscratch.lab.check.Problem.Kind;
-import brokerfromscratch.lab.course.LabFile;
 import brokerfromscratch.lab.marks.LessonRegion;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import java.io.IOException;
@@ -13,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -162,7 +160,8 @@ final class CheckSession {
         for (var checkClass : plan.classes()) {
             var mustWait = checkClass.isMoment() && request.moment() == When.AFTER_GREEN_CORE
                 ? !Collections.disjoint(red, request.core()) : checkClass.isReview() && red.contains(checkClass.step());
-            if (!mustWait && isRed(checkClass, request, loaders, red) && !checkClass.isReview()) {
+            if (!mustWait && new ClassRun(checkClass, request, loaders, inProgress, send).isRed(red, unrepeatable)
+                    && !checkClass.isReview()) {
                 red.add(checkClass.step());
                 if (request.outside() != null && request.outside().untilRed()) {
                     break;
@@ -170,68 +169,5 @@ final class CheckSession {
             }
         }
         send.accept(new RunnerMessage.Over(true));
-    }
-
-    /**
-     * Runs the checks of a class. The finished files take the place of open ones, except in the step that is checked. Of the
-     * classes that belong to a step as a whole, it sees only those that are green, and its own. A step can also be checked
-     * without the learner's code of later steps, so that their mistakes do not make it red.
-     */
-    private boolean isRed(CheckPlan.CheckClass checkClass, RunnerRequest request, RunLoaders loaders, Set<Integer> red) {
-        var without = new HashSet<>(request.replaced());
-        red.stream().filter(request.lab()::isReplacedIfRed).forEach(without::add);
-        request.lab().steps().stream().filter(step -> step.number() == checkClass.step())
-            .forEach(step -> without.addAll(step.without()));
-        without.remove(checkClass.step());
-        var results = run(checkClass, request, loaders, without, false);
-        if (results.stream().anyMatch(check -> check.status() == Status.FAILED) && !checkClass.isMoment()
-                && request.outside() == null && request.limitMs() > 0 && likelyCauses(request.lab(), checkClass).isEmpty()) {
-            results = withoutFaultsOfOthers(results, checkClass, request, loaders, without, red);
-        }
-        return results.stream().anyMatch(check -> !check.passed());
-    }
-
-    /**
-     * Runs failed checks again with the finished code of the learner's other steps. If they pass then, the fault is in one of
-     * those. If that one is red, the learner knows it already, and these checks count as passed. Otherwise they name it.
-     */
-    private List<CheckResult> withoutFaultsOfOthers(List<CheckResult> results, CheckPlan.CheckClass checkClass,
-            RunnerRequest request, RunLoaders loaders, Set<Integer> without, Set<Integer> red) {
-        var others = request.lab().steps().stream().filter(step -> !without.contains(step.number()))
-            .filter(step -> !step.file().equals(request.lab().step(checkClass.step()).file()))
-            .sorted(Comparator.comparing(step -> !red.contains(step.number()))).toList();
-        var finished = new HashSet<>(without);
-        others.forEach(step -> finished.add(step.number()));
-        if (others.isEmpty() || !run(checkClass, request, loaders, finished, true).stream().allMatch(CheckResult::passed)) {
-            return results;
-        }
-        finished.retainAll(without);
-        for (var step : others) {
-            finished.add(step.number());
-            var again = run(checkClass, request, loaders, finished, true);
-            if (again.stream().allMatch(CheckResult::passed)) {
-                var amended = red.contains(step.number()) ? again
-                    : results.stream().map(check -> check.passed() ? check : check.causedBy(step)).toList();
-                amended.forEach(check -> send.accept(new RunnerMessage.Ended(check)));
-                return amended;
-            }
-        }
-        return results;
-    }
-
-    private List<CheckResult> run(CheckPlan.CheckClass checkClass, RunnerRequest request, RunLoaders loaders,
-            Set<Integer> without, boolean silently) {
-        var loader = loaders.without(without);
-        inProgress.prepare(new CheckCalls(loader), loaders.learner(), request.limitMs(), likelyCauses(request.lab(), checkClass));
-        inProgress.blameBusyComputer(request.outside() == null);
-        return inProgress.run(checkClass.in(loader), loader, silently);
-    }
-
-    /** What may be the reason if these checks fail. Files of other steps do not count. */
-    private List<String> likelyCauses(LabFile lab, CheckPlan.CheckClass checks) {
-        return unrepeatable.stream().filter(place -> {
-            var steps = lab.steps().stream().filter(step -> step.file().equals(place.file())).map(LabFile.Step::number).toList();
-            return checks.isMoment() || steps.isEmpty() || steps.contains(checks.step());
-        }).map(UnrepeatableCode.Place::inWords).toList();
     }
 }

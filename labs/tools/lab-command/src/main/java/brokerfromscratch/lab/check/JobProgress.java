@@ -25,7 +25,6 @@ final class JobProgress {
     private final CheckJob job;
     private final long limitMs;             // for one check
     private final JobListener listener;
-    private final Explanations explanations;
     private final long began = System.nanoTime();
     private final Map<String, CheckResult> checks = new LinkedHashMap<>();
     private Problem problem;
@@ -40,7 +39,6 @@ final class JobProgress {
         this.job = job;
         this.limitMs = limitMs;
         this.listener = listener;
-        this.explanations = new Explanations(job.finished());
     }
 
     boolean isOver() {
@@ -137,7 +135,7 @@ final class JobProgress {
     }
 
     LabReport report() {
-        return new LabReport(job.lab(), problem, explanations.thatFit(List.copyOf(checks.values())),
+        return new LabReport(job.lab(), problem, Explanations.bestFirst(List.copyOf(checks.values())),
             (System.nanoTime() - began) / 1e9);
     }
 }

@@ -6,10 +6,11 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The class loaders of one run: usually one; another one while a class that belongs to a step as a whole is not green. */
 final class RunLoaders implements AutoCloseable {
@@ -17,6 +18,7 @@ final class RunLoaders implements AutoCloseable {
     private final Path checks;
     private final LabClassPath classPath;
     private final Map<Set<Path>, URLClassLoader> loaders = new HashMap<>();
+    private final List<URLClassLoader> fresh = new ArrayList<>();
 
     RunLoaders(LearnerClasses classes, Path checks, LabClassPath classPath) {
         this.classes = classes;
@@ -34,6 +36,13 @@ final class RunLoaders implements AutoCloseable {
         return loaders.computeIfAbsent(Set.copyOf(folders), any -> ChildLoader.of(folders, checks, classPath.ours()));
     }
 
+    /** The same with new classes, whose static fields are unused. */
+    ClassLoader fresh(Set<Integer> steps) {
+        var loader = ChildLoader.of(classes.folders(steps), checks, classPath.ours());
+        fresh.add(loader);
+        return loader;
+    }
+
     /** Finds the learner's lines in stack traces. */
     LearnerStackTrace learner() {
         return new LearnerStackTrace(classes.folders(Set.of()).stream().flatMap(folder -> ChildLoader.classesIn(folder).stream())
@@ -42,7 +51,7 @@ final class RunLoaders implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        for (var loader : new HashSet<>(loaders.values())) {
+        for (var loader : Stream.concat(loaders.values().stream(), fresh.stream()).toList()) {
             loader.close();
         }
     }

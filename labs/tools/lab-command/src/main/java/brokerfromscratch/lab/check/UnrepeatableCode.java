@@ -21,7 +21,7 @@ import javax.lang.model.element.Modifier;
 
 /**
  * Finds code that can give another result in each run: static fields that change, the system clock, and random numbers without a
- * seed. It is not wrong by itself, but it is a likely cause when a check fails.
+ * seed. It is not wrong by itself, so {@link ClassRun} names it only if a failure fits it.
  */
 final class UnrepeatableCode extends TreePathScanner<Void, Void> {
     private static final Pattern CLOCK = Pattern.compile(
@@ -32,7 +32,7 @@ final class UnrepeatableCode extends TreePathScanner<Void, Void> {
         + "|java\\.security\\.SecureRandom\\.SecureRandom\\(.*");
 
     /** @param file the name of the source file */
-    record Place(String file, String inWords) {}
+    record Place(String file, boolean isStaticField, String inWords) {}
 
     private final Trees trees;
     private final List<Place> found = new ArrayList<>();
@@ -108,6 +108,6 @@ final class UnrepeatableCode extends TreePathScanner<Void, Void> {
     private void add(Tree tree, String what) {
         var file = Path.of(unit().getSourceFile().toUri()).getFileName().toString();
         var line = unit().getLineMap().getLineNumber(trees.getSourcePositions().getStartPosition(unit(), tree));
-        found.add(new Place(file, "%s (%s:%d)".formatted(what, file, line)));
+        found.add(new Place(file, tree instanceof VariableTree, "%s (%s:%d)".formatted(what, file, line)));
     }
 }

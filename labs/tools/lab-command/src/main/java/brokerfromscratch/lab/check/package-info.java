@@ -6,7 +6,8 @@
  *   this process                               the process of the learner's code, and a spare one
  *   CheckEngine  -- RunnerRequest -->          Runner: CheckSession
  *     JobProgress  &lt;-- RunnerMessage --         Compilation   sources, then signatures, then checks
- *     ReportText, ResultsFile                    CheckInProgress   the check that is running
+ *     ReportText, ResultsFile                    ClassRun   the checks of a step, and experiments after a failure
+ *                                                CheckInProgress   the check that is running
  *   Watch: a job for each change                 parent loader {JDK, JUnit, third-party}
  *                                                child loader, one for each run {learner, checks, testkit, broker, layers}
  * </pre>

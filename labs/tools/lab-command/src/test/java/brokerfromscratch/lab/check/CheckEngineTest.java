@@ -73,7 +73,7 @@ class CheckEngineTest {
     }
 
     @Test
-    @DisplayName("a static field, the system clock and random numbers are named as a likely cause of a failure")
+    @DisplayName("a static field is named as a likely cause if the check fails only after others; a harmless clock is not")
     void unrepeatable() throws IOException {
         lab.source("Tally", """
             package tally;
@@ -95,9 +95,28 @@ class CheckEngineTest {
         assertThat(report.check("CountCheck.zero").orElseThrow().passed()).isTrue();
         assertThat(report.check("CountCheck.many").orElseThrow().suspicion().lines()).containsExactly(
             "A likely cause: the static field `calls` keeps its content when the next check begins (Tally.java:5)",
-            "A likely cause: the system clock shows another time in each run (Tally.java:8)",
-            "A likely cause: these random numbers have no seed, so they are different in each run (Tally.java:9)",
             "from one on");
+    }
+
+    @Test
+    @DisplayName("the system clock and random numbers are named if two runs differ; a harmless static field is not")
+    void varies() throws IOException {
+        lab.source("Tally", """
+            package tally;
+
+            public final class Tally {
+                private static int calls;
+
+                public int count(int n) {
+                    calls++;
+                    return (int) System.nanoTime() + new java.util.Random().nextInt();
+                }
+            }
+            """);
+
+        assertThat(engine.check(lab.job()).check("CountCheck.zero").orElseThrow().causes()).containsExactly(
+            "A likely cause: the system clock shows another time in each run (Tally.java:8)",
+            "A likely cause: these random numbers have no seed, so they are different in each run (Tally.java:8)");
     }
 
     @Test
