@@ -5,7 +5,7 @@ import org.opentest4j.AssertionFailedError;
 
 /** A failed check, with everything that helps to correct the code. In an IDE its message is the same as in {@code lab check}. */
 public final class CheckFailure extends AssertionFailedError {
-    /** Begins a suspicion that the failure was seen to fit. {@code lab check} never leaves such a one out. */
+    /** Begins a line with a cause that the failure was seen to fit. */
     public static final String FITS = "A likely cause: ";
 
     private static final long serialVersionUID = 1;
@@ -19,7 +19,7 @@ public final class CheckFailure extends AssertionFailedError {
      * @param what      a short name for the value
      * @param expected  the expected value as text; several lines for bytes
      * @param got       the actual value, in the same form
-     * @param suspicion a sentence that names the mistake which most likely causes the wrong value
+     * @param suspicion facts about the input; a guess needs a line of its own that begins with {@link #FITS}
      */
     public CheckFailure(String what, String expected, String got, String suspicion) {
         super("%s%n  expected  %s%n  got       %s%n  %s".formatted(what, printable(expected).replace("\n", INDENT),

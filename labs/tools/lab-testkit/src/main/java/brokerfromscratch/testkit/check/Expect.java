@@ -3,20 +3,21 @@ package brokerfromscratch.testkit.check;
 import java.util.Objects;
 
 /**
- * Compares a value with the expected one. If they differ, the check fails with an explanation:
+ * Compares a value with the expected one. If they differ, the check fails with both:
  *
  * <pre>
- *   expect("the length of the file", file.size()).toBe(187L,
- *       "It looks as if the length was used before it was compared with the size of the file.");
+ *   expect("the length of the file", file.size())
+ *       .ifGot(212L, "the new batch was written after the incomplete one.")
+ *       .toBe(187L, "The file had a batch of 90 bytes, and 25 bytes of an incomplete one. The new batch has 97.");
  * </pre>
  *
- * The explanation is shown below the values. It is a guess, so {@code lab check} leaves it out if random calls have found a
- * simpler case, unless a known mistake gives the same value. A cause that is named with {@link #ifGot} is no guess.
+ * The last text is always shown, so it has only facts: the input, and why the expected value is right. Many mistakes fail in the
+ * same place, so a cause needs a condition that tells its mistake from the others.
  */
 public final class Expect<T> {
     private final String what;
     private final T got;
-    private String fitting;                 // null: no cause fits
+    private String cause = "";              // empty if none fits
 
     private Expect(String what, T got) {
         this.what = what;
@@ -28,14 +29,16 @@ public final class Expect<T> {
         return new Expect<>(what, got);
     }
 
-    /** Names the cause for one wrong value. It takes the place of the explanation if the check finds this value. */
+    /** Names the cause for one wrong value. It is shown below the facts if the check finds this value. */
     public Expect<T> ifGot(T wrong, String cause) {
         return ifSo(Objects.equals(wrong, got), cause);
     }
 
     /** Names a cause if the failure fits it. The first cause that fits is shown. */
     public Expect<T> ifSo(boolean fits, String cause) {
-        fitting = fits && fitting == null ? CheckFailure.FITS + cause : fitting;
+        if (fits && this.cause.isEmpty()) {
+            this.cause = CheckFailure.FITS + cause;
+        }
         return this;
     }
 
@@ -45,16 +48,20 @@ public final class Expect<T> {
     }
 
     /** Fails unless the value equals {@code expected}. */
-    public void toBe(T expected, String suspicion) {
+    public void toBe(T expected, String facts) {
         if (!Objects.equals(expected, got)) {
-            throw new CheckFailure(what, String.valueOf(expected), String.valueOf(got), fitting == null ? suspicion : fitting);
+            throw failure(String.valueOf(expected), facts);
         }
     }
 
     /** Fails unless {@code condition} is true. {@code expected} describes the condition. */
-    public void toSatisfy(boolean condition, String expected, String suspicion) {
+    public void toSatisfy(boolean condition, String expected, String facts) {
         if (!condition) {
-            throw new CheckFailure(what, expected, String.valueOf(got), fitting == null ? suspicion : fitting);
+            throw failure(expected, facts);
         }
+    }
+
+    private CheckFailure failure(String expected, String facts) {
+        return new CheckFailure(what, expected, String.valueOf(got), (facts + "\n" + cause).strip());
     }
 }

@@ -12,7 +12,7 @@ import org.opentest4j.TestAbortedException;
 public final class FailureText {
     private static final String TODO = "minibroker.runtime.TodoError";
 
-    private static volatile boolean hasWaitedInVain;         // each run of `lab check` loads this class anew
+    private static volatile boolean hasWaitedInVain;         // in the check that is running
 
     private FailureText() {}
 
@@ -50,6 +50,11 @@ public final class FailureText {
     /** Notes that a wait has ended without its result, and that the check continues with less than it has waited for. */
     public static void noteTimeout() {
         hasWaitedInVain = true;
+    }
+
+    /** Called when a check begins, because a timeout of an earlier one is no excuse for it. */
+    static void forgetTimeout() {
+        hasWaitedInVain = false;
     }
 
     /** True if something did not happen in time, which a busy computer can cause. A wrong result has other causes. */
