@@ -31,6 +31,7 @@ final class RunProofs {
     private final Catalogue catalogue;
     private final Function<CheckJob, LabReport> engine;
     private final Path signatures;
+    private final List<CheckSource> checkSources;
 
     /** @param engine runs one job */
     RunProofs(LabPlaces places, Starters starters, MarkedLayer layer, Catalogue catalogue, Function<CheckJob, LabReport> engine) {
@@ -40,6 +41,7 @@ final class RunProofs {
         this.catalogue = catalogue;
         this.engine = engine;
         this.signatures = writeSignatures();
+        this.checkSources = CheckSource.below(places.checks());
     }
 
     private Path writeSignatures() {
@@ -103,16 +105,20 @@ final class RunProofs {
         }
     }
 
-    /** The check that the mistake names must fail, and its message must contain the quoted text. */
+    /**
+     * The check that the mistake names must fail, and its message must contain the quoted text. The named checks before it run,
+     * too, because they must not suspect another mistake.
+     */
     Proof mistakeIsCaught(String name) {
         var mistake = catalogue.mistakes().get(name);
         var sentence = "the mistake %s is caught by %s".formatted(name, mistake.caughtBy());
         try {
-            var report = run("mistake-" + name, catalogue.with(name, finished), Set.of(mistake.caughtBy()), When.ALWAYS);
+            var report = run("mistake-" + name, catalogue.with(name, finished), checksUpTo(mistake.caughtBy()), When.ALWAYS);
             var against = new ArrayList<>(problemOf(report));
             if (against.isEmpty()) {
                 report.check(mistake.caughtBy()).ifPresentOrElse(check -> against.addAll(notCaught(mistake, check)),
                         () -> against.add("there is no such check"));
+                against.addAll(otherCause(mistake, report));
             }
             return new Proof(sentence, against);
         } catch (LabException e) {
@@ -120,14 +126,31 @@ final class RunProofs {
         }
     }
 
+    private Set<String> checksUpTo(String last) {
+        var before = checkSources.stream().filter(source -> last.startsWith(source.name() + ".") && !source.isMoment())
+            .flatMap(source -> source.methods().stream().filter(method -> !method.isReview())
+                .map(method -> source.name() + "." + method.name()))
+            .takeWhile(name -> !name.equals(last));
+        return Stream.concat(before, Stream.of(last)).filter(name -> name.equals(last) || !name.endsWith(".randomCalls"))
+            .collect(Collectors.toSet());
+    }
+
+    /** A learner reads the first failure. If that names a cause, it must be the cause of this mistake. */
+    private static List<String> otherCause(Mistake mistake, LabReport report) {
+        return report.checks().stream().filter(check -> check.status() == Status.FAILED).limit(1)
+            .filter(first -> !first.name().equals(mistake.caughtBy()) && !first.causes().isEmpty() && !says(first, mistake))
+            .map(first -> "%s fails before it, and says: %s".formatted(first.name(), first.causes().get(0))).toList();
+    }
+
+    private static boolean says(CheckResult check, Mistake mistake) {
+        return inOneLine(messageOf(check)).contains(inOneLine(mistake.message()));
+    }
+
     private static List<String> notCaught(Mistake mistake, CheckResult check) {
         if (check.status() != Status.FAILED) {
             return List.of("it does not fail, it is " + check.status());
         }
-        if (mistake.got() != null && !check.hasFound(mistake.got())) {
-            return List.of("it finds: " + check.got(), "and not:  " + mistake.got());
-        }
-        return inOneLine(messageOf(check)).contains(inOneLine(mistake.message())) ? List.of()
+        return says(check, mistake) ? List.of()
                 : List.of("it says: " + inOneLine(messageOf(check)), "and not:  " + inOneLine(mistake.message()));
     }
 
