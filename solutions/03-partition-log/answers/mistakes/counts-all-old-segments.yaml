@@ -24,6 +24,5 @@ with: |-
           return count;
 caughtBy: RetentionCheck.onlyFromTheFront
 message: "The second segment stays, so the ones after it stay, too"
-got: "3"
 breaks: "The oldest first. Only the oldest segments are deleted, and always complete ones."
 evidence: null

@@ -5,6 +5,5 @@ replace: "if (!isCommitted || !(isTooOld"
 with: "if (!(isTooOld"
 caughtBy: RetentionCheck.uncommitted
 message: "a follower has not copied it yet"
-got: "4"
 breaks: "Kept as promised. What the settings keep is not deleted, and neither is a record that is not committed."
 evidence: null

@@ -5,7 +5,6 @@ replace: "isEnough(restBytes, settings)))"
 with: "isEnough(restBytes + segment.sizeBytes() - 1, settings)))"
 caughtBy: RetentionCheck.size
 message: "The setting says how much stays"
-got: "3"
 breaks: "Kept as promised. What the settings keep is not deleted, and neither is a record that is not committed."
 evidence: |
   A moment after history was written, its log files had fewer bytes than its retention.bytes. With one more segment, there would have been enough, and that one was deleted.

@@ -4,7 +4,6 @@ file: Retention.java
 replace: "settings.retentionMs() >= 0 && segment.maxTimestamp() >= 0"
 with: "segment.maxTimestamp() >= 0"
 caughtBy: RetentionCheck.noLimit
-message: "as a number, it is smaller than any age"
-got: "2"
+message: "As a number, it is smaller than any age"
 breaks: "Kept as promised. What the settings keep is not deleted, and neither is a record that is not committed."
 evidence: null

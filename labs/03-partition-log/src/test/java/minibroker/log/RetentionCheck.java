@@ -49,11 +49,13 @@ class RetentionCheck {
     void time() throws IOException {
         var segments = log(1, 2, 3, 4.5, 6, 5, 8, 9);
         expect("how many segments expire on day 10. Their youngest records are of days 2, 4.5, 6 and 9, and retention.ms is 7 days",
-            expired(segments, A_WEEK, 10)).toBe(1, "Compare nowMs with maxTimestamp() of each segment.");
+            expired(segments, A_WEEK, 10)).toBe(1, "The youngest record of the first segment is 8 days old.");
         expect("the same on day 11", expired(segments, A_WEEK, 11)).toBe(1, "The second segment has a record of day 4.5, which is not "
             + "7 days old yet. So all of this segment stays, also the older record in it.");
-        expect("the same on day 13", expired(segments, A_WEEK, 13)).toBe(2,
-            "The youngest record of the third segment is exactly 7 days old. Older than that means `>`.");
+        var onDay13 = expired(segments, A_WEEK, 13);
+        expect("the same on day 13", onDay13)
+            .ifSo(onDay13 == 3 && expired(segments, settings("retention.ms", 7 * DAY + 1), 13) == 2, "`>=` stands where `>` belongs.")
+            .toBe(2, "The youngest record of the third segment is exactly 7 days old, and not older.");
         expect("the same on day 17", expired(segments, A_WEEK, 17)).toBe(4,
             "All are too old, also the active one. Our code begins a new segment before it deletes this one.");
     }
@@ -63,9 +65,11 @@ class RetentionCheck {
     @Must("time")
     void noLimit() throws IOException {
         expect("how many segments expire after 1,000 days with retention.ms=-1", expired(log(1, 2, 3, 4), settings("retention.ms", -1), 1_000))
-            .toBe(0, "-1 means that there is no limit. But as a number, it is smaller than any age.");
+            .ifGot(2, "-1 is compared with the age. As a number, it is smaller than any age.")
+            .toBe(0, "-1 means that there is no limit. The log has two segments.");
         expect("the same with the largest long", expired(log(1, 2, 3, 4), settings("retention.ms", Long.MAX_VALUE), 1_000))
-            .toBe(0, "If you add retention.ms to a time, the sum is too large for a long, and becomes negative. Subtract instead.");
+            .ifGot(2, "retention.ms is added to a time. The sum is too large for a long, and becomes negative. Subtract instead.")
+            .toBe(0, "No record is that old.");
         var readings = new Readings();
         var withoutTimes = new SegmentList(List.of(readings.segment(A_WEEK, START, batch(START, -1))));
         expect("how many segments expire if no record has a timestamp", expired(withoutTimes, A_WEEK, 1_000))
@@ -82,10 +86,12 @@ class RetentionCheck {
         expect(all + "the size of the last two", expired(segments, bytes(lastTwo), 6))
             .toBe(3, "Without the first three, there are exactly retention.bytes left. That is enough.");
         expect(all + "one byte more", expired(segments, bytes(lastTwo + 1), 6))
-            .toBe(2, "Without the third segment, less than retention.bytes would be left. The setting says how much stays, not how "
-                + "large the log may become.");
+            .ifGot(3, "segments are deleted until the log is small enough. The setting says how much stays, not how large the log "
+                + "may become.")
+            .toBe(2, "Without the third segment, less than retention.bytes would be left.");
         expect(all + "larger than the log", expired(segments, bytes(segments.sizeBytes() + 1), 6)).toBe(0, "All of it is needed.");
-        expect(all + "-1", expired(segments, bytes(-1), 6)).toBe(0, "-1 means that there is no limit. But as a number, it is smaller than any size.");
+        expect(all + "-1", expired(segments, bytes(-1), 6))
+            .ifGot(5, "-1 is compared with the size. As a number, it is smaller than any size.").toBe(0, "-1 means that there is no limit.");
     }
 
     @Test
@@ -103,8 +109,9 @@ class RetentionCheck {
     @Must("front")
     void onlyFromTheFront() throws IOException {
         expect("how many segments expire. Their youngest records are 8, 1, 8 and 8 days old, and retention.ms is 7 days",
-            expired(log(1, 2, 8, 9, 1, 2, 2, 2), A_WEEK, 10)).toBe(1, "The second segment stays, so the ones after it stay, too. The caller "
-                + "deletes the oldest files, as many as you return. With 3, it would delete the second segment.");
+            expired(log(1, 2, 8, 9, 1, 2, 2, 2), A_WEEK, 10))
+            .ifGot(3, "all old segments are counted. The caller deletes the oldest files, as many as you return: also the second one.")
+            .toBe(1, "The second segment stays, so the ones after it stay, too.");
     }
 
     @Test
@@ -112,13 +119,13 @@ class RetentionCheck {
     @Must("committed")
     void uncommitted() throws IOException {
         var segments = log(1, 2, 1, 2, 1, 2, 1, 2);
-        var suspicion = "The third segment has a record that is not committed: a follower has not copied it yet. Compare nextOffset() with "
-            + "the high watermark.";
+        var facts = "The third segment has a record that is not committed: a follower has not copied it yet.";
         expect("how many of four old segments expire if only the second record of the third one is not committed",
-            expired(segments, A_WEEK, 100, START + 5)).toBe(2, suspicion);
+            expired(segments, A_WEEK, 100, START + 5))
+            .ifGot(4, "the high watermark is not compared with nextOffset() of the segments.").toBe(2, facts);
         expect("the same if both of its records are not committed", expired(segments, A_WEEK, 100, START + 4))
             .toBe(2, "The high watermark is the first offset that is not committed. The second segment ends there, so all of it is committed.");
-        expect("the same with retention.bytes=0", expired(segments, bytes(0), 100, START + 5)).toBe(2, suspicion);
+        expect("the same with retention.bytes=0", expired(segments, bytes(0), 100, START + 5)).toBe(2, facts);
     }
 
     private static LogSettings bytes(long retentionBytes) {
