@@ -1,7 +1,6 @@
 package minibroker.assignment;
 
 import brokerfromscratch.testkit.Clients;
-import brokerfromscratch.testkit.check.FailureText;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
@@ -19,6 +18,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.apache.kafka.common.errors.TimeoutException;
 
 /**
  * Unmodified consumers that share six partitions. All of them run in this thread: while a monitor is busy, nobody calls its
@@ -138,8 +138,7 @@ final class Monitors {
         var deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
         while (!done.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
-                FailureText.noteTimeout();
-                throw new IllegalStateException("the group has not come to rest within " + TIMEOUT_S + " s");
+                throw new TimeoutException("the group has not come to rest within " + TIMEOUT_S + " s");
             }
         }
     }

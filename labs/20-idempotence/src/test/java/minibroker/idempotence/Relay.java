@@ -1,6 +1,5 @@
 package minibroker.idempotence;
 
-import brokerfromscratch.testkit.check.FailureText;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
@@ -49,8 +49,7 @@ final class Relay implements AutoCloseable {
     /** Returns when the acknowledgement is lost. */
     void awaitLoss() throws InterruptedException {
         if (!loss.await(PATIENCE_S, TimeUnit.SECONDS)) {
-            FailureText.noteTimeout();
-            throw new IllegalStateException("the broker has answered no Produce request");
+            throw new TimeoutException("the broker has answered no Produce request");
         }
         loss = null;
     }

@@ -1,6 +1,5 @@
 package brokerfromscratch.testkit;
 
-import brokerfromscratch.testkit.check.FailureText;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -111,16 +109,15 @@ public final class Clients implements AutoCloseable {
         return next(consumer, count);
     }
 
-    /** Reads the next {@code count} records with {@code consumer}. Returns fewer if they do not arrive within the timeout. */
+    /** Reads the next {@code count} records. Returns fewer after the timeout, which is longer on a busy computer. */
     public static <K, V> List<ConsumerRecord<K, V>> next(Consumer<K, V> consumer, int count) {
-        var deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);
         var records = new ArrayList<ConsumerRecord<K, V>>();
-        while (records.size() < count && System.nanoTime() < deadline) {
-            consumer.poll(POLL).forEach(records::add);
-        }
-        if (records.size() < count) {
-            FailureText.noteTimeout();
-        }
+        Patience.atMost(Duration.ofMillis(TIMEOUT_MS), () -> {
+            if (records.size() < count) {
+                consumer.poll(POLL).forEach(records::add);
+            }
+            return records.size() >= count;
+        });
         return records;
     }
 

@@ -119,7 +119,6 @@ public final class CheckRun {
                 started.accept(nextCheck());
             } else if (source instanceof MethodSource method && depth++ == 0) {
                 inProgress = method.getMethodName();
-                FailureText.forgetTimeout();
                 started.accept(inProgress);
             }
         }

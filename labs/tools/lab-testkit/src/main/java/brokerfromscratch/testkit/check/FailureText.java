@@ -12,8 +12,6 @@ import org.opentest4j.TestAbortedException;
 public final class FailureText {
     private static final String TODO = "minibroker.runtime.TodoError";
 
-    private static volatile boolean hasWaitedInVain;         // in the check that is running
-
     private FailureText() {}
 
     /**
@@ -47,20 +45,10 @@ public final class FailureText {
         return text;
     }
 
-    /** Notes that a wait has ended without its result, and that the check continues with less than it has waited for. */
-    public static void noteTimeout() {
-        hasWaitedInVain = true;
-    }
-
-    /** Called when a check begins, because a timeout of an earlier one is no excuse for it. */
-    static void forgetTimeout() {
-        hasWaitedInVain = false;
-    }
-
     /** True if something did not happen in time, which a busy computer can cause. A wrong result has other causes. */
     private static boolean isTimeout(Throwable failure) {
         var causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(20).toList();
-        return hasWaitedInVain || causes.stream().noneMatch(AssertionError.class::isInstance)
+        return causes.stream().noneMatch(AssertionError.class::isInstance)
             && causes.stream().anyMatch(cause -> cause.getClass().getSimpleName().contains("Timeout"));
     }
 

@@ -2,6 +2,7 @@ package brokerfromscratch.testkit.outside;
 
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.Link;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.TemporaryFolders;
 import brokerfromscratch.testkit.check.CheckFailure;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package brokerfromscratch.testkit.outside;
 
 import brokerfromscratch.brokers.Pause;
+import brokerfromscratch.testkit.Patience;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

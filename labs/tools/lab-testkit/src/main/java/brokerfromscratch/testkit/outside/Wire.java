@@ -1,5 +1,6 @@
 package brokerfromscratch.testkit.outside;
 
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.RawConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;

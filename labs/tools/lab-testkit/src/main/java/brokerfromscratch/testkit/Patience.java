@@ -1,4 +1,4 @@
-package brokerfromscratch.testkit.outside;
+package brokerfromscratch.testkit;
 
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 /**
  * Waits for a condition. On a busy computer, time counts only as much as a thread gets of a core, because all else is late, too.
  */
-final class Patience {
+public final class Patience {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -18,7 +18,7 @@ final class Patience {
     }
 
     /** Returns false if the condition has not become true in what would be this time on an idle computer. */
-    static boolean atMost(Duration time, BooleanSupplier condition) {
+    public static boolean atMost(Duration time, BooleanSupplier condition) {
         var counted = 0L;
         var since = System.nanoTime();
         while (!condition.getAsBoolean()) {
@@ -36,7 +36,7 @@ final class Patience {
     }
 
     /** Returns false if the condition has not become true in this time by the clock. */
-    static boolean byTheClock(Duration time, BooleanSupplier condition) {
+    public static boolean byTheClock(Duration time, BooleanSupplier condition) {
         var deadline = System.nanoTime() + time.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
