@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 final class SecondCopy extends ClassLoader {
     private static final Pattern LOADED_AGAIN = Pattern.compile(
-        "(minibroker|ministreams|workbook)\\..*|brokerfromscratch\\.(?!testkit\\.(check|random)\\.).*");
+        "(minibroker|ministreams|wordcount|workbook)\\..*|brokerfromscratch\\.(?!testkit\\.(check|random)\\.).*");
     private static final SecondCopy FINISHED = new SecondCopy(true);
 
     private final boolean isFinished;
@@ -34,6 +34,9 @@ final class SecondCopy extends ClassLoader {
     }
 
     private Class<?> copyOf(Class<?> type) {
+        if (!LOADED_AGAIN.matcher(type.getName()).matches()) {          // the learner's code would be compared with itself
+            throw new IllegalStateException("broken invariant: SecondCopy does not know the package of " + type);
+        }
         try {
             return loadClass(type.getName());
         } catch (ClassNotFoundException e) {
