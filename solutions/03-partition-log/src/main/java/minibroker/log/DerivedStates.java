@@ -27,7 +27,7 @@ final class DerivedStates {
     AppendDecision admit(BatchHeader batch, AppendOrigin origin) {
         for (var state : states) {
             var decision = state.admit(batch, origin);
-            if (decision != AppendDecision.ACCEPT) {
+            if (!(decision instanceof AppendDecision.Accepted)) {
                 return decision;
             }
         }

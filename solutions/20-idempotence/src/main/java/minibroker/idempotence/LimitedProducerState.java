@@ -75,10 +75,10 @@ final class LimitedProducerState implements DerivedState {
     @Override
     public AppendDecision admit(BatchHeader batch, AppendOrigin origin) {
         var decision = state.admit(batch, origin);
-        if (decision == AppendDecision.ACCEPT && origin == AppendOrigin.CLIENT && batch.isIdempotent()) {
+        if (decision instanceof AppendDecision.Accepted && origin == AppendOrigin.CLIENT && batch.isIdempotent()) {
             decision = shared.newProducers().admit(log, batch);
         }
-        admitted = decision == AppendDecision.ACCEPT ? batch : null;
+        admitted = decision instanceof AppendDecision.Accepted ? batch : null;
         return decision;
     }
 
