@@ -78,7 +78,7 @@ public final class StagesCommand implements AuthorTool {
     private String commandForApache() {
         var classPath = apache.toAbsolutePath() + File.separator + "*" + File.pathSeparator
             + Repository.ofThisCommand().testkitJar();
-        return "\"%s\" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp \"%s\" brokerfromscratch.testkit.outside.ApacheKafka"
+        return "\"%s\" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp \"%s\" brokerfromscratch.testkit.outside.KafkaAsProgram"
             .formatted(ChildProcess.jdk("java"), classPath);
     }
 

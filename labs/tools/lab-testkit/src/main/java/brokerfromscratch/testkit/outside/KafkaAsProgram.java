@@ -12,10 +12,10 @@ import java.util.Properties;
  * Starts Apache Kafka like a learner's program, with nothing but a file of settings, so that the checks can be run on it. It
  * stays one process, because only that can be paused. Kafka's jars must be on the class path.
  */
-public final class ApacheKafka {
+public final class KafkaAsProgram {
     private static final String CLUSTER_ID = "AAAAAAAAAAAAAAAAAAAAAQ";
 
-    private ApacheKafka() {
+    private KafkaAsProgram() {
     }
 
     public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
