@@ -5,6 +5,5 @@ replace: "case FOLLOWER -> offsets.logEndOffset();"
 with: "case FOLLOWER -> offsets.highWatermark();"
 caughtBy: RoleCheck.follower
 message: "they would never get a new one"
-got: "3000000020"
 breaks: "Always progress. If there are records to read, a response has at least one complete batch, whatever the limits are."
 evidence: null

@@ -5,6 +5,5 @@ replace: "waiting.parked(() -> forget(parked));"
 with: ""
 caughtBy: PurgatoryCheck.waits
 message: "so that it can be forgotten when its client has gone"
-got: "[a tried]"
 breaks: "Nothing is left. Each request is answered once, or its client is gone. Then it has no key, no timer and no open file any more."
 evidence: null

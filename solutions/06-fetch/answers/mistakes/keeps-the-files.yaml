@@ -7,7 +7,6 @@ replace: |-
 with: "return false;"
 caughtBy: EnoughCheck.releases
 message: "Release all readings with which you do not answer"
-got: "2"
 breaks: "Nothing is left. Each request is answered once, or its client is gone. Then it has no key, no timer and no open file any more."
 evidence: |
   Old files of history were deleted, but the broker still has some of them open, so their bytes are not free. lsof +L1 shows them, or on Linux ls -l /proc/PID/fd, as .log.deleted.

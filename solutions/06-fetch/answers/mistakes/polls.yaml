@@ -8,6 +8,5 @@ with: |-
           loop.schedule(10, () -> keys.forEach(this::wake));
 caughtBy: PurgatoryCheck.waits
 message: "thousands of them keep the broker busy"
-got: "[a tried, b tried, a tried, a tried, b tried]"
 breaks: "No work while it waits. A waiting request is tried again only if one of its partitions has changed."
 evidence: null

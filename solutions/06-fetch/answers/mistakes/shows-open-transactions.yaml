@@ -5,6 +5,5 @@ replace: "case CONSUMER_COMMITTED -> offsets.lastStableOffset();"
 with: "case CONSUMER_COMMITTED -> offsets.highWatermark();"
 caughtBy: RoleCheck.transactions
 message: "are still open, and may be aborted"
-got: "3000000020"
 breaks: "Only committed records. A consumer reads only records that cannot disappear."
 evidence: null

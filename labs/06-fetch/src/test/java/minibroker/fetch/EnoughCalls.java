@@ -18,7 +18,7 @@ public final class EnoughCalls {
     }
 
     /** Begins a fetch that wants so many batches and so many more bytes, and tries it. Partition 7 does not exist. */
-    public String fetch(@OneOf({"0", "0 1", "2 1 0", "7 0"}) String from, @UpTo(3) int minBatches,
+    public String fetch(@OneOf({"0", "0 1", "2 1 0", "7 0", "7"}) String from, @UpTo(3) int minBatches,
             @From(-1) @UpTo(1) int moreBytes, @UpTo(3) int maxWaitMs) {
         response = new CapturedResponse();
         fetch = partitions.fetch(new Wanted(Math.max(0, 170 * minBatches + moreBytes), 1_000_000, 1_000_000, maxWaitMs,

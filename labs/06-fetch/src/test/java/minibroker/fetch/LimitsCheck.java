@@ -23,7 +23,7 @@ class LimitsCheck {
     private List<Reading> readAll(int maxBytes, int partitionMaxBytes, Integer... from) {
         var readings = partitions.reader(new Wanted(1, maxBytes, partitionMaxBytes, 0, List.of(from))).readAll();
         expect("the number of readings for " + from.length + " partitions", readings.size()).toBe(from.length,
-            "Return one reading for each partition, also if it has no records, an error, or no room.");
+            "Each partition has a reading, also if it has no records, an error, or no room.");
         return readings;
     }
 
@@ -52,8 +52,10 @@ class LimitsCheck {
         partitions.append(1, 3);
         partitions.append(2, 3);
         expect("the bytes of three partitions with %d bytes each; the limit is %d".formatted(size, 2 * size + 9),
-            bytes(2 * size + 9, NO_LIMIT, 0, 1, 2)).toBe(
-            List.of(size, size, 0), "The limit is for the response. What one partition has used is not there for the next one.");
+            bytes(2 * size + 9, NO_LIMIT, 0, 1, 2))
+            .ifGot(List.of(size, size, size), "each partition gets the complete limit, or may always return its first batch.")
+            .toBe(List.of(size, size, 0),
+                "The limit is for the response. What one partition has used is not there for the next one.");
     }
 
     @Test
@@ -63,16 +65,21 @@ class LimitsCheck {
         var size = partitions.append(1, 3);
         partitions.append(1, 3);
         partitions.append(2, 3);
-        var always = "If the first batch is left out, the client asks for it again, for ever. So one batch may be too large, and "
-            + "only one: the first that the response contains. Partitions without records do not count.";
-        expect("the bytes of an empty partition and two others; the limit is 10",
-            bytes(10, NO_LIMIT, 0, 1, 2)).toBe(List.of(0, size, 0), always);
+        var always = "One batch may be too large, and only one: the first that the response contains. Partitions without "
+            + "records do not count.";
+        expect("the bytes of two partitions; the limit is 10", bytes(10, NO_LIMIT, 1, 2))
+            .ifSo(bytes(10, NO_LIMIT, 1).equals(List.of(0)) && bytes(size, NO_LIMIT, 1).equals(List.of(size)),
+                "a batch is returned only if it fits. If the first one is left out, the client asks for it again, for ever.")
+            .toBe(List.of(size, 0), always);
+        expect("the same with an empty partition before them", bytes(10, NO_LIMIT, 0, 1, 2))
+            .ifGot(List.of(0, 0, 0), "only the first partition of the request may exceed the limit, even if it has no records.")
+            .toBe(List.of(0, size, 0), always);
         expect("the same with an empty partition in the middle", bytes(10, NO_LIMIT, 1, 0, 2)).toBe(List.of(size, 0, 0), always);
         expect("the bytes if the limit is 10 for each partition", bytes(NO_LIMIT, 10, 0, 1, 2)).toBe(List.of(0, size, 0), always);
     }
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(LimitsCalls.class, 23);
+        RandomCalls.compare(LimitsCalls.class, 15);
     }
 }

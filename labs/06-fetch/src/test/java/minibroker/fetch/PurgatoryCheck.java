@@ -2,9 +2,9 @@ package minibroker.fetch;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
-import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
+import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.ArrayList;
@@ -75,13 +75,7 @@ class PurgatoryCheck {
 
     private List<String> wake(String... keys) {
         calls.clear();
-        try {
-            List.of(keys).forEach(purgatory::wake);
-        } catch (ConcurrentModificationException e) {
-            throw new CheckFailure("wake", "all requests are tried", e.toString(),
-                "The first answer has added a request for the same key, and removed another one, while you go through them. Go "
-                    + "through a copy.");
-        }
+        List.of(keys).forEach(purgatory::wake);
         return calls();
     }
 
@@ -100,10 +94,11 @@ class PurgatoryCheck {
         request.isReady = true;
         purgatory.completeOrWait(request, List.of("x", "y"), 500);
         expect("the calls", calls()).toBe(List.of("a answered"),
-            "tryComplete has returned true, so the request has its response. Nothing else is to be done.");
+            "tryComplete has returned true, so the request has its response.");
         expect("size()", purgatory.size()).toBe(0, "An answered request does not wait.");
-        expect("the calls in the next two seconds", pass(2_000)).toBe(List.of(),
-            "The timer of an answered request would send a second response.");
+        expect("the calls in the next two seconds", pass(2_000))
+            .ifGot(List.of("a expired"), "a request gets a timer even if it is answered immediately.")
+            .toBe(List.of(), "The request has its response, and must not get a second one.");
     }
 
     @Test
@@ -111,14 +106,19 @@ class PurgatoryCheck {
     @Must("wait")
     void waits() {
         add("a", 500, "x", "y");
-        expect("the calls", calls()).toBe(List.of("a tried", "a parked"),
-            "Try it once. If it has to wait, call `parked`, so that it can be forgotten when its client has gone.");
+        expect("the calls", calls())
+            .ifGot(List.of("a tried"),
+                "`parked` is not called. A request needs it, so that it can be forgotten when its client has gone.")
+            .toBe(List.of("a tried", "a parked"), "A new request is tried once. This one cannot be answered, so it waits.");
         add("b", 500, "x");
-        expect("size() with a request for x and y, and one for x", purgatory.size()).toBe(3,
-            "A request waits under each of its keys, and counts once for each.");
-        expect("the calls in the next 499 ms", pass(499)).toBe(List.of(),
-            "No key was woken, so nothing has changed. If you try requests again and again, thousands of them keep the broker "
-                + "busy.");
+        expect("size() with a request for x and y, and one for x", purgatory.size())
+            .ifSo(purgatory.size() == 2 && wake("x", "y").size() == 3, "size() counts only the requests, or only the keys.")
+            .toBe(3, "A request waits under each of its keys, and counts once for each.");
+        var later = pass(499);
+        expect("the calls in the next 499 ms", later)
+            .ifSo(later.contains("a tried") && !later.contains("a expired"),
+                "a timer tries the requests again. Nothing has changed, and thousands of them keep the broker busy.")
+            .toBe(List.of(), "No key was woken, and both requests may wait for 500 ms.");
     }
 
     @Test
@@ -132,8 +132,9 @@ class PurgatoryCheck {
         var woken = wake("x");
         expect("the calls of wake(x)", woken)
             .ifSo(woken.stream().sorted().toList().equals(tried),
-                "the oldest one comes first: a HashSet does not keep the order.")
-            .toBe(tried, "Only the requests for x can be answered now.");
+                "the collection does not keep the order in which the requests came. A HashSet, for example, does not.")
+            .ifGot(List.of("a tried"), "only the first request of a key is tried, or the loop ends at a request that must wait.")
+            .toBe(tried, "The requests a to h wait for x, and came in this order. None of them can be answered yet.");
         expect("the calls of wake(w), for which no request waits", wake("w")).toBe(List.of(),
             "This is normal: most records are written while nobody waits for them.");
         expect("the calls of wake(z) and another wake(x)", wake("z", "x")).toBe(join(List.of("other tried"), tried),
@@ -147,25 +148,6 @@ class PurgatoryCheck {
     }
 
     @Test
-    @DisplayName("requests can be added and removed while a key is woken")
-    @Must("wake")
-    void changesMeanwhile() {
-        var first = add("a", 500, "x");
-        var second = add("b", 500, "x");
-        add("c", 500, "x");
-        first.isReady = true;
-        first.whenAnswered = () -> {
-            second.forget.run();
-            add("new", 500, "x");
-        };
-        expect("the calls of wake(x); the answer of a removes b and adds a new request", wake("x")).toBe(
-            List.of("a answered", "new tried", "new parked", "c tried"),
-            "b was removed before its turn: look whether a request still waits before you try it. The new one was tried when it "
-                + "was added. And c waits for the same record as a, so one answer does not end the loop.");
-        expect("size()", purgatory.size()).toBe(2, "c and the new request wait.");
-    }
-
-    @Test
     @DisplayName("a request expires when its time is over")
     @Must("time")
     void expires() {
@@ -174,7 +156,7 @@ class PurgatoryCheck {
         add("c", 3_000_000_000L, "x");
         expect("the calls in the first 299 ms", pass(299)).toBe(List.of(), "The shortest time is 300 ms.");
         expect("the calls around 300 ms", pass(2)).toBe(List.of("b expired"),
-            "Each request has its own time. Call `expire`: it answers with the data available.");
+            "b may wait for 300 ms, and a for 500. `expire` answers a request with the data available.");
         expect("the calls until 499 ms", pass(198)).toBe(List.of(), "a may wait for 500 ms.");
         expect("the calls in the next two seconds", pass(2_000)).toBe(List.of("a expired"),
             "A request expires once. (c may wait for a month.)");
@@ -186,11 +168,15 @@ class PurgatoryCheck {
     void nothingLeftAfterAnswer() {
         add("a", 500, "x", "y", "z").isReady = true;
         expect("the calls of wake(y)", wake("y")).toBe(List.of("a answered"), "y is one of its keys.");
-        expect("the calls of wake(x), wake(y) and wake(z) after the answer", wake("x", "y", "z")).toBe(List.of(),
-            "The request gets a second response. It waited under three keys, so remove it from all of them.");
+        var again = wake("x", "y", "z");
+        expect("the calls of wake(x), wake(y) and wake(z) after the answer", again)
+            .ifSo(again.contains("a answered") && again.size() < 3,
+                "the request stays under some of its keys. It waited under three, so remove it from all of them.")
+            .toBe(List.of(), "The request has its response, and must not get a second one.");
         expect("size()", purgatory.size()).toBe(0, "An answered request does not wait.");
-        expect("the calls in the next two seconds", pass(2_000)).toBe(List.of(),
-            "Its timer has run, so it gets a second response. Cancel the timer.");
+        expect("the calls in the next two seconds", pass(2_000))
+            .ifGot(List.of("a expired"), "the timer of an answered request is not cancelled.")
+            .toBe(List.of(), "The request has its response, and must not get a second one.");
     }
 
     @Test
@@ -198,9 +184,9 @@ class PurgatoryCheck {
     @Must("gone")
     void nothingLeftAfterTime() {
         add("a", 500, "x", "y").isReady = true;
-        pass(501);
+        expect("the calls in the first 501 ms", pass(501)).toBe(List.of("a expired"), "a may wait for 500 ms.");
         expect("the calls of wake(x) and wake(y) after it has expired", wake("x", "y")).toBe(List.of(),
-            "The request gets a second response. Remove it from all its keys.");
+            "The request got its response from `expire`, and must not get a second one.");
         expect("size()", purgatory.size()).toBe(0, "An expired request does not wait.");
     }
 
@@ -212,8 +198,104 @@ class PurgatoryCheck {
         add("b", 900, "x");
         expect("size() after a was forgotten and b was added", purgatory.size()).toBe(1, "Only b waits.");
         expect("the calls of wake(x) and wake(y)", wake("x", "y")).toBe(List.of("b tried"),
-            "Nobody reads the response for a, but the broker would read records for it.");
-        expect("the calls until 501 ms", pass(501)).toBe(List.of(), "Cancel the timer of a request that is forgotten.");
+            "The client of a is gone, so nobody would read its response. b waits for x.");
+        expect("the calls until 501 ms", pass(501))
+            .ifGot(List.of("a expired"), "the timer of a forgotten request is not cancelled.")
+            .toBe(List.of(), "a was forgotten, and b may wait for 900 ms.");
+    }
+
+    @Test
+    @DisplayName("the memory of a request is free as soon as it is answered, has expired, or was forgotten")
+    @Must("gone")
+    void nothingInMemory() {
+        var answered = add("a", 500, "x", "y");
+        answered.isReady = true;
+        wake("y");
+        expectFree("was answered", answered);
+        var forgotten = add("b", 500, "x", "y");
+        forgotten.forget.run();
+        expectFree("was forgotten", forgotten);
+        var expired = add("c", 100, "x", "y");
+        pass(101);
+        expectFree("has expired", expired);
+    }
+
+    private void expectFree(String how, Request request) {
+        var isKept = References.lead(purgatory, request, this, node.loop());
+        var hasTimer = References.lead(node.loop(), request, this, purgatory);
+        expect("what still refers to a request that " + how, hasTimer ? "a timer" : isKept ? "the purgatory" : "nothing")
+            .ifGot("a timer", "its timer is not cancelled.")
+            .toBe("nothing", "Java cannot free an object while another one refers to it. A busy broker gets thousands of "
+                + "requests in a second.");
+    }
+
+    @Test
+    @DisplayName("a request without keys expires, too")
+    @Must("time")
+    void noKeys() {
+        add("a", 500);
+        expect("the calls in 501 ms, for a request with an empty list of keys", pass(501)).toBe(List.of("a expired"),
+            "Nothing can wake it, but its client waits for a response.");
+    }
+
+    @Test
+    @DisplayName("requests can be added and removed while a key is woken")
+    @Must("wake")
+    void changesMeanwhile() {
+        var first = add("a", 500, "x");
+        var second = add("b", 500, "x");
+        add("c", 500, "x");
+        expect("the calls of wake(x)", wake("x")).toBe(List.of("a tried", "b tried", "c tried"), "All three wait for x.");
+        first.isReady = true;
+        first.whenAnswered = () -> {
+            second.forget.run();
+            add("new", 500, "x");
+        };
+        Object woken;
+        try {
+            woken = wake("x");
+        } catch (ConcurrentModificationException e) {
+            woken = e.getClass().getSimpleName();
+        }
+        expect("the calls of wake(x); the answer of a removes b and adds a new request", woken)
+            .ifGot("ConcurrentModificationException", "the collection changes while wake goes through it. Go through a copy.")
+            .ifSo(woken.equals(List.of("a answered", "new tried", "new parked")) && purgatory.size() == 2,
+                "the loop ends after the first answer.")
+            .ifSo(woken.equals(List.of("a answered", "new tried", "new parked", "b tried", "c tried")) && purgatory.size() == 2,
+                "wake goes through a copy, and does not look whether each request still waits.")
+            .toBe(List.of("a answered", "new tried", "new parked", "c tried"),
+                "b was removed before its turn, and the new request was tried when it was added. c still waits for x.");
+        expect("size()", purgatory.size()).toBe(2, "c and the new request wait.");
+    }
+
+    @Test
+    @DisplayName("all requests of a key are answered, however many they are and however often they were tried")
+    @Must("wake")
+    void many() {
+        var patient = add("a", 500, "y");
+        for (int i = 1; i <= 1_100; i++) {
+            expect("the calls of wake(y) number " + i, wake("y")).toBe(List.of("a tried"),
+                "a cannot be answered yet, and has time.");
+        }
+        patient.isReady = true;
+        expect("the calls of wake(y) when a can be answered", wake("y")).toBe(List.of("a answered"), "a still waits for y.");
+        for (int i = 0; i < 1_100; i++) {
+            add("r" + i, 500, "x").isReady = true;
+        }
+        expect("how many of 1,100 requests wake(x) answers", wake("x").size())
+            .toBe(1_100, "All of them wait for x, and can be answered now.");
+        expect("size()", purgatory.size()).toBe(0, "All requests are answered.");
+    }
+
+    @Test
+    @DisplayName("a key is removed with its last request")
+    @Review
+    void noEmptyKeys() {
+        var key = "a deleted partition";
+        add("a", 500, key).forget.run();
+        expect("whether the purgatory still has a key for which no request waits", References.lead(purgatory, key, this,
+            node.loop()))
+            .toBe(false, "Topics come and go, so such keys would add up for as long as the broker runs.");
     }
 
     @RandomCheck

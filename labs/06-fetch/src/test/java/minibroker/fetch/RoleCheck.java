@@ -20,9 +20,12 @@ class RoleCheck {
     @DisplayName("a consumer reads all committed records, and no others")
     @Must("committed")
     void committed() {
-        expect("the bound of a consumer; " + OFFSETS, FetchRole.CONSUMER_UNCOMMITTED.bound(OFFSETS)).toBe(OFFSETS.highWatermark(),
-            "The records from the high watermark on are not on all in-sync replicas. If the leader fails now, they disappear. "
-                + "All records before it are committed.");
+        expect("the bound of a consumer; " + OFFSETS, FetchRole.CONSUMER_UNCOMMITTED.bound(OFFSETS))
+            .ifGot(OFFSETS.logEndOffset(),
+                "the consumer may read to the end of the log. These records disappear if the leader fails now.")
+            .ifGot(OFFSETS.highWatermark() - 1,
+                "the result is the last offset that may be read. The bound is the first one that may not.")
+            .toBe(OFFSETS.highWatermark(), "All records before the high watermark are committed, and no others.");
     }
 
     @Test
@@ -30,18 +33,21 @@ class RoleCheck {
     @Must("transactions")
     void transactions() {
         expect("the bound of a read_committed consumer; " + OFFSETS,
-            FetchRole.CONSUMER_COMMITTED.bound(OFFSETS)).toBe(OFFSETS.lastStableOffset(),
-            "The transactions between the last stable offset and the high watermark are still open, and may be aborted. "
-                + "\"Committed\" has two meanings here: a record is on all in-sync replicas, or its transaction was successful.");
+            FetchRole.CONSUMER_COMMITTED.bound(OFFSETS))
+            .ifGot(OFFSETS.highWatermark(),
+                "this consumer may read up to the high watermark. The transactions before it are still open, and may be aborted.")
+            .toBe(OFFSETS.lastStableOffset(), "The first open transaction begins at the last stable offset. \"Committed\" has "
+                + "two meanings here: a record is on all in-sync replicas, or its transaction was successful.");
     }
 
     @Test
     @DisplayName("a follower reads everything")
     @Must("follower")
     void follower() {
-        expect("the bound of a follower; " + OFFSETS, FetchRole.FOLLOWER.bound(OFFSETS)).toBe(OFFSETS.logEndOffset(),
-            "A record is committed when the followers have it. If they could read only committed records, they would never get a "
-                + "new one.");
+        expect("the bound of a follower; " + OFFSETS, FetchRole.FOLLOWER.bound(OFFSETS))
+            .ifGot(OFFSETS.highWatermark(), "followers may read only committed records. Then they would never get a new one.")
+            .toBe(OFFSETS.logEndOffset(),
+                "A record is committed when the followers have it, so they need all records of the log.");
     }
 
     @RandomCheck
