@@ -12,6 +12,5 @@ with: |
           }
           return group.members().containsKey(memberId) ? Errors.NONE : Errors.UNKNOWN_MEMBER_ID;
 caughtBy: FencingCheck.unknown
-message: "z was removed, so its generation does not matter"
-got: "ILLEGAL_GENERATION"
+message: "the generation is compared first"
 breaks: "Old requests change nothing. A request that names an old generation is rejected."

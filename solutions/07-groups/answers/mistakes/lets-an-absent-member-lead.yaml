@@ -5,5 +5,4 @@ replace: "leader = waiting.contains(leader) ? leader : waiting.iterator().next()
 with: "leader = members.keySet().iterator().next();"
 caughtBy: GenerationCheck.leaderHasJoined
 message: "A leader that has not joined will not send assignments"
-got: "a"
 breaks: "Nobody waits for the dead. When a member is removed, the others continue without it."

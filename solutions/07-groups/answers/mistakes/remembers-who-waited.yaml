@@ -8,5 +8,4 @@ with: |
           return state == State.STABLE ? answers : Map.of();
 caughtBy: GenerationCheck.page
 message: "Forget who was waiting as soon as they are answered"
-got: "{b=REBALANCE_IN_PROGRESS, a=REBALANCE_IN_PROGRESS}"
 breaks: "Together. A generation begins when all members have joined it, and not before."

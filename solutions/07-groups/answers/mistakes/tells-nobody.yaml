@@ -4,8 +4,7 @@ file: Fencing.java
 replace: "return error == Errors.NONE && group.state() == State.PREPARING_REBALANCE ? Errors.REBALANCE_IN_PROGRESS : error;"
 with: "return error;"
 caughtBy: FencingCheck.told
-message: "A broker cannot call a consumer"
-got: "NONE"
+message: "does not look at the state of the group"
 breaks: "Everybody is told. After a member has joined or was removed, all others are told to join again."
 evidence: |
   m3 has joined and waits, while m1 and m2 read their old partitions. The group is in the state PreparingRebalance, and the heartbeats of

@@ -10,11 +10,13 @@ import static minibroker.group.Groups.stable;
 
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
-import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 import minibroker.group.GroupMetadata.State;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.DisplayName;
@@ -28,8 +30,10 @@ class GenerationCheck {
     @Must("first")
     void first() {
         var group = new ClassicGroup(GroupMetadata.NEW);
-        expect("the answers after a has joined an empty group", group.join(member("a"))).toBe(Map.of(),
-            "More members are probably starting. Nobody is answered before the broker calls beginGeneration().");
+        expect("the answers after a has joined an empty group", group.join(member("a")))
+            .ifSo(group.metadata().generation() == 1 && group.metadata().state() == State.COMPLETING_REBALANCE,
+                "a generation begins as soon as all known members have joined, even if the group was empty.")
+            .toBe(Map.of(), "More members are probably starting. Nobody is answered before the broker calls beginGeneration().");
         expect("the answers after b has joined, too", group.join(member("b"))).toBe(Map.of(),
             "All known members have joined, but the group was empty before. Only the broker knows how long to wait.");
         expect("the state", group.metadata().state()).toBe(State.PREPARING_REBALANCE,
@@ -44,19 +48,24 @@ class GenerationCheck {
     @Must("assign")
     void assigns() {
         var group = joined("a", "b", "c");
-        expect("the leader", List.of("a", "b", "c").contains(group.metadata().leader())).toBe(true,
-            "One of the members that have joined is the leader. Without one, nobody assigns partitions.");
         var leader = group.metadata().leader();
+        expect("the leader", leader).toSatisfy(leader != null && List.of("a", "b", "c").contains(leader), "a, b or c",
+            "One of the members that have joined is the leader. Without one, nobody assigns partitions.");
         var followers = List.of("a", "b", "c").stream().filter(id -> !id.equals(leader)).toList();
         expect("the answers after a follower has called sync", group.sync(followers.get(0), Map.of())).toBe(Map.of(),
             "The leader has not sent the assignments yet, so there is nothing to answer.");
         expect("the answers after the leader has called sync", group.sync(leader,
             Map.of("a", bytes("0,1"), "b", bytes("2,3"), "c", bytes("4,5")))).toBe(answered(followers.get(0), leader),
             "The leader and the follower that has asked before are answered now; the third member has not asked yet.");
-        expect("the partitions of b", partitions(group, "b")).toBe("2,3",
-            "Keep what the leader has sent for each member: GroupMember.withAssignment().");
+        expect("the partitions of b", partitions(group, "b"))
+            .ifSo(group.metadata().members().values().stream().allMatch(each -> each.assignment() == GroupMember.NOTHING),
+                "the members are stored without their partitions. withAssignment() does not change a member, but returns a copy.")
+            .toBe("2,3", "The leader has sent \"2,3\" for b.");
         expect("the answers after the last member has called sync", group.sync(followers.get(1), Map.of()))
-            .toBe(answered(followers.get(1)), "The assignments are there, so it need not wait.");
+            .ifGot(answered("a", "b", "c"), "members still count as waiting after sync has answered them. Forget who was "
+                + "waiting as soon as they are answered.")
+            .toBe(answered(followers.get(1)),
+                "The assignments are there, so it need not wait. The other two have their answers.");
     }
 
     @Test
@@ -64,8 +73,13 @@ class GenerationCheck {
     @Must("again")
     void again() {
         var group = new ClassicGroup(stable("a", "b"));
-        expect("the answers after c has joined a and b", group.join(member("c"))).toBe(Map.of(),
-            "a and b still read their old partitions. If c gets some of them now, two members read the same ones.");
+        expect("the members of a group that was saved with a and b",
+            group.metadata().members().keySet()).toBe(new TreeSet<>(List.of("a", "b")),
+            "After a restart of the broker, the constructor receives the group as it was.");
+        expect("the answers after c has joined a and b", group.join(member("c")))
+            .ifGot(answered("c"),
+                "the generation begins without a and b. If c gets some of their partitions now, two members read the same ones.")
+            .toBe(Map.of(), "a and b have not joined again, so they still read their old partitions.");
         expect("the state", group.metadata().state()).toBe(State.PREPARING_REBALANCE,
             "By this state, a and b are told with their next heartbeat that they must join again.");
         expect("the answers after a has joined again", group.join(member("a"))).toBe(Map.of(), "b is still missing.");
@@ -74,8 +88,8 @@ class GenerationCheck {
         expect("the generation", group.metadata().generation()).toBe(GENERATION + 1,
             "The number grows by one. After a restart of the broker, the constructor receives the last one.");
         expect("the answers after c has joined once more, while the others have not asked for their partitions",
-            group.join(member("c"))).toBe(Map.of(), "Who joined the last generation has not joined the next one. "
-            + "Forget who was waiting as soon as they are answered.");
+            group.join(member("c"))).toBe(Map.of(), "a and b have joined the last generation, but not the next one. Their "
+                + "requests were answered, so they wait for nothing.");
     }
 
     @Test
@@ -86,8 +100,10 @@ class GenerationCheck {
         var leader = group.metadata().leader();
         group.sync(leader.equals("a") ? "b" : "a", Map.of());
         group.sync(leader, Map.of("a", bytes("0-2"), "b", bytes("3-5")));
-        expect("the answers after c has joined, when a and b have their partitions", group.join(member("c"))).toBe(Map.of(),
-            "a and b do not wait for anything: sync has answered them. Forget who was waiting as soon as they are answered.");
+        expect("the answers after c has joined, when a and b have their partitions", group.join(member("c")))
+            .ifGot(answered(Errors.REBALANCE_IN_PROGRESS, "a", "b"), "members still count as waiting after sync has answered "
+                + "them. Forget who was waiting as soon as they are answered.")
+            .toBe(Map.of(), "a and b do not wait for anything: sync has answered them.");
         expect("the answers after a has joined again", group.join(member("a"))).toBe(Map.of(), "b is still missing.");
         expect("the answers after b has joined again", group.join(member("b"))).toBe(answered("a", "b", "c"),
             "All members have joined: now all of them are answered, together.");
@@ -102,9 +118,12 @@ class GenerationCheck {
         group.remove("b");
         expect("the state after b was removed", group.metadata().state()).toBe(State.PREPARING_REBALANCE,
             "Somebody must take over the partitions of b.");
-        group.join(member("a"));
-        expect("the answers after c was removed, too", group.remove("c")).toBe(answered("a"),
-            "a waited for c only. If nobody looks again after a member has gone, a waits for ever.");
+        expect("the answers after a has joined again", group.join(member("a"))).toBe(Map.of(), "c is still missing.");
+        var answers = remove(group, "c");
+        expect("the answers after c was removed, too", answers)
+            .ifSo(answers.isEmpty() && group.metadata().members().size() == 1 && group.join(member("a")).equals(answered("a")),
+                "only join looks whether all members have joined. remove must look, too, or a waits for ever.")
+            .toBe(answered("a"), "a waited for c only, so all members that are left have joined.");
         group.remove("a");
         expect("the state after the last member was removed", group.metadata().state()).toBe(State.EMPTY,
             "Nobody is left who could join again or lead the group.");
@@ -118,8 +137,8 @@ class GenerationCheck {
         var follower = group.metadata().leader().equals("a") ? "b" : "a";
         group.sync(follower, Map.of());
         expect("the answers after the leader was removed, while " + follower + " waits for partitions",
-            group.remove(group.metadata().leader())).toBe(answered(Errors.REBALANCE_IN_PROGRESS, follower),
-            "No leader will send these partitions. Tell the member that waits for them to join again.");
+            remove(group, group.metadata().leader())).toBe(answered(Errors.REBALANCE_IN_PROGRESS, follower),
+            "No leader will send these partitions, so the member that waits for them must join again.");
 
         group = joined("a", "b");
         follower = group.metadata().leader().equals("a") ? "b" : "a";
@@ -134,9 +153,10 @@ class GenerationCheck {
     @Must("again")
     void countsOnce() {
         var group = new ClassicGroup(stable("a", "b"));
-        group.join(member("a"));
-        expect("the answers after a has joined for the second time", group.join(member("a"))).toBe(Map.of(),
-            "b is still missing. A client that loses its connection sends its request again, so do not count requests.");
+        expect("the answers after a has joined again", group.join(member("a"))).toBe(Map.of(), "b is still missing.");
+        expect("the answers after a has joined for the second time", group.join(member("a")))
+            .ifGot(answered("a"), "requests are counted, and not the members that have sent them.")
+            .toBe(Map.of(), "b is still missing. A client that loses its connection sends its request again.");
     }
 
     @Test
@@ -145,10 +165,12 @@ class GenerationCheck {
     void leaderHasJoined() {
         var group = new ClassicGroup(stable("a", "b", "c"));
         group.join(member("b"));
-        group.beginGeneration();                                   // a and c are static members: they keep their places
-        expect("the leader after only b has joined", group.metadata().leader()).toBe("b",
-            "A leader that has not joined will not send assignments, so nobody gets partitions. Select one of the members "
-                + "that wait.");
+        expect("the answers of beginGeneration() after only b has joined", group.beginGeneration()).toBe(answered("b"),
+            "Only b waits. a and c are static members: they keep their places without joining.");
+        expect("the leader after only b has joined", group.metadata().leader())
+            .ifSo("a".equals(group.metadata().leader()) || "c".equals(group.metadata().leader()),
+                "the leader is not selected among the members that wait. A leader that has not joined will not send assignments.")
+            .toBe("b", "Only b gets the answer, so only b can send assignments.");
     }
 
     @Test
@@ -168,36 +190,64 @@ class GenerationCheck {
     void leaderAsksAgain() {
         var group = joined("a");
         group.sync("a", Map.of("a", bytes("0-5")));
+        expect("the partitions of a", partitions(group, "a")).toBe("0-5", "The leader has sent them.");
         expect("the answers after the leader of a stable group has called sync again", group.sync("a", Map.of()))
             .toBe(answered("a"), "It has lost the first answer, and needs another one.");
-        expect("the partitions of a", partitions(group, "a")).toBe("0-5",
-            "Partitions are assigned once in each generation. This time, the map is empty. Without its partitions, the "
-                + "member reads nothing.");
+        expect("the partitions of a", partitions(group, "a"))
+            .ifSo(List.of("", "null").contains(partitions(group, "a")),
+                "each sync of the leader replaces the assignments, also in a stable group.")
+            .toBe("0-5", "Partitions are assigned once in each generation. The map of the second sync was empty.");
     }
-
-    // ---- code review ----
 
     @Test
     @DisplayName("a group that was empty waits for more members each time")
-    @Review
+    @Must("first")
     void emptyAgain() {
         var group = joined("a");
         group.remove("a");
-        for (var id : List.of("b", "c")) {
-            expect("the answers after " + id + " has joined a group that was left by all members", group.join(member(id))).toBe(Map.of(),
-                "This group is as empty as a new one: more members are probably starting, and the broker begins the generation.");
-        }
+        expect("the state after the only member was removed", group.metadata().state()).toBe(State.EMPTY, "Nobody is left.");
+        var newGroupWaits = new ClassicGroup(GroupMetadata.NEW).join(member("b")).isEmpty();
+        var answers = group.join(member("b"));
+        expect("the answers after b has joined a group that was left by all members", answers)
+            .ifSo(newGroupWaits && answers.equals(answered("b")),
+                "only a group that never had members waits for beginGeneration(). This group is as empty as a new one.")
+            .toBe(Map.of(), "The group was empty, so more members are probably starting, and the broker begins the generation.");
+        expect("the answers after c has joined, too", group.join(member("c"))).toBe(Map.of(),
+            "The broker has not called beginGeneration() yet.");
     }
 
     @Test
     @DisplayName("the first generation does not begin because a member has left")
-    @Review
+    @Must("first")
     void firstOneLeaves() {
         var group = new ClassicGroup(GroupMetadata.NEW);
         group.join(member("a"));
-        group.join(member("b"));
-        expect("the answers after a and b have joined an empty group, and b was removed", group.remove("b")).toBe(Map.of(),
-            "More members are probably starting. Only beginGeneration() begins the first generation, also after remove.");
+        expect("the answers after a and b have joined an empty group", group.join(member("b"))).toBe(Map.of(),
+            "The broker has not called beginGeneration() yet.");
+        var answers = remove(group, "b");
+        expect("the answers after b was removed again", answers)
+            .ifGot(answered("a"), "remove begins a generation when all others have joined, even if the group was empty before.")
+            .toBe(Map.of(), "More members are probably starting. Only beginGeneration() begins the first generation.");
+    }
+
+    @Test
+    @DisplayName("a large group waits for its last member, too")
+    @Must("again")
+    void large() {
+        var ids = IntStream.range(0, 300).mapToObj(i -> "m" + i).toArray(String[]::new);
+        var group = new ClassicGroup(stable(ids));
+        for (int i = 1; i <= ids.length; i++) {
+            expect("the number of answers after " + i + " of 300 members have joined again",
+                group.join(member(ids[i - 1])).size())
+                .toBe(i < ids.length ? 0 : ids.length, "All members are answered together, when the last one has joined.");
+        }
+    }
+
+    /** Returns the answers to the other members. An answer to the removed one would reach nobody. */
+    private static Map<String, Errors> remove(ClassicGroup group, String memberId) {
+        var answers = new TreeMap<>(group.remove(memberId));
+        answers.remove(memberId);
+        return answers;
     }
 
     private static ClassicGroup joined(String... memberIds) {

@@ -24,10 +24,11 @@ class RestartCheck {
     @Must("same-partitions")
     void keepsPartitions() {
         var after = group.replacing(group.members().get("b"), member("b2", "instance-b"));
-        expect("the member ids", List.copyOf(after.members().keySet())).toBe(List.of("a", "b2"),
+        expect("the member ids", after.members().keySet().stream().sorted().toList()).toBe(List.of("a", "b2"),
             "b2 takes the place of b. If both are there, the next rebalance waits for b, which does not exist any more.");
-        expect("the partitions of b2", after.members().get("b2").assignment()).toBe(bytes("old partitions of b"),
-            "b2 has just started, and its own assignment is empty. Copy the one of the former member.");
+        expect("the partitions of b2", after.members().get("b2").assignment())
+            .ifGot(bytes(""), "`returning` is stored as it is, and its own assignment is empty.")
+            .toBe(bytes("old partitions of b"), "b2 has just started, and continues with the partitions of b.");
         expect("the partitions of a", after.members().get("a").assignment()).toBe(bytes("old partitions of a"),
             "a has not restarted.");
         expect("the generation", after.generation()).toBe(GENERATION,

@@ -7,6 +7,7 @@ import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -26,8 +27,15 @@ class SessionsCheck {
         sessions.restart(6_000, "b", TIMEOUT_MS);                              // a heartbeat
         expect("the ended sessions at 10,999 ms", sessions.ended(10_999)).toBe(List.of(),
             "a was last heard at 1,000 ms and may be silent for 10,000.");
-        expect("the ended sessions at 11,000 ms", sessions.ended(11_000)).toBe(List.of("a"),
-            "a has been silent for exactly its timeout, 10,000 ms. b has sent a heartbeat at 6,000 ms, and its time began again there.");
+        var onlyB = new Sessions();
+        onlyB.restart(1_000, "b", TIMEOUT_MS);
+        onlyB.restart(6_000, "b", TIMEOUT_MS);
+        var ended = sessions.ended(11_000);
+        expect("the ended sessions at 11,000 ms", ended)
+            .ifSo(onlyB.ended(11_000).contains("b"),
+                "restart does not change a session that is running. Each heartbeat starts the time again.")
+            .ifSo(ended.isEmpty() && sessions.ended(11_001).equals(List.of("a")), "a session ends one millisecond too late.")
+            .toBe(List.of("a"), "a has been silent for exactly its timeout, 10,000 ms. b has sent a heartbeat at 6,000 ms.");
     }
 
     @Test
@@ -51,20 +59,23 @@ class SessionsCheck {
         sessions.restart(2_000, "a", TIMEOUT_MS);
         sessions.restart(1_000, "b", TIMEOUT_MS);
         sessions.restart(3_000, "c", TIMEOUT_MS);
-        expect("the next end", sessions.nextEndMs()).toBe(11_000L,
-            "The broker sets its timer to this time. If it is too late, a dead member keeps its partitions too long.");
+        expect("the next end", sessions.nextEndMs())
+            .ifGot(1_000L, "the result is the time of the last restart, without the timeout.")
+            .toBe(11_000L,
+                "The sessions of a, b and c end at 12,000, 11,000 and 13,000 ms. The broker sets its timer to the earliest end.");
     }
 
     @Test
     @DisplayName("all sessions that have ended are returned, and may be removed one by one")
     @Must("silent")
     void list() {
-        List.of("a", "b", "c").forEach(member -> sessions.restart(0, member, TIMEOUT_MS));
-        expect("the number of ended sessions", sessions.ended(TIMEOUT_MS).size()).toBe(3,
-            "Return all members whose sessions have ended, not only the first.");
+        IntStream.range(0, 300).forEach(member -> sessions.restart(0, "m" + member, TIMEOUT_MS));
+        expect("the number of ended sessions", sessions.ended(TIMEOUT_MS).size())
+            .ifGot(1, "only the first session that has ended is returned.")
+            .toBe(300, "300 members have been silent for their timeout.");
         sessions.ended(TIMEOUT_MS).forEach(sessions::suspend);
         expect("the ended sessions after all members were removed", sessions.ended(TIMEOUT_MS)).toBe(List.of(),
-            "The broker removes each member of your list, and that calls suspend().");
+            "The broker has called suspend() for each member of the list, while it went through that list.");
     }
 
     @RandomCheck
