@@ -4,7 +4,6 @@ file: RangeAssignment.java
 replace: "members.stream().filter(member -> member.subscribesTo(topic)).map(Member::id)"
 with: "members.stream().map(Member::id)"
 caughtBy: RangeCheck.subscribers
-message: "m2 subscribes to readings only"
-got: "[m1, m1, m2, m3]"
+message: "also those that do not subscribe to it"
 breaks: "Nothing is forgotten. After the last rebalance, each partition has a reader."
 evidence: null

@@ -5,7 +5,6 @@ replace: " + (i < count % readers.size() ? 1 : 0)"
 with: ""
 caughtBy: RangeCheck.all
 message: "8 divided by 3 is 2, and 2 partitions are left"
-got: "[m1, m1, m2, m2, m3, m3, -, -]"
 breaks: "Nothing is forgotten. After the last rebalance, each partition has a reader."
 evidence: |
   In both topics, nobody reads partition 6: 7 partitions divided by 3 members are 2 each, and one is left.

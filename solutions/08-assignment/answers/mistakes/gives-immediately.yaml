@@ -7,7 +7,6 @@ replace: |-
 with: "partitions"
 caughtBy: HandoverCheck.waits
 message: "If m3 begins now, both have two readers"
-got: "[readings-2, readings-5]"
 breaks: "One reader. No partition has two readers at the same time."
 evidence: |
   When m3 joins, two partitions have two readers for a moment, for example m1+m3. The new reader begins before the old one knows that it must stop.

@@ -7,6 +7,5 @@ with: |-
           return assignment;
 caughtBy: RangeCheck.moreMembers
 message: "without one, its consumer throws an exception"
-got: "null"
 breaks: "Nothing is forgotten. After the last rebalance, each partition has a reader."
 evidence: null

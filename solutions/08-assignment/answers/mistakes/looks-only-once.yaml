@@ -14,6 +14,5 @@ with: |-
           }
 caughtBy: StickyCheck.looksAgain
 message: "Look at all partitions again after a move"
-got: "{m1=4, m2=2, m3=2}"
 breaks: "Fair. If a group reads only one topic, no member has two partitions more than another one after the last rebalance."
 evidence: null

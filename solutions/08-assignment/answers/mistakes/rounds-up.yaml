@@ -5,6 +5,5 @@ replace: "partition + count / readers.size() + (i < count % readers.size() ? 1 :
 with: "Math.min(count, partition + (count + readers.size() - 1) / readers.size())"
 caughtBy: RangeCheck.sixForFive
 message: "If you round 6 / 5 up"
-got: "[m1, m1, m2, m2, m3, m3]"
 breaks: "Fair. If a group reads only one topic, no member has two partitions more than another one after the last rebalance."
 evidence: null

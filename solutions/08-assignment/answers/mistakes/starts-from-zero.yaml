@@ -9,7 +9,6 @@ replace: |-
 with: ""
 caughtBy: StickyCheck.keepsAll
 message: "Begin with the partitions that each member owns"
-got: "[m1, m2, m3, m1, m2, m3, m1]"
 breaks: "Sticky. With StickyAssignment, a partition gets another reader only if the division would not be fair otherwise."
 evidence: |
   When m3 joins, m1 and m2 also exchange partitions with each other: a partition that m1 has read is given to m2. m3 needs only two

@@ -9,6 +9,5 @@ replace: |-
 with: ""
 caughtBy: StickyCheck.takesAway
 message: "Take partitions away from the members that have the most"
-got: "{m1=5, m2=4, m3=0}"
 breaks: "Fair. If a group reads only one topic, no member has two partitions more than another one after the last rebalance."
 evidence: null

@@ -5,7 +5,6 @@ replace: "owners.getOrDefault(partition, id).equals(id)"
 with: "id.equals(owners.get(partition))"
 caughtBy: HandoverCheck.givesFree
 message: "no second rebalance comes"
-got: "[]"
 breaks: "Nothing is forgotten. After the last rebalance, each partition has a reader."
 evidence: |
   When m1 and m2 start, nobody gets a partition. Nobody owned them, so nobody gives them up, and no second rebalance comes. The same

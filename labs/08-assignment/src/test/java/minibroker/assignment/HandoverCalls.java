@@ -11,8 +11,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
-/** The random calls of step 3, for the members m1, m2 and m3. */
+/** The random calls of step 3, for the members m1, m2 and m10, which have the numbers 1 to 3. */
 public final class HandoverCalls {
+    private static final List<String> IDS = List.of("m1", "m2", "m10");
+
     private final Map<TopicPartition, List<Integer>> partitions = new LinkedHashMap<>();
 
     /** Says which member owns a partition, and which one should have it. 0 stands for nobody. */
@@ -25,8 +27,8 @@ public final class HandoverCalls {
         var wanted = new TreeMap<String, List<TopicPartition>>();
         var members = new ArrayList<Member>();
         for (int member = 1; member <= 3; member++) {
-            wanted.put("m" + member, partitionsWith(1, member));
-            members.add(Member.of("m" + member, "readings", "positions").owning(partitionsWith(0, member)));
+            wanted.put(IDS.get(member - 1), partitionsWith(1, member));
+            members.add(Member.of(IDS.get(member - 1), "readings", "positions").owning(partitionsWith(0, member)));
         }
         return RangeCalls.sorted(Handover.safeNow(wanted, List.copyOf(members)));
     }

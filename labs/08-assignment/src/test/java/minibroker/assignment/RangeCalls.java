@@ -14,8 +14,8 @@ import org.apache.kafka.common.TopicPartition;
 public final class RangeCalls {
     private final Map<String, Member> members = new LinkedHashMap<>();
 
-    public void member(@OneOf({"m1", "m2", "m3", "m4", "a", "z"}) String id,
-            @OneOf({"readings", "readings positions", "positions", "deleted"}) String topics) {
+    public void member(@OneOf({"m1", "m2", "m3", "m4", "m10", "a", "M1"}) String id,
+            @OneOf({"readings", "readings positions", "positions", "deleted", "deleted readings"}) String topics) {
         members.put(id, Member.of(id, topics.split(" ")));
     }
 

@@ -8,6 +8,7 @@ import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
@@ -29,10 +30,11 @@ class RangeCheck {
     @Must("range-all")
     void all() {
         var readers = readers(8, M1, M2, M3);
-        expect("the readers of 8 partitions", readers).toSatisfy(readers.stream().allMatch(List.of("m1", "m2", "m3")::contains),
-            "m1, m2 or m3 for each partition", readers.contains(Table.NOBODY)
-                ? "8 divided by 3 is 2, and 2 partitions are left. If nobody reads them, their alarms are never sent."
-                : "If two members read a partition, each alarm is sent twice.");
+        expect("the readers of 8 partitions", readers)
+            .ifGot(List.of("m1", "m1", "m2", "m2", "m3", "m3", Table.NOBODY, Table.NOBODY),
+                "the remainder is left out: 8 divided by 3 is 2, and 2 partitions are left.")
+            .toSatisfy(readers.stream().allMatch(List.of("m1", "m2", "m3")::contains), "m1, m2 or m3 for each partition",
+                "Without a reader, the alarms of a partition are never sent. With two, each is sent twice.");
     }
 
     @Test
@@ -42,18 +44,24 @@ class RangeCheck {
         var members = List.of(M1, Member.of("m2", "readings"), M3);
         var assignment = RangeAssignment.assign(Map.of("readings", 6, "positions", 4), members);
         var readers = Table.readers(assignment, "positions", 4);
-        expect("the readers of positions", readers).toSatisfy(readers.stream().allMatch(List.of("m1", "m3")::contains),
-            "m1 or m3 for each partition",
-            "m2 subscribes to readings only. Divide the partitions of a topic by the number of members that subscribe to it.");
+        expect("the readers of positions", readers)
+            .ifGot(List.of("m1", "m1", "m2", "m3"),
+                "a topic is divided among all members, also those that do not subscribe to it.")
+            .ifGot(List.of("m1", "m1", Table.NOBODY, "m3"),
+                "the partitions are divided by the number of all members, and not of the subscribers.")
+            .toSatisfy(readers.stream().allMatch(List.of("m1", "m3")::contains), "m1 or m3 for each partition",
+                "m1 and m3 subscribe to positions, and m2 subscribes to readings only.");
     }
 
     @Test
     @DisplayName("each member has consecutive partitions, and the first members have one more")
     @Must("range-fair")
     void ranges() {
-        expect("the readers of 8 partitions", readers(8, M1, M2, M3)).toBe(
-            List.of("m1", "m1", "m1", "m2", "m2", "m2", "m3", "m3"),
-            "8 divided by 3 is 2, and 2 are left. So the first two members have 3 each.");
+        expect("the readers of 8 partitions", readers(8, M1, M2, M3))
+            .ifGot(List.of("m1", "m2", "m3", "m1", "m2", "m3", "m1", "m2"),
+                "the partitions are dealt out in turn, and not in consecutive pieces.")
+            .toBe(List.of("m1", "m1", "m1", "m2", "m2", "m2", "m3", "m3"),
+                "8 divided by 3 is 2, and 2 are left. So the first two members have 3 each.");
     }
 
     @Test
@@ -61,8 +69,10 @@ class RangeCheck {
     @Must("range-fair")
     void sixForFive() {
         var members = IntStream.rangeClosed(1, 5).mapToObj(i -> Member.of("m" + i, "readings")).toArray(Member[]::new);
-        expect("the readers of 6 partitions", readers(6, members)).toBe(List.of("m1", "m1", "m2", "m3", "m4", "m5"),
-            "If you round 6 / 5 up, the first members have two partitions each, and nothing is left for the last ones.");
+        expect("the readers of 6 partitions", readers(6, members))
+            .ifGot(List.of("m1", "m1", "m2", "m2", "m3", "m3"),
+                "the size of a piece is rounded up. If you round 6 / 5 up, nothing is left for the last members.")
+            .toBe(List.of("m1", "m1", "m2", "m3", "m4", "m5"), "6 divided by 5 is 1, and 1 is left. So the first member has 2.");
     }
 
     @Test
@@ -70,21 +80,29 @@ class RangeCheck {
     @Must("range-order")
     void anyOrder() {
         expect("the readers, if the list is m3, m1, m2", readers(6, M3, M1, M2))
-            .ifGot(List.of("m3", "m3", "m1", "m1", "m2", "m2"), "you follow the order of the list. Use the order of the ids.")
+            .ifGot(List.of("m3", "m3", "m1", "m1", "m2", "m2"),
+                "the pieces follow the order of the list, and not that of the ids.")
             .toBe(List.of("m1", "m1", "m2", "m2", "m3", "m3"),
-            "The list has another order in each rebalance. Use the order of the ids, or partitions change their readers for no "
-                + "reason.");
+            "The smallest id comes first. The list has another order in each rebalance, and that is no reason to move "
+                + "partitions.");
     }
 
     @Test
     @DisplayName("the same member reads partition 3 of both topics")
     @Must("range-order")
     void together() {
+        var expected = List.of("m1", "m1", "m2", "m2", "m3");
+        expect("the readers of a single topic with 5 partitions", readers(5, M1, M2, M3)).toBe(expected,
+            "5 divided by 3 is 1, and 2 are left.");
         var assignment = RangeAssignment.assign(Map.of("readings", 5, "positions", 5), List.of(M1, M2, M3));
-        expect("the readers of positions", Table.readers(assignment, "positions", 5)).toBe(
-            Table.readers(assignment, "readings", 5),
-            "Begin with the first member for each topic. Otherwise, one monitor reads the temperatures of a container, and "
-                + "another one its positions.");
+        for (var topic : List.of("positions", "readings")) {
+            var readers = Table.readers(assignment, topic, 5);
+            expect("the readers of " + topic + ", one of two such topics", readers)
+                .ifSo(List.of("m2", "m3").contains(readers.get(0)),
+                    "the second topic continues with another member. Begin with the first member for each topic.")
+                .toBe(expected, "Both topics are divided in the same way, so that one monitor reads the temperatures of a "
+                    + "container and its positions.");
+        }
     }
 
     @Test
@@ -92,9 +110,10 @@ class RangeCheck {
     @Must("range-empty")
     void moreMembers() {
         var assignment = RangeAssignment.assign(Map.of("readings", 2), List.of(M1, M2, M3));
-        expect("the partitions of m3", assignment.get("m3")).toBe(List.of(),
-            "2 partitions are not enough for 3 members. m3 needs a list all the same: without one, its consumer throws an "
-                + "exception.");
+        expect("the partitions of m3", assignment.get("m3"))
+            .ifSo(assignment.keySet().equals(Set.of("m1", "m2")),
+                "only members with partitions get a list. m3 needs one, too: without one, its consumer throws an exception.")
+            .toBe(List.of(), "2 partitions are not enough for 3 members, so m3 has an empty list.");
     }
 
     @Test
