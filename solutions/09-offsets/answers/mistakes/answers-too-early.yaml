@@ -7,8 +7,7 @@ with: |
   log.append(groupId, records, ignored -> {});
           then.accept(Errors.NONE);
 caughtBy: CommittedOffsetsCheck.answers
-message: "If this broker dies now, the offset is lost"
-got: "[NONE]"
+message: "Do not call `then` yourself"
 breaks: "Stored before answered. A commit is answered with NONE only when its records are stored on enough brokers."
 evidence: |
   The log has rejected the offset 300, but the broker has answered NONE. The group does not know that its offset is still 200.

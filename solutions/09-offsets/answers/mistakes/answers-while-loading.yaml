@@ -4,6 +4,5 @@ file: Availability.java
 replace: "return canAnswer ? Errors.NONE : Errors.COORDINATOR_LOAD_IN_PROGRESS;"
 with: "return Errors.NONE;"
 caughtBy: AvailabilityCheck.loading
-message: "The record with the last offset may come at the end"
-got: "NONE"
+message: "without waiting for loaded(p)"
 breaks: "Read first. A new coordinator answers only after it has read all records of its partition."

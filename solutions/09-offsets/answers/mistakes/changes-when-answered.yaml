@@ -12,5 +12,4 @@ with: |
           });
 caughtBy: CommittedOffsetsCheck.changesOnlyInReplay
 message: "do not change the offsets when the log answers"
-got: "{readings-0=120}"
 breaks: "All from the log. A coordinator that has read the same records as another one has the same offsets."

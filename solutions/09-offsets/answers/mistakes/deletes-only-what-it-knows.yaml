@@ -5,5 +5,4 @@ replace: "partitions.stream().map(each"
 with: "partitions.stream().filter(each -> offsets(groupId).containsKey(each)).map(each"
 caughtBy: CommittedOffsetsCheck.deletesWhatIsOnItsWay
 message: "the record of the commit was not replayed yet"
-got: "{readings-0=120}"
 breaks: "All from the log. A coordinator that has read the same records as another one has the same offsets."

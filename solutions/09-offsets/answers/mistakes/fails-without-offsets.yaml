@@ -6,6 +6,5 @@ with: |
   var offsets = record.value() == null ? offsetsByGroup.get(record.groupId())
                   : offsetsByGroup.computeIfAbsent(record.groupId(), id -> new LinkedHashMap<>());
 caughtBy: CommittedOffsetsCheck.deletesNothing
-message: "this can be the first one that a new coordinator reads"
-got: "NullPointerException"
+message: "expects that the group has offsets already"
 breaks: "All from the log. A coordinator that has read the same records as another one has the same offsets."

@@ -4,6 +4,5 @@ file: Availability.java
 replace: "isLoaded.remove(partition);"
 with: "isLoaded.clear();"
 caughtBy: AvailabilityCheck.loaded
-message: "Each partition has its own leader"
-got: "NOT_COORDINATOR"
+message: "forgets other partitions"
 breaks: "Read first. A new coordinator answers only after it has read all records of its partition."

@@ -4,8 +4,7 @@ file: CommittedOffsets.java
 replace: "offsets.put(record.partition(), record.value());"
 with: "offsets.putIfAbsent(record.partition(), record.value());"
 caughtBy: CommittedOffsetsCheck.changesOnlyInReplay
-message: "The last record of a partition counts"
-got: "{readings-0=120}"
+message: "does not replace an offset"
 breaks: "The last one counts. A newer commit of a partition replaces the older one."
 evidence: |
   Partition 0 has committed 200, and the log has a record for it. But the coordinator still returns 100, also after the restart.

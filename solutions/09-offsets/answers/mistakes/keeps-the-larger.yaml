@@ -4,6 +4,5 @@ file: CommittedOffsets.java
 replace: "offsets.put(record.partition(), record.value());"
 with: "offsets.merge(record.partition(), record.value(), (old, now) -> old.offset() > now.offset() ? old : now);"
 caughtBy: CommittedOffsetsCheck.changesOnlyInReplay
-message: "also if its offset is smaller"
-got: "{readings-0=120}"
+message: "keeps the larger of two offsets"
 breaks: "The last one counts. A newer commit of a partition replaces the older one."

@@ -8,5 +8,4 @@ with: |
                   .int64(commit.value() == null ? 0 : commit.value().offset()).toBytes();
 caughtBy: RecordBytesCheck.key
 message: "nothing that changes with each commit may be in the key"
-got: "false"
 breaks: "One key for each partition. All records about the same group and partition have the same key, and only they."

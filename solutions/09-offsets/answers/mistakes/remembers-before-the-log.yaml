@@ -7,8 +7,7 @@ with: |
   offsets.forEach((partition, offset) -> records.add(new OffsetCommit(groupId, partition, offset)));
           records.forEach(this::replay);
 caughtBy: CommittedOffsetsCheck.changesOnlyInReplay
-message: "The log may still reject the record"
-got: "{readings-0=90}"
+message: "commit changes the offsets"
 breaks: "All from the log. A coordinator that has read the same records as another one has the same offsets."
 evidence: |
   The log has rejected the offset 300, and the broker has said so. It still returns 300, until it is killed. After the restart, the offset is 200.

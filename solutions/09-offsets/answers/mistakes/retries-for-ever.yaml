@@ -4,6 +4,5 @@ file: Availability.java
 replace: "return Errors.NOT_COORDINATOR;"
 with: "return Errors.COORDINATOR_LOAD_IN_PROGRESS;"
 caughtBy: AvailabilityCheck.notCoordinator
-message: "the consumer does not look for the right broker"
-got: "COORDINATOR_LOAD_IN_PROGRESS"
+message: "counts as one that it still reads"
 breaks: "Read first. A new coordinator answers only after it has read all records of its partition."

@@ -41,6 +41,11 @@ public final class AvailabilityCalls {
         return availability.of(GROUPS.get(group), partitions);
     }
 
+    /** Asks about all four groups. */
+    public List<Errors> ofAll() {
+        return GROUPS.stream().map(group -> availability.of(group, partitions)).toList();
+    }
+
     private int partitionOf(int group) {
         return CoordinatorTopic.partitionFor(GROUPS.get(group), partitions);
     }

@@ -26,9 +26,10 @@ class RecordBytesCheck {
     void key() {
         var key = CoordinatorRecordCodec.key(commit(new OffsetAndMetadata(258, 7, "ok", 1_000_000)));
         var later = CoordinatorRecordCodec.key(commit(new OffsetAndMetadata(999, 8, "", 2_000_000)));
-        expect("whether the next commit of the same partition has the same key", Arrays.equals(key, later)).toBe(true,
-            "Compaction removes a record when a newer one has the same key. "
-            + "So nothing that changes with each commit may be in the key.");
+        expect("whether the next commit of the same partition has the same key", Arrays.equals(key, later))
+            .ifSo(Arrays.equals(later, CoordinatorRecordCodec.key(commit(new OffsetAndMetadata(999, 8, "", 2_000_000)))),
+                "the key has a part of the value, but nothing that changes with each commit may be in the key.")
+            .toBe(true, "Compaction removes a record only when a newer one has the same key.");
         Bytes.expect("the key", key, bytes("0001 0008 6d6f6e69746f7273 0008 72656164696e6773 00000003"), Layout.PLAIN,
             "In this order: 1 as an int16, the text `monitors`, the text `readings`, and partition 3 as an int32. "
             + "string() writes the length, too.");
@@ -50,8 +51,9 @@ class RecordBytesCheck {
     @Must("tombstone")
     void tombstone() {
         var value = CoordinatorRecordCodec.value(commit(null));
-        expect("the value of a record that deletes an offset", value == null ? "null" : value.length + " bytes").toBe("null",
-            "Compaction removes a key completely only if its last value is null. An empty array is a value, too.");
+        expect("the value of a record that deletes an offset", value == null ? "null" : value.length + " bytes")
+            .ifGot("0 bytes", "the result is an empty array. An empty array is a value, too.")
+            .toBe("null", "Compaction removes a key completely only if its last value is null.");
     }
 
     private static OffsetCommit commit(OffsetAndMetadata valueOrNull) {
