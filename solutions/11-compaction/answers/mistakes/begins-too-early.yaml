@@ -4,6 +4,5 @@ file: DeleteHorizon.java
 replace: "stored.isPresent() || !isCompacted"
 with: "stored.isPresent()"
 caughtBy: DeleteHorizonCheck.begin
-message: "the time of the tombstone has not begun"
-got: "OptionalLong[1800086400000]"
+message: "even if `isCompacted` is false"
 breaks: "A deletion is seen. A tombstone stays for delete.retention.ms after its first compaction."

@@ -4,6 +4,5 @@ file: CleanablePart.java
 replace: "count < segments.size() - 1"
 with: "count < segments.size()"
 caughtBy: CleanablePartCheck.active
-message: "still appends to it"
-got: "3"
+message: "the active segment is counted"
 breaks: "Only what is safe is compacted. No record displaces another one before it is committed and on disk."

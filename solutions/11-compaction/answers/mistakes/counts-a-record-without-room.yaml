@@ -4,6 +4,5 @@ file: Cleaner.java
 replace: "            return false;\n        }\n        endOffset"
 with: "            endOffset = record.offset() + 1;\n            return false;\n        }\n        endOffset"
 caughtBy: CleanerCheck.unread
-message: "The next compaction begins there"
-got: "8"
+message: "even if there was no room"
 breaks: "Old records go. In the compacted part, each key has one record, and a deleted key has none in the end."

@@ -4,6 +4,5 @@ file: CleanablePart.java
 replace: "(double) dirtyBytes / bytes > minDirtyRatio"
 with: "bytes > 0 && dirtyBytes / bytes > minDirtyRatio"
 caughtBy: CleanablePartCheck.worth
-message: "That is 0.6"
-got: "false"
+message: "two longs are divided"
 breaks: "Old records go. In the compacted part, each key has one record, and a deleted key has none in the end."

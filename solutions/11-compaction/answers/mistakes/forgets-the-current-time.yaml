@@ -4,6 +4,5 @@ file: DeleteHorizon.java
 replace: "OptionalLong.of(nowMs + deleteRetentionMs)"
 with: "OptionalLong.of(deleteRetentionMs)"
 caughtBy: DeleteHorizonCheck.begin
-message: "one more day"
-got: "OptionalLong[86400000]"
+message: "The horizon is a point in time"
 breaks: "A deletion is seen. A tombstone stays for delete.retention.ms after its first compaction."

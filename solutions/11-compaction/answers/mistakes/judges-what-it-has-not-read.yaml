@@ -4,6 +4,5 @@ file: Cleaner.java
 replace: "if (record.offset() >= endOffset) {"
 with: "if (record.offset() >= endOffset && record.value() != null) {"
 caughtBy: CleanerCheck.unread
-message: "a deleted key would come back"
-got: "false"
+message: "even if the first pass has not read them"
 breaks: "The last value stays. A reader of the compacted log finds the last value of each key."

@@ -4,8 +4,7 @@ file: Cleaner.java
 replace: "return record.value() != null || !tombstonesExpired;"
 with: "return true;"
 caughtBy: CleanerCheck.tombstone
-message: "the log would grow"
-got: "true"
+message: "even if it has expired"
 breaks: "Old records go. In the compacted part, each key has one record, and a deleted key has none in the end."
 evidence: |
   The tombstone of b is at offset 4. Two days later, its time is over, but the compaction keeps it.

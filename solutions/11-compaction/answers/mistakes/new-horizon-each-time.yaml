@@ -5,5 +5,4 @@ replace: "stored.isPresent() || !isCompacted"
 with: "!isCompacted"
 caughtBy: DeleteHorizonCheck.once
 message: "would never expire"
-got: "OptionalLong[1800086400000]"
 breaks: "Old records go. In the compacted part, each key has one record, and a deleted key has none in the end."

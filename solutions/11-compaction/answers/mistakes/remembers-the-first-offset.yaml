@@ -4,6 +4,5 @@ file: Cleaner.java
 replace: "!lastOffsets.put(record.key(), record.offset())"
 with: "lastOffsets.get(record.key()) < 0 && !lastOffsets.put(record.key(), record.offset())"
 caughtBy: CleanerCheck.last
-message: "The last records are"
-got: "[0, 1, 2, 3, 4, 5, 6, 7]"
+message: "keeps the first offset of each key"
 breaks: "Old records go. In the compacted part, each key has one record, and a deleted key has none in the end."

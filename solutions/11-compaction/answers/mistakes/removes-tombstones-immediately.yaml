@@ -4,8 +4,7 @@ file: Cleaner.java
 replace: "return record.value() != null || !tombstonesExpired;"
 with: "return record.value() != null;"
 caughtBy: CleanerCheck.tombstone
-message: "must learn that b was deleted"
-got: "false"
+message: "although it has not expired"
 breaks: "A deletion is seen. A tombstone stays for delete.retention.ms after its first compaction."
 evidence: |
   The tombstone of b is at offset 4. The compaction an hour later removes it. A reader that has seen b=6 and was not connected in

@@ -5,5 +5,4 @@ replace: "if (disk.exists(place))"
 with: "if (name.endsWith(RETIRED) && disk.exists(place))"
 caughtBy: FileSwapCheck.onWindows
 message: "Windows does not replace an open file"
-got: "access denied"
 breaks: "The last value stays. A reader of the compacted log finds the last value of each key."

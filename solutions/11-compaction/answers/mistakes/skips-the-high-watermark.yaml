@@ -4,6 +4,5 @@ file: CleanablePart.java
 replace: "segments.get(count).endOffset() <= safeEndOffset"
 with: "(count == 0 ? 0 : segments.get(count - 1).endOffset()) < safeEndOffset"
 caughtBy: CleanablePartCheck.safe
-message: "both would be gone"
-got: "3"
+message: "Its end decides"
 breaks: "Only what is safe is compacted. No record displaces another one before it is committed and on disk."

@@ -28,6 +28,11 @@ public final class CleanablePartCalls {
         return CleanablePart.count(List.copyOf(segments), safeEndOffset);
     }
 
+    /** The safe records end near the end of a segment, which is counted from the active one. */
+    public int countNear(@UpTo(3) int segmentsBack, @From(-1) @UpTo(1) int moreOffsets) {
+        return count(Math.max(0, segments.get(Math.max(0, segments.size() - 1 - segmentsBack)).endOffset() + moreOffsets));
+    }
+
     /** The ratio is in eighths, which a double has exactly. Shares that only rounding tells from it are not asked for. */
     public boolean isWorthIt(@From(0) long dirtyBytes, @From(0) long cleanBytes, @UpTo(8) int eighths) {
         var bytes = dirtyBytes + cleanBytes;

@@ -14,13 +14,14 @@ public final class CleanerCalls {
     private final int roomForKeys;
     private long nextOffset;
 
-    /** If {@code firstDirtyOffset} leaves room, the log begins with two compacted records: a value of a, and a tombstone of b. */
+    /** Before {@code firstDirtyOffset}, if there is room, are a value of a, a record without a key, and a tombstone of b. */
     public CleanerCalls(@From(0) long firstDirtyOffset, @From(2) @UpTo(6) int roomForKeys) {
         this.firstDirtyOffset = firstDirtyOffset;
         this.roomForKeys = roomForKeys;
         this.nextOffset = firstDirtyOffset;
-        if (firstDirtyOffset >= 2) {
-            log.addAll(List.of(SmallLog.record(0, "a", "1"), SmallLog.record(firstDirtyOffset - 1, "b", null)));
+        if (firstDirtyOffset >= 3) {
+            log.addAll(List.of(SmallLog.record(0, "a", "1"), SmallLog.record(1, null, "1"),
+                SmallLog.record(firstDirtyOffset - 1, "b", null)));
         }
     }
 

@@ -25,7 +25,10 @@ class CleanerCheck {
         record(3, "c", "1"), record(4, "b", null), record(5, "a", "3"), record(6, "c", "2"), record(7, "d", "1"));
 
     private static Cleaner afterFirstPass(List<Record> records, long firstDirtyOffset) {
-        var cleaner = new Cleaner(SmallLog.mapFor(100), firstDirtyOffset);
+        return afterFirstPass(new Cleaner(SmallLog.mapFor(100), firstDirtyOffset), records);
+    }
+
+    private static Cleaner afterFirstPass(Cleaner cleaner, List<Record> records) {
         for (var record : records) {
             expect("remember(record %d)".formatted(record.offset()), cleaner.remember(record))
                 .toBe(true, "The map has room for 100 keys.");
@@ -41,9 +44,13 @@ class CleanerCheck {
     @DisplayName("the last record of each key stays")
     @Must("last")
     void last() {
-        var cleaner = afterFirstPass(LOG, 0);
-        expect("the offsets of the records that stay", kept(cleaner, LOG, false)).toBe(List.of(4L, 5L, 6L, 7L),
-            "The last records are b at 4, a at 5, c at 6 and d at 7.");
+        var map = SmallLog.mapFor(100);
+        var cleaner = afterFirstPass(new Cleaner(map, 0), LOG);
+        expect("the offsets of the records that stay", kept(cleaner, LOG, false))
+            .ifSo(map.get(record(0, "a", "1").key()) == 0 && map.get(record(0, "b", "1").key()) == 1,
+                "the map keeps the first offset of each key, and not the last one.")
+            .ifGot(List.of(5L, 6L, 7L), "the tombstone of b is removed although it has not expired.")
+            .toBe(List.of(4L, 5L, 6L, 7L), "The last records are b at 4, a at 5, c at 6 and d at 7.");
         expect("endOffset()", cleaner.endOffset()).toBe(8L, "The first pass has read the records 0 to 7.");
     }
 
@@ -56,8 +63,11 @@ class CleanerCheck {
             "The first pass begins at firstDirtyOffset, and has not read anything yet.");
         var cleaner = afterFirstPass(List.of(record(FAR, "container-1", "-20")), FAR);
         expect("endOffset()", cleaner.endOffset()).toBe(FAR + 1, "The first pass has read record %d.".formatted(FAR));
-        expect("keeps(record 17)", cleaner.keeps(old, false)).toBe(true,
-            "The first pass reads only the new records, and none of them is of container-7. So this is still its last one.");
+        expect("keeps(record 17)", cleaner.keeps(old, false))
+            .ifSo(cleaner.keeps(record(FAR, "container-1", "-20"), false)
+                && afterFirstPass(List.of(old), 17).keeps(old, false), "a record is removed if its key is not in the map.")
+            .toBe(true,
+                "The first pass reads only the new records, and none of them is of container-7. So this is still its last one.");
         expect("keeps(record 18)", cleaner.keeps(record(18, "container-1", "-19"), false)).toBe(false,
             "container-1 has a newer record at %d.".formatted(FAR));
     }
@@ -82,17 +92,50 @@ class CleanerCheck {
         }
         expect("the records for which remember returned true", read).toBe(7,
             "The map has room for a, b and c. The record at 7 has the key d.");
-        expect("endOffset()", cleaner.endOffset()).toBe(7L,
-            "There was no room for the key of record 7, so the first pass has not read it. The next compaction begins there.");
-        expect("keeps(record 9, true)", cleaner.keeps(record(9, "a", null), true)).toBe(true,
-            "This tombstone was not read, so older values of a stay. Without it, a deleted key would come back.");
+        expect("endOffset()", cleaner.endOffset())
+            .ifGot(8L, "endOffset moves even if there was no room for the key.")
+            .toBe(7L, "There was no room for the key of record 7, so the first pass has not read it. The next compaction "
+                + "begins there.");
+        expect("keeps(record 9, true)", cleaner.keeps(record(9, "a", null), true))
+            .ifSo(cleaner.keeps(record(9, "a", "4"), true), "tombstones are removed even if the first pass has not read them.")
+            .toBe(true, "This tombstone was not read, so older values of a stay. Without it, a deleted key would come back.");
         expect("keeps(record 10, false)", cleaner.keeps(record(10, null, "1"), false)).toBe(true,
             "The first pass has not read this record. The next compaction decides.");
     }
 
     @Test
+    @DisplayName("a tombstone stays until it has expired")
+    @Must("tombstone")
+    void tombstone() {
+        var cleaner = afterFirstPass(LOG, 0);
+        expect("keeps(record 4, false)", cleaner.keeps(LOG.get(4), false))
+            .ifSo(afterFirstPass(List.of(record(4, "b", "2")), 0).keeps(record(4, "b", "2"), false),
+                "a tombstone is removed although it has not expired.")
+            .toBe(true,
+                "Record 4 is a tombstone, and the last record of b. A reader that has seen b=1 must learn that b was deleted.");
+        expect("keeps(record 4, true)", cleaner.keeps(LOG.get(4), true))
+            .ifSo(!cleaner.keeps(LOG.get(1), true),
+                "a tombstone that is the last record of its key stays, even if it has expired.")
+            .toBe(false, "The tombstone of b has expired. If it stayed, the log would grow with each key that was ever deleted.");
+        expect("keeps(record 5, true)", cleaner.keeps(LOG.get(5), true)).toBe(true,
+            "Record 5 has a value. Only tombstones expire.");
+    }
+
+    @Test
+    @DisplayName("an expired tombstone from an earlier compaction goes")
+    @Must("tombstone")
+    void oldTombstone() {
+        var cleaner = afterFirstPass(List.of(record(100, "container-1", "-20")), 100);
+        expect("keeps(record 17, true)", cleaner.keeps(record(17, "container-7", null), true))
+            .ifSo(!afterFirstPass(LOG, 0).keeps(LOG.get(4), true), "only tombstones whose key is in the map can expire.")
+            .toBe(false, "The older records of container-7 are gone, and its tombstone has expired. So nobody needs it.");
+        expect("keeps(record 17, false)", cleaner.keeps(record(17, "container-7", null), false)).toBe(true,
+            "The tombstone of container-7 has not expired yet.");
+    }
+
+    @Test
     @DisplayName("a reader finds the same last values after each of many compactions")
-    @Must("unread")
+    @Must("last")
     void manyCompactions() {
         for (int seed = 1; seed <= 100; seed++) {
             var random = new Random(seed);
@@ -115,30 +158,6 @@ class CleanerCheck {
                         .formatted(LabCommand.typed("jshell 11"), log.calls()));
             }
         }
-    }
-
-    @Test
-    @DisplayName("a tombstone stays until it has expired")
-    @Must("tombstone")
-    void tombstone() {
-        var cleaner = afterFirstPass(LOG, 0);
-        expect("keeps(record 4, false)", cleaner.keeps(LOG.get(4), false)).toBe(true,
-            "Record 4 is a tombstone, and the last record of b. A reader that has seen b=1 must learn that b was deleted.");
-        expect("keeps(record 4, true)", cleaner.keeps(LOG.get(4), true)).toBe(false,
-            "The tombstone of b has expired. If it stayed, the log would grow with each key that was ever deleted.");
-        expect("keeps(record 5, true)", cleaner.keeps(LOG.get(5), true)).toBe(true,
-            "Record 5 has a value. Only tombstones expire.");
-    }
-
-    @Test
-    @DisplayName("an expired tombstone from an earlier compaction goes")
-    @Must("tombstone")
-    void oldTombstone() {
-        var cleaner = afterFirstPass(List.of(record(100, "container-1", "-20")), 100);
-        expect("keeps(record 17, true)", cleaner.keeps(record(17, "container-7", null), true)).toBe(false,
-            "The older records of container-7 are gone, and its tombstone has expired. So nobody needs it.");
-        expect("keeps(record 17, false)", cleaner.keeps(record(17, "container-7", null), false)).toBe(true,
-            "The tombstone of container-7 has not expired yet.");
     }
 
     @RandomCheck

@@ -2,6 +2,7 @@ package minibroker.compaction;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -16,19 +17,23 @@ class DeleteHorizonCheck {
     private static final long NOW_MS = 1_800_000_000_000L;
     private static final long DAY_MS = 86_400_000L;
     private static final OptionalLong NONE = OptionalLong.empty();
+    private static final OptionalLong TOMORROW = OptionalLong.of(NOW_MS + DAY_MS);
 
-    private static void expectNext(OptionalLong stored, boolean isCompacted, OptionalLong expected, String suspicion) {
-        expect("next(%s, %b, %d, %d)".formatted(stored, isCompacted, NOW_MS, DAY_MS),
-            DeleteHorizon.next(stored, isCompacted, NOW_MS, DAY_MS)).toBe(expected, suspicion);
+    private static Expect<OptionalLong> expectNext(OptionalLong stored, boolean isCompacted) {
+        return expect("next(%s, %b, %d, %d)".formatted(stored, isCompacted, NOW_MS, DAY_MS),
+            DeleteHorizon.next(stored, isCompacted, NOW_MS, DAY_MS));
     }
 
     @Test
     @DisplayName("the time begins with the first compaction that removes the older records")
     @Must("begin")
     void begin() {
-        expectNext(NONE, true, OptionalLong.of(NOW_MS + DAY_MS),
-            "The older records go now, so the tombstone stays for one more day.");
-        expectNext(NONE, false, NONE, "The older records are still in the log, so the time of the tombstone has not begun.");
+        expectNext(NONE, true)
+            .ifGot(OptionalLong.of(DAY_MS), "the result is a duration. The horizon is a point in time.")
+            .toBe(TOMORROW, "The older records go now, so the tombstone stays for one more day.");
+        expectNext(NONE, false)
+            .ifGot(TOMORROW, "the time begins even if `isCompacted` is false.")
+            .toBe(NONE, "The older records are still in the log, so the time of the tombstone has not begun.");
     }
 
     @Test
@@ -36,8 +41,12 @@ class DeleteHorizonCheck {
     @Must("once")
     void once() {
         var stored = OptionalLong.of(NOW_MS + 5);
-        expectNext(stored, true, stored, "With a new horizon in each compaction, the tombstone would never expire.");
-        expectNext(stored, false, stored, "An earlier compaction has set the horizon. It stays.");
+        expectNext(stored, true)
+            .ifGot(TOMORROW, "each compaction sets a new horizon. Then the tombstone would never expire.")
+            .toBe(stored, "An earlier compaction has set the horizon. It stays.");
+        expectNext(stored, false)
+            .ifGot(NONE, "the stored horizon is lost if `isCompacted` is false.")
+            .toBe(stored, "An earlier compaction has set the horizon. It stays.");
     }
 
     @Test
@@ -48,8 +57,9 @@ class DeleteHorizonCheck {
             "No compaction has removed the older records yet. Without the tombstone, the deleted key would come back.");
         expect("isExpired one millisecond before the horizon", DeleteHorizon.isExpired(OptionalLong.of(NOW_MS + 1), NOW_MS))
             .toBe(false, "A reader may need this last millisecond.");
-        expect("isExpired at the horizon", DeleteHorizon.isExpired(OptionalLong.of(NOW_MS), NOW_MS)).toBe(true,
-            "The horizon is the first moment at which the tombstone may go.");
+        expect("isExpired at the horizon", DeleteHorizon.isExpired(OptionalLong.of(NOW_MS), NOW_MS))
+            .ifSo(DeleteHorizon.isExpired(OptionalLong.of(NOW_MS), NOW_MS + 1), "tombstones expire one millisecond too late.")
+            .toBe(true, "The horizon is the first moment at which the tombstone may go.");
     }
 
     @RandomCheck

@@ -42,45 +42,49 @@ class FileSwapCheck {
         try {
             folder.replace();
         } catch (AccessDeniedException e) {
-            throw new CheckFailure("renaming " + e.getFile() + " to " + e.getOtherFile(), "it works", "access denied",
-                e.getOtherFile().endsWith(".log") ? "Windows does not replace an open file. Give the old one another name first."
-                    : "Windows does not rename a folder in which a file is open. Release each file that you open.");
+            expect("renaming " + e.getFile() + " to " + e.getOtherFile(), "access denied")
+                .ifSo(SwapFolder.REPLACED.stream().anyMatch(name -> (SwapFolder.LOG + "/" + name).equals(e.getOtherFile())),
+                    "the old file still has this name, and Windows does not replace an open file.")
+                .ifSo(!e.getFile().contains("."), "a file in this folder was opened, and not released.")
+                .toBe("it works", "Consumers have the old files open. Windows does not rename a file to the name of an open "
+                    + "one, or a folder in which a file is open.");
         }
         expect("the log", folder.log()).toBe(SwapFolder.NEW, "Open files must make no difference.");
         var aside = folder.disk().list(SwapFolder.LOG).stream().filter(name -> name.endsWith(".deleted")).toList();
         expect("the old files", aside).toBe(SwapFolder.REPLACED.stream().map(name -> name + ".deleted").toList(),
-            "Rename them, and do not delete them. On Windows, a deleted file can keep its name as long as it is open.");
+            "Each old file stays, with the ending .deleted. On Windows, a deleted file can keep its name as long as it is open.");
     }
 
     @Test
     @DisplayName("a kill at any moment leaves the old log or the new one")
     @Must("kill")
     void killed() throws IOException {
-        crashOnce(KILL, 1, "Change no old file before the decision. After it, recover must find on disk which old files go, "
-            + "and must not take a new file that was moved already for an old one.");
+        crashOnce(KILL, 1, "The process was killed during replace, and then recover ran. Until the decision, the old log must "
+            + "be complete. After it, recover has only the disk to tell old files from new ones.");
     }
 
     @Test
     @DisplayName("a second kill, during recover, leaves the old log or the new one")
     @Must("kill")
     void killedTwice() throws IOException {
-        crashTwice(KILL, 1, "It must be safe to repeat each step of recover. A folder is deleted file by file.");
+        crashTwice(KILL, 1, "The process was killed during replace, and again during recover, so the next recover repeats some "
+            + "steps. A folder is deleted file by file.");
     }
 
     @Test
     @DisplayName("a power loss at any moment leaves the old log or the new one")
     @Must("power")
     void powerLost() throws IOException {
-        crashOnce(POWER_LOSS, SEEDS, "A power loss can undo one change of a name, and keep a later one. Force the folder "
-            + "between two changes whose order matters. The names in cleaned/ need that, too.");
+        crashOnce(POWER_LOSS, SEEDS, "The power failed during replace, and then recover ran. That can undo each change of a "
+            + "name that was not forced, and keep a later one, also in cleaned/.");
     }
 
     @Test
     @DisplayName("a kill, and then a power loss during recover, leave the old log or the new one")
     @Must("power")
     void killedThenPowerLost() throws IOException {
-        crashTwice(POWER_LOSS, SEEDS / 4, "After a kill, recover sees changes that were never forced. Force the decision before "
-            + "you rely on it, and the new names before you remove it.");
+        crashTwice(POWER_LOSS, SEEDS / 4, "After a kill, recover sees changes that were never forced. A power loss during "
+            + "recover can still undo them, and keep later ones.");
     }
 
     @Test
@@ -91,25 +95,27 @@ class FileSwapCheck {
             var folder = SwapFolder.onLinux(seed);
             folder.replace();
             folder.crash(POWER_LOSS);
-            expect("the log", folder.log()).toBe(SwapFolder.NEW, "Force the bytes of the new files, and their names.");
+            expect("the log", folder.log()).toBe(SwapFolder.NEW,
+                "replace had returned when the power failed. Only bytes and names that were forced are certain.");
             expect("what else is in the folder", folder.leftovers()).toBe(List.of(),
-                "A deletion must be forced, too. Otherwise a start repeats the swap, on a log that may have changed since.");
+                "replace had returned when the power failed. A deletion that was not forced can be undone, and then a start "
+                    + "repeats the swap.");
         }
     }
 
-    private static void crashOnce(SwapFolder.Crash crash, int seeds, String suspicion) throws IOException {
+    private static void crashOnce(SwapFolder.Crash crash, int seeds, String facts) throws IOException {
         var more = true;
         for (int operation = 1; more; operation++) {
             for (int seed = 0; seed < seeds; seed++) {
                 var folder = SwapFolder.onLinux(operation * seeds + seed);
                 more = folder.interrupt(folder::replace, operation, crash);
-                expectOldOrNew(folder, suspicion);
+                expectOldOrNew(folder, facts);
             }
         }
     }
 
     /** Combines a kill at each operation of replace with a crash at each operation of recover. */
-    private static void crashTwice(SwapFolder.Crash crash, int seeds, String suspicion) throws IOException {
+    private static void crashTwice(SwapFolder.Crash crash, int seeds, String facts) throws IOException {
         var seed = 0;
         var moreInReplace = true;
         for (int first = 1; moreInReplace; first++) {
@@ -118,24 +124,24 @@ class FileSwapCheck {
                 var folder = SwapFolder.onLinux(seed++);
                 moreInReplace = folder.interrupt(folder::replace, first, KILL);
                 moreInRecover = folder.interrupt(folder::recover, 1 + attempt / seeds, crash);
-                expectOldOrNew(folder, suspicion);
+                expectOldOrNew(folder, facts);
             }
         }
     }
 
-    private static void expectOldOrNew(SwapFolder folder, String suspicion) throws IOException {
+    private static void expectOldOrNew(SwapFolder folder, String facts) throws IOException {
         try {
             folder.recover();
         } catch (IOException e) {
             throw new CheckFailure("recover", "no exception", e + ", after\n" + folder.events(),
-                "The run before may have done this step already. Look whether a file exists before you use it.");
+                "recover must work with whatever the runs before it have left on the disk.");
         }
         var log = folder.log();
-        if (!log.equals(SwapFolder.OLD) && !log.equals(SwapFolder.NEW)) {
-            throw new CheckFailure("the log", SwapFolder.OLD + " or\n" + SwapFolder.NEW, log + ", after\n" + folder.events(),
-                log.contains("damaged") ? "Forcing a folder saves only names. Force each new file before the decision."
-                    : suspicion);
-        }
+        expect("the log", log + ", after\n" + folder.events())
+            .ifSo(log.replace("damaged", "new").equals(SwapFolder.NEW) && folder.events().contains("the power fails"),
+                "the bytes of a new file are not forced before the decision. Forcing a folder saves only names.")
+            .toSatisfy(log.equals(SwapFolder.OLD) || log.equals(SwapFolder.NEW), SwapFolder.OLD + " or\n" + SwapFolder.NEW,
+                facts);
         expect("what else is in the folder after recover", folder.leftovers()).toBe(List.of(),
             "The next swap would take it for its own.");
     }
