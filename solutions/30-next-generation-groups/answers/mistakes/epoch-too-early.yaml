@@ -4,8 +4,7 @@ file: Reconciler.java
 replace: "new Assignment(current.epoch(), kept, lost)"
 with: "new Assignment(target.epoch(), kept, lost)"
 caughtBy: ReconcilerCheck.keepsItsEpoch
-message: "But it still has 2"
-got: "6"
+message: "while it is still giving up partitions"
 breaks: "First give up. A member gets a new epoch only when it owns nothing outside of that epoch's target."
 evidence: |
   a reports all six partitions, and the response has epoch 3, in which three of them belong to b.

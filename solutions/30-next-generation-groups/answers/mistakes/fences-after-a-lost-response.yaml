@@ -5,7 +5,6 @@ replace: "epoch == current.epoch() || missedOneResponse"
 with: "epoch == current.epoch()"
 caughtBy: HeartbeatFencingCheck.lost
 message: "was lost"
-got: "FENCED_MEMBER_EPOCH"
 breaks: "A lost response does no harm. A member that has only missed its last response is not fenced."
 evidence: |
   a repeats its heartbeat after the lost response, and gets FENCED_MEMBER_EPOCH.

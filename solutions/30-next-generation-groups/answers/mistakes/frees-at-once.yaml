@@ -4,6 +4,5 @@ file: Reconciler.java
 replace: "new Assignment(current.epoch(), kept, lost)"
 with: "new Assignment(current.epoch(), kept, Set.of())"
 caughtBy: ReconcilerCheck.givesUp
-message: "The member still reads 1 and 2"
-got: "[]"
+message: "are in neither set"
 breaks: "One owner. No member is told to read a partition before its last owner has reported it as given up, or has left."

@@ -4,6 +4,5 @@ file: CommitFencing.java
 replace: "ownedSince.containsKey(each) && ownedSince.get(each) <= epoch"
 with: "ownedSince.containsKey(each)"
 caughtBy: CommitFencingCheck.cameBack
-message: "In between, another member has read it"
-got: "NONE"
+message: "The epoch in ownedSince is not compared"
 breaks: "Late commits change nothing. A commit with an old epoch is rejected if the partition has had another owner since."

@@ -5,5 +5,4 @@ replace: "epoch == previousEpoch"
 with: "epoch == current.epoch() - 1"
 caughtBy: HeartbeatFencingCheck.lost
 message: "Epochs skip numbers"
-got: "FENCED_MEMBER_EPOCH"
 breaks: "A lost response does no harm. A member that has only missed its last response is not fenced."

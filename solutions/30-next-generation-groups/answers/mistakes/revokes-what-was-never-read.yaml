@@ -5,5 +5,4 @@ replace: "if (mayOwnAny(reported, lost)) {"
 with: "if (!lost.isEmpty()) {"
 caughtBy: ReconcilerCheck.neverHad
 message: "it would never send another report"
-got: "Assignment[epoch=5, assigned=[readings-0, readings-1], revoking=[readings-2]]"
 breaks: "Nobody waits without need. A member with nothing to give up gets each free partition of its target with its next heartbeat."

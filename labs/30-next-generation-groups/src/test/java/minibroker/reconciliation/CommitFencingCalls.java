@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The random calls of step 3. A set of partitions is a text such as "02". */
+/** The random calls of step 3. A set of partitions is a text for {@link Examples#of}. */
 public final class CommitFencingCalls {
     private final Map<Partition, Integer> ownedSince = new TreeMap<>();
     private final int memberEpoch;
@@ -18,11 +18,11 @@ public final class CommitFencingCalls {
         this.memberEpoch = memberEpoch;
     }
 
-    public void owns(@UpTo(2) int partition, @UpTo(4) int sinceEpochsAgo) {
-        Examples.readings(partition).forEach(each -> ownedSince.put(each, memberEpoch - sinceEpochsAgo));
+    public void owns(@OneOf({"0", "1", "2", "a", "012"}) String partitions, @UpTo(4) int sinceEpochsAgo) {
+        Examples.of(partitions).forEach(each -> ownedSince.put(each, memberEpoch - sinceEpochsAgo));
     }
 
-    public Errors error(@From(-1) @UpTo(4) int epochsAgo, @OneOf({"0", "1", "01", "012"}) String partitions) {
+    public Errors error(@From(-1) @UpTo(4) int epochsAgo, @OneOf({"0", "1", "01", "012", "a", "0a"}) String partitions) {
         return CommitFencing.error(memberEpoch, Collections.unmodifiableMap(ownedSince), memberEpoch - epochsAgo,
             List.copyOf(Examples.of(partitions)));
     }

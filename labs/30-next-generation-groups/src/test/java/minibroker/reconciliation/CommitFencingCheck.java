@@ -43,8 +43,11 @@ class CommitFencingCheck {
     @DisplayName("an older epoch is rejected for a partition that the member has lost")
     @Must("stale")
     void lost() {
-        expect("the answer to epoch 290 for warnings-0", error(290, warnings(0))).toBe(Errors.STALE_MEMBER_EPOCH,
-                "The partition is not in ownedSince. Its new owner may have committed a later offset.");
+        expect("the answer to epoch 290 for warnings-0", error(290, warnings(0)))
+                .ifSo(error(290, readings(2)) == Errors.NONE && error(249, readings(1)) == Errors.NONE
+                        && error(EPOCH + 1, readings(0)) != Errors.NONE, "each older epoch is accepted, whatever ownedSince has.")
+                .toBe(Errors.STALE_MEMBER_EPOCH,
+                    "The partition is not in ownedSince. Its new owner may have committed a later offset.");
         expect("the answer to epoch 290 for 0 and 2", error(290, readings(0, 2))).toBe(Errors.STALE_MEMBER_EPOCH,
                 "0 is fine, but 2 is lost. One answer counts for the whole commit.");
     }
@@ -53,8 +56,11 @@ class CommitFencingCheck {
     @DisplayName("an older epoch is rejected for a partition that was lost and has come back")
     @Must("stale")
     void cameBack() {
-        expect("the answer to epoch 249 for 1, which it owns since 250", error(249, readings(1))).toBe(Errors.STALE_MEMBER_EPOCH,
-                "The member owns 1 again, but this commit is from the time before. In between, another member has read it.");
+        expect("the answer to epoch 249 for 1, which it owns since 250", error(249, readings(1)))
+                .ifSo(error(1, readings(1)) == Errors.NONE && error(249, readings(2)) == Errors.STALE_MEMBER_EPOCH,
+                    "it is enough that the member owns the partition now. The epoch in ownedSince is not compared.")
+                .toBe(Errors.STALE_MEMBER_EPOCH,
+                    "The member owns 1 again, but this commit is from the time before. In between, another member has read it.");
     }
 
     @Test
@@ -74,6 +80,6 @@ class CommitFencingCheck {
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(CommitFencingCalls.class, 60);
+        RandomCalls.compare(CommitFencingCalls.class, 120);
     }
 }

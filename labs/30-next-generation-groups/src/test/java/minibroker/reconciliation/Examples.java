@@ -20,9 +20,10 @@ final class Examples {
         return Partition.sorted(IntStream.of(numbers).mapToObj(number -> new Partition(READINGS, number)).toList());
     }
 
-    /** Returns the partitions of readings whose numbers are the digits of a text. */
-    static Set<Partition> of(String digits) {
-        return readings(digits.chars().map(digit -> digit - '0').toArray());
+    /** Returns a partition for each character: the digits stand for readings, and a, b, c for warnings-0, 1 and 2. */
+    static Set<Partition> of(String text) {
+        return Partition.sorted(text.chars()
+            .mapToObj(each -> each < 'a' ? new Partition(READINGS, each - '0') : new Partition(WARNINGS, each - 'a')).toList());
     }
 
     static Set<Partition> warnings(int... numbers) {

@@ -41,8 +41,13 @@ class HeartbeatFencingCheck {
     @DisplayName("the previous epoch is accepted if the member owns nothing that it should not")
     @Must("lost")
     void lost() {
-        expect("the answer to epoch 5 with the report 0 1", error(PREVIOUS, owns(readings(0, 1)))).toBe(Errors.NONE,
-                "The response with epoch 8 and partition 3 was lost. Epochs skip numbers, and the report can be a part.");
+        expect("the answer to epoch 5 with the report 0 1", error(PREVIOUS, owns(readings(0, 1))))
+                .ifSo(error(7, owns(readings(0, 1))) == Errors.NONE,
+                    "the previous epoch is taken to be one less than the current one. Epochs skip numbers.")
+                .ifSo(error(PREVIOUS, owns(CURRENT.assigned())) == Errors.NONE,
+                    "the report must have all assigned partitions. But it can be a part, if the lost response had new ones.")
+                .toBe(Errors.NONE, "The member had epoch 5, and the response with epoch 8 and partition 3 was lost. It reads "
+                    + "only partitions that are assigned to it.");
         expect("the answer to epoch 5 with an empty report", error(PREVIOUS, owns(NOTHING))).toBe(Errors.NONE,
                 "A member that owns nothing cannot be in anybody's way.");
     }
@@ -54,7 +59,7 @@ class HeartbeatFencingCheck {
         expect("the answer to epoch 5 with a report that has warnings-0", error(PREVIOUS, owns(both(readings(0), warnings(0)))))
                 .toBe(Errors.FENCED_MEMBER_EPOCH, "That partition is not assigned to it, so another member may be reading it.");
         expect("the answer to epoch 5 without a report", error(PREVIOUS, NO_REPORT)).toBe(Errors.FENCED_MEMBER_EPOCH,
-                "Without a report, you do not know what it reads. A client that has missed a response always sends one.");
+                "Without a report, nothing proves what it reads. A client that has missed a response always sends one.");
     }
 
     @Test

@@ -14,6 +14,7 @@ import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -31,8 +32,10 @@ class ReconcilerCheck {
 
         expect("assigned, for a member with 0 1 2 and the target 0", next.assigned()).toBe(readings(0),
                 "The response has only the assigned partitions. The member gives up those that are missing in it.");
-        expect("revoking", next.revoking()).toBe(readings(1, 2),
-                "The member still reads 1 and 2. If they are in neither set, the next heartbeat of another member takes them.");
+        expect("revoking", next.revoking())
+                .ifGot(NOTHING, "partitions that the member still reads are in neither set. Then the next heartbeat of another "
+                    + "member takes them.")
+                .toBe(readings(1, 2), "The member still reads 1 and 2, so it remains their owner.");
     }
 
     @Test
@@ -40,10 +43,17 @@ class ReconcilerCheck {
     @Must("give-up")
     void givesUpWithoutReport() {
         var current = new Assignment(5, both(readings(0, 1), warnings(0, 1)), NOTHING);
-        var next = next(current, new Target(9, both(readings(0), warnings(1))), NO_REPORT, NOTHING);
+        var target = new Target(9, both(readings(0), warnings(1)));
+        var lost = both(readings(1), warnings(0));
+        expect("revoking, after a report of all four partitions", next(current, target, owns(current.assigned()),
+            NOTHING).revoking())
+                .toBe(lost, "The member has partitions 0 and 1 of two topics. Its target is readings-0 and warnings-1.");
+        var next = next(current, target, NO_REPORT, NOTHING);
 
-        expect("revoking, after a heartbeat without a report", next.revoking()).toBe(both(readings(1), warnings(0)),
-                "No report means that nothing has changed. It does not mean that the member owns nothing.");
+        expect("revoking, after a heartbeat without a report", next.revoking())
+                .ifSo(next.revoking().isEmpty() && next.epoch() == 9,
+                    "a heartbeat without a report is taken to mean that the member owns nothing.")
+                .toBe(lost, "No report means that nothing has changed: the member may still read all four.");
     }
 
     @Test
@@ -52,10 +62,14 @@ class ReconcilerCheck {
     void keepsItsEpoch() {
         var next = next(STABLE, new Target(6, readings(0, 1, 3)), NO_REPORT, NOTHING);
 
-        expect("the epoch of a member that must give up 2", next.epoch()).toBe(5,
-                "Epoch 6 would say that it has nothing that the target of epoch 6 gives to others. But it still has 2.");
-        expect("assigned, for a member with 0 1 2 and the target 0 1 3", next.assigned()).toBe(readings(0, 1),
-                "3 is free, but it belongs to epoch 6. The member receives it together with that epoch.");
+        expect("revoking, for a member with 0 1 2 and the target 0 1 3", next.revoking()).toBe(readings(2),
+            "2 is not in the target.");
+        expect("the epoch of a member that must give up 2", next.epoch())
+                .ifGot(6, "a member gets the epoch of the target while it is still giving up partitions.")
+                .toBe(5, "Epoch 6 would say that it has nothing that the target of epoch 6 gives to others. But it still has 2.");
+        expect("assigned, for a member with 0 1 2 and the target 0 1 3", next.assigned())
+                .ifGot(readings(0, 1, 3), "a member gets new partitions while it is still giving up others.")
+                .toBe(readings(0, 1), "3 is free, but it belongs to epoch 6. The member receives it together with that epoch.");
     }
 
     @Test
@@ -64,11 +78,15 @@ class ReconcilerCheck {
     void waits() {
         var target = new Target(6, readings(0, 3));
         expect("the assignment after the report 0 1 2", next(REVOKING, target, owns(readings(0, 1, 2)), NOTHING)).toBe(REVOKING,
-                "The member has not given up 1 and 2 yet. They are in current.revoking(), not in current.assigned().");
-        expect("the assignment after the report 0 2", next(REVOKING, target, owns(readings(0, 2)), NOTHING)).toBe(REVOKING,
-                "The member has given up 1, but it still reads 2. One partition is enough to wait.");
-        expect("the assignment after a heartbeat without a report", next(REVOKING, target, NO_REPORT, NOTHING)).toBe(REVOKING,
-                "A busy consumer sends heartbeats from another thread. No report means that it still has 1 and 2.");
+                "The member was told to give up 1 and 2, which are in current.revoking(), and it still reads them.");
+        expect("the assignment after the report 0 2", next(REVOKING, target, owns(readings(0, 2)), NOTHING))
+                .ifGot(new Assignment(6, readings(0, 3), NOTHING),
+                    "the wait ends as soon as one of these partitions is given up.")
+                .toBe(REVOKING, "The member has given up 1, but it still reads 2. One partition is enough to wait.");
+        expect("the assignment after a heartbeat without a report", next(REVOKING, target, NO_REPORT, NOTHING))
+                .ifGot(new Assignment(6, readings(0, 3), NOTHING), "a heartbeat without a report ends the wait.")
+                .toBe(REVOKING,
+                    "A busy consumer sends heartbeats from another thread. No report means that it still has 1 and 2.");
     }
 
     @Test
@@ -76,9 +94,11 @@ class ReconcilerCheck {
     @Must("wait")
     void waitsWhateverTheTarget() {
         expect("the assignment if the target is empty now", next(REVOKING, new Target(7, NOTHING), NO_REPORT, NOTHING))
-                .toBe(REVOKING, "The member is still busy with 1 and 2. If a new set replaces them, they have no owner.");
+                .toBe(REVOKING,
+                    "The member is still giving up 1 and 2, and there is no report. Nothing changes before it has finished.");
         expect("the assignment if the target has 1 and 2 again", next(REVOKING, new Target(8, readings(0, 1, 2)), NO_REPORT,
-                NOTHING)).toBe(REVOKING, "The member is in the middle of giving them up. Let it finish, and then assign them.");
+                NOTHING)).toBe(REVOKING,
+                    "The member is in the middle of giving them up. It can get them again when it has finished.");
     }
 
     @Test
@@ -106,11 +126,12 @@ class ReconcilerCheck {
         var target = new Target(6, both(readings(2, 5), warnings(2)));
         var next = next(Assignment.NONE, target, owns(NOTHING), readings(5));
 
-        expect("assigned, while another member owns readings-5", next.assigned()).toSatisfy(
-                !next.assigned().containsAll(readings(5)), "a set without readings-5",
-                "The other member still reads it. A target says who gets a partition in the end, not who may read it now.");
+        expect("assigned, while another member owns readings-5", next.assigned())
+                .ifGot(target.partitions(), "the member gets all of its target, whatever hasOtherOwner says.")
+                .toSatisfy(!next.assigned().containsAll(readings(5)), "a set without readings-5",
+                    "The other member still reads it. A target says who gets a partition in the end, not who may read it now.");
         expect("the assignment", next).toBe(new Assignment(6, both(readings(2), warnings(2)), NOTHING),
-                "The member need not wait for its whole target. If it does, one slow member holds up the others again.");
+                "readings-2 and warnings-2 are free, and the member has nothing to give up. It need not wait for readings-5.");
     }
 
     @Test
@@ -122,9 +143,14 @@ class ReconcilerCheck {
 
         expect("the assignment while 5 has another owner", next(waiting, target, NO_REPORT, readings(5))).toBe(waiting,
                 "The member has nothing to give up, and nothing is free.");
-        expect("the assignment when 5 is free", next(waiting, target, NO_REPORT, NOTHING))
+        var next = next(waiting, target, NO_REPORT, NOTHING);
+        var fromOlderEpoch = next(new Assignment(5, readings(2), NOTHING), target, NO_REPORT, NOTHING);
+        expect("the assignment when 5 is free", next)
+                .ifSo(next.equals(waiting) && fromOlderEpoch.assigned().equals(target.partitions()),
+                    "nothing changes once a member has the epoch of its target. Equal epochs do not mean that the member "
+                        + "is done.")
                 .toBe(new Assignment(6, readings(2, 5), NOTHING),
-                        "Equal epochs do not mean that the member is done. It got the epoch before all partitions were free.");
+                    "The member got the epoch before all partitions were free. Now 5 is free, too.");
     }
 
     @Test
@@ -133,12 +159,34 @@ class ReconcilerCheck {
     void neverHad() {
         expect("the assignment of a member that was told 0 1 2, reports 0 1, and has the target 0 1",
                 next(STABLE, new Target(6, readings(0, 1)), owns(readings(0, 1)), NOTHING))
+                .ifGot(new Assignment(5, readings(0, 1), readings(2)), "the member must give up a partition that is not in its "
+                    + "report. To this member, 0 1 is no change, so it would never send another report.")
                 .toBe(new Assignment(6, readings(0, 1), NOTHING),
-                        "The response with 2 was lost. To this member, 0 1 is no change, so it would never send another report.");
+                    "The response with 2 was lost, so the member has nothing to give up.");
         expect("the assignment of a member that joins again, with an empty report",
                 next(STABLE, new Target(6, readings(0, 3)), owns(NOTHING), NOTHING))
                 .toBe(new Assignment(6, readings(0, 3), NOTHING),
                         "An empty report is a report: the member owns nothing. It needs all of its target, also 0.");
+    }
+
+    @Test
+    @DisplayName("a member must give up what it reads, even if it has never begun to read the rest")
+    @Must("give-up")
+    void readsSome() {
+        var next = next(STABLE, new Target(6, readings(0)), owns(readings(0, 1)), NOTHING);
+        expect("the assignment of a member that was told 0 1 2, reports 0 1, and has the target 0", next).toSatisfy(
+                next.equals(REVOKING) || next.equals(new Assignment(5, readings(0), readings(1))),
+                "epoch 5, assigned 0, revoking 1 or 1 2", "The member still reads 1, so it remains its owner.");
+    }
+
+    @Test
+    @DisplayName("a member gets all free partitions in one step, however many they are")
+    @Must("receive")
+    void receivesMany() {
+        var target = new Target(6, readings(IntStream.range(0, 1_100).toArray()));
+        expect("how many of 1,100 free partitions a new member gets", next(Assignment.NONE, target, NO_REPORT,
+            NOTHING).assigned().size())
+                .toBe(1_100, "All of them are in its target.");
     }
 
     private static Assignment next(Assignment current, Target target, Optional<Set<Partition>> reported,
@@ -148,6 +196,6 @@ class ReconcilerCheck {
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(ReconcilerCalls.class, 60);
+        RandomCalls.compare(ReconcilerCalls.class, 120);
     }
 }
