@@ -78,8 +78,8 @@ public final class StagesCommand implements AuthorTool {
     private String commandForApache() {
         var classPath = apache.toAbsolutePath() + File.separator + "*" + File.pathSeparator
             + Repository.ofThisCommand().testkitJar();
-        return "\"%s\" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp \"%s\" brokerfromscratch.testkit.outside.KafkaAsProgram"
-            .formatted(ChildProcess.jdk("java"), classPath);
+        return "\"%s\" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp \"%s\" %s"
+            .formatted(ChildProcess.jdk("java"), classPath, "brokerfromscratch.testkit.outside.KafkaAsProgram");
     }
 
     private void tell(Proof proof) {
