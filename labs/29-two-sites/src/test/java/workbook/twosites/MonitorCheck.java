@@ -3,6 +3,7 @@ package workbook.twosites;
 import static brokerfromscratch.testkit.check.Expect.expect;
 import static brokerfromscratch.testkit.twosites.SitesByHand.reading;
 
+import brokerfromscratch.testkit.Footprint;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;

@@ -1,4 +1,4 @@
-package workbook.twosites;
+package brokerfromscratch.testkit;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.Modifier;
@@ -15,10 +15,11 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Counts the values that an object keeps, in its fields and in all that they refer to. Unlike the heap, this never varies. */
-final class Footprint {
+public final class Footprint {
     private Footprint() {}
 
-    static long of(Object root) throws IllegalAccessException {
+    /** Returns the number of values that {@code root} keeps, itself included. */
+    public static long of(Object root) throws IllegalAccessException {
         var seen = Collections.newSetFromMap(new IdentityHashMap<>());
         var open = new ArrayDeque<>(List.of(root));
         var values = 0L;
