@@ -4,6 +4,5 @@ file: ProducerState.java
 replace: "origin != AppendOrigin.CLIENT || !batch.isIdempotent()"
 with: "!batch.isIdempotent()"
 caughtBy: ProducerStateCheck.notChecked
-message: "Only clients number their batches"
-got: "OUT_OF_ORDER_SEQUENCE_NUMBER"
+message: "whose origin is not CLIENT"
 breaks: "It goes on. A producer that makes no mistake can send its next batch, and repeat those without an acknowledgement."

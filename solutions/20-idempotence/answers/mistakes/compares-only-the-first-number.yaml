@@ -4,6 +4,5 @@ file: ProducerBatches.java
 replace: "batch.baseSequence() == baseSequence && batch.lastSequence() == lastSequence"
 with: "batch.baseSequence() == baseSequence"
 caughtBy: ProducerBatchesCheck.otherEnd
-message: "A repetition has the same first and last number"
-got: "a duplicate, stored at offset 220"
+message: "only the first number of a batch is compared"
 breaks: "Acknowledged means stored. A producer receives offsets only for a batch that is in the log."

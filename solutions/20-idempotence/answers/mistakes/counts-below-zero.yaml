@@ -4,6 +4,5 @@ file: ProducerBatches.java
 replace: "return last == Integer.MAX_VALUE ? 0 : last + 1;"
 with: "return last + 1;"
 caughtBy: ProducerBatchesCheck.wrap
-message: "After that comes 0"
-got: "OUT_OF_ORDER_SEQUENCE_NUMBER"
+message: "is a negative int"
 breaks: "It goes on. A producer that makes no mistake can send its next batch, and repeat those without an acknowledgement."

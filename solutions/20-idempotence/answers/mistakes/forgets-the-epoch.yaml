@@ -4,8 +4,7 @@ file: ProducerBatches.java
 replace: "if (epoch > this.epoch) {"
 with: "if (epoch > this.epoch && batches.isEmpty()) {"
 caughtBy: ProducerBatchesCheck.newerEpoch
-message: "This is another batch, because it is of epoch 4"
-got: "a duplicate, stored at offset 100"
+message: "compared with those of another epoch"
 breaks: "Acknowledged means stored. A producer receives offsets only for a batch that is in the log."
 evidence: |
   Producer 8 sent x with the number 0 in epoch 0, and y with the number 0 in epoch 1. The broker took y for a repetition of x, and

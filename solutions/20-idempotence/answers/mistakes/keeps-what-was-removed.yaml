@@ -5,7 +5,6 @@ replace: "batch.endOffset() <= newEndOffset"
 with: "batch.baseOffset() <= newEndOffset"
 caughtBy: RemovedBatchesCheck.removed
 message: "its readings are lost"
-got: "a duplicate, stored at offset 110"
 breaks: "Acknowledged means stored. A producer receives offsets only for a batch that is in the log."
 evidence: |
   d was removed from the log. When the producer sent it again, the broker answered with the offset that d had before. The producer thinks

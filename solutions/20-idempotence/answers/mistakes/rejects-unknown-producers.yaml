@@ -4,6 +4,5 @@ file: ProducerState.java
 replace: "return known == null ? AppendDecision.ACCEPT : known.admit(batch);"
 with: "return (known == null ? new ProducerEntry(batch.producerId()) : known).admit(batch);"
 caughtBy: ProducerStateCheck.unknownProducer
-message: "Its older batches were deleted"
-got: "OUT_OF_ORDER_SEQUENCE_NUMBER"
+message: "a new entry is asked"
 breaks: "It goes on. A producer that makes no mistake can send its next batch, and repeat those without an acknowledgement."

@@ -10,5 +10,4 @@ with: |
   return answer;
 caughtBy: ProducerBatchesCheck.changesNothing
 message: "Only appended says that a batch is in the log"
-got: "a duplicate, stored at offset 0"
 breaks: "Acknowledged means stored. A producer receives offsets only for a batch that is in the log."

@@ -5,6 +5,7 @@ import brokerfromscratch.testkit.random.OneOf;
 import brokerfromscratch.testkit.random.UpTo;
 import java.util.ArrayList;
 import java.util.List;
+import minibroker.log.AppendDecision;
 
 /** The random calls of step 1. Sequence numbers wrap from the largest int to 0. */
 public final class ProducerBatchesCalls {
@@ -22,18 +23,19 @@ public final class ProducerBatchesCalls {
         nextOffset = firstOffset;
     }
 
-    public void append(@From(1) @UpTo(3) int batches, @From(1) @UpTo(200) int records) {
+    public void append(@From(1) @UpTo(3) int batches, @From(1) @UpTo(200) int records, @From(-1) long logAppendTimeMs) {
         for (int i = 0; i < batches; i++) {
-            log.add(new BatchMetadata(nextSequence, wrapped(nextSequence + records - 1), nextOffset, nextOffset + records, -1));
+            log.add(new BatchMetadata(nextSequence, wrapped(nextSequence + records - 1), nextOffset, nextOffset + records,
+                logAppendTimeMs));
             producer.appended(log.get(log.size() - 1));
             nextSequence = wrapped(nextSequence + records);
             nextOffset += records + 1;
         }
     }
 
-    /** Asks about a new batch with one record, which begins after a gap. */
-    public String next(@From(-1) @UpTo(1) int epochsAhead, @From(-2) @UpTo(2) int gap) {
-        return answer(epochsAhead, wrapped(nextSequence + gap), wrapped(nextSequence + gap));
+    /** Asks about a new batch, which begins after a gap. */
+    public String next(@From(-1) @UpTo(1) int epochsAhead, @From(-2) @UpTo(2) int gap, @From(1) @UpTo(4) int records) {
+        return answer(epochsAhead, wrapped(nextSequence + gap), wrapped(nextSequence + gap + records - 1));
     }
 
     /** Asks about a batch that begins with 0. */
@@ -58,8 +60,9 @@ public final class ProducerBatchesCalls {
 
     private String answer(int epochsAhead, int baseSequence, int lastSequence) {
         var asked = Math.max(0, epoch + epochsAhead);
+        var answer = producer.answerTo(asked, baseSequence, lastSequence);
         return "answerTo(" + asked + ", " + baseSequence + ", " + lastSequence + ") is "
-            + SmallLog.text(producer.answerTo(asked, baseSequence, lastSequence));
+            + (answer instanceof AppendDecision.Duplicate ? answer : SmallLog.text(answer));
     }
 
     private static int wrapped(int sequence) {

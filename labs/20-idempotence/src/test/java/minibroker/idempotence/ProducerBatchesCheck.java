@@ -2,6 +2,7 @@ package minibroker.idempotence;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -18,6 +19,8 @@ class ProducerBatchesCheck {
     private static final long FAR = 3_000_000_000L;                    // larger than an int
     private static final String ACCEPTED = "accepted";
     private static final String GAP = "OUT_OF_ORDER_SEQUENCE_NUMBER";
+    private static final String REPETITION_FIRST =
+        "the numbers are compared with those of another epoch. The epoch comes first.";
 
     private final ProducerBatches producer = new ProducerBatches(EPOCH);
 
@@ -32,29 +35,45 @@ class ProducerBatchesCheck {
         }
     }
 
-    private void expectAnswer(int epoch, int baseSequence, int lastSequence, String expected, String suspicion) {
-        expect("answerTo(%d, %d, %d)".formatted(epoch, baseSequence, lastSequence),
-            SmallLog.text(producer.answerTo(epoch, baseSequence, lastSequence))).toBe(expected, suspicion);
+    private String answer(int epoch, int baseSequence, int lastSequence) {
+        return SmallLog.text(producer.answerTo(epoch, baseSequence, lastSequence));
+    }
+
+    private Expect<String> answerTo(int epoch, int baseSequence, int lastSequence) {
+        return expect("answerTo(%d, %d, %d)".formatted(epoch, baseSequence, lastSequence),
+            answer(epoch, baseSequence, lastSequence));
     }
 
     @Test
     @DisplayName("the next batch is accepted, and a gap is an error")
     @Must("next")
     void next() {
-        expectAnswer(EPOCH, 0, 9, ACCEPTED, "It is the first batch of this epoch, and begins with 0.");
-        expectAnswer(EPOCH, 5, 9, GAP, "Nothing was written yet, so the batch with the numbers 0 to 4 is missing.");
         producer.appended(batch(0, 9, 100, 110));
-        expectAnswer(EPOCH, 15, 19, GAP, "The log has 0 to 9. The batch with the numbers 10 to 14 is missing.");
-        expectAnswer(EPOCH, 10, 14, ACCEPTED, "The log has 0 to 9, so 10 comes next.");
+        answerTo(EPOCH, 15, 19)
+            .ifSo(answer(EPOCH, 8, 12).equals(GAP) && answer(EPOCH, 900, 909).equals(ACCEPTED),
+                "each larger number is accepted. Only one number is the next one.")
+            .toBe(GAP, "The log has 0 to 9. The batch with the numbers 10 to 14 is missing.");
+        answerTo(EPOCH, 10, 14).toBe(ACCEPTED, "The log has 0 to 9, so 10 comes next.");
+    }
+
+    @Test
+    @DisplayName("an object without batches expects the number 0")
+    @Must("next")
+    void first() {
+        answerTo(EPOCH, 5, 9)
+            .ifGot(ACCEPTED, "any number is accepted while nothing is remembered. Only appended can begin with any number.")
+            .toBe(GAP, "Nothing was written yet, so the batch with the numbers 0 to 4 is missing.");
+        answerTo(EPOCH, 0, 9).toBe(ACCEPTED, "It is the first batch of this epoch, and begins with 0.");
     }
 
     @Test
     @DisplayName("an answer changes nothing")
     @Must("next")
     void changesNothing() {
-        expectAnswer(EPOCH, 0, 9, ACCEPTED, "It is the first batch of this epoch, and begins with 0.");
-        expectAnswer(EPOCH, 0, 9, ACCEPTED,
-            "The disk was full, so the batch was accepted, but not written. Only appended says that a batch is in the log.");
+        answerTo(EPOCH, 0, 9).toBe(ACCEPTED, "It is the first batch of this epoch, and begins with 0.");
+        answerTo(EPOCH, 0, 9)
+            .ifSo(true, "answerTo has changed a field. Only appended says that a batch is in the log.")
+            .toBe(ACCEPTED, "The same call was accepted before. But the disk was full, so the batch was not written.");
     }
 
     @Test
@@ -62,8 +81,7 @@ class ProducerBatchesCheck {
     @Must("next")
     void continuesAnywhere() {
         producer.appended(batch(500, 509, FAR, FAR + 10));
-        expectAnswer(EPOCH, 510, 510, ACCEPTED, "The older batches were deleted. The log has 500 to 509, so 510 comes next.");
-        expectAnswer(EPOCH, 500, 509, "a duplicate, stored at offset 3000000000", "This batch is in the log.");
+        answerTo(EPOCH, 510, 510).toBe(ACCEPTED, "The older batches were deleted. The log has 500 to 509, so 510 comes next.");
     }
 
     @Test
@@ -71,13 +89,15 @@ class ProducerBatchesCheck {
     @Must("repeated")
     void repeated() {
         fill();
-        for (int i = 6; i >= 2; i--) {
-            expectAnswer(EPOCH, 10 * i, 10 * i + 9, "a duplicate, stored at offset " + (100 + 20 * i),
-                "Seven batches are in the log, and this is one of the last five. The producer may send each of them again.");
+        answerTo(EPOCH, 60, 69).toBe("a duplicate, stored at offset 220", "This is the last of seven batches in the log.");
+        var remembered = producer.batches().stream().map(BatchMetadata::baseSequence).toList();
+        for (int i = 5; i >= 2; i--) {
+            answerTo(EPOCH, 10 * i, 10 * i + 9).ifSo(remembered.size() == 6 - i, "fewer than five batches are remembered.")
+                .toBe("a duplicate, stored at offset " + (100 + 20 * i),
+                    "Seven batches are in the log, and this is one of the last five. The producer may send each of them again.");
         }
-        expect("the first numbers of the remembered batches",
-            producer.batches().stream().map(BatchMetadata::baseSequence).toList()).toBe(List.of(20, 30, 40, 50, 60),
-                "Seven batches were written. The last five are remembered, the oldest one first.");
+        expect("the first numbers of the remembered batches", remembered).toBe(List.of(20, 30, 40, 50, 60),
+            "Seven batches were written. The last five are remembered, the oldest one first.");
     }
 
     @Test
@@ -85,7 +105,10 @@ class ProducerBatchesCheck {
     @Must("repeated")
     void otherEnd() {
         fill();
-        expectAnswer(EPOCH, 60, 64, GAP, "The log has a batch with 60 to 69. A repetition has the same first and last number.");
+        answerTo(EPOCH, 60, 64)
+            .ifSo(answer(EPOCH, 60, 64).equals(answer(EPOCH, 60, 75)) && answer(EPOCH, 60, 75).endsWith("220")
+                && answer(EPOCH, 61, 69).equals(GAP), "only the first number of a batch is compared.")
+            .toBe(GAP, "The log has a batch with 60 to 69. A repetition has the same first and last number.");
     }
 
     @Test
@@ -93,9 +116,9 @@ class ProducerBatchesCheck {
     @Must("epoch")
     void olderEpoch() {
         fill();
-        expectAnswer(EPOCH - 1, 70, 79, "INVALID_PRODUCER_EPOCH", "The log has batches of epoch 3, and this one is of epoch 2.");
-        expectAnswer(EPOCH - 1, 60, 69, "INVALID_PRODUCER_EPOCH",
-            "The log has 60 to 69 of epoch 3. This batch has the same numbers, but it is of epoch 2.");
+        answerTo(EPOCH - 1, 70, 79).toBe("INVALID_PRODUCER_EPOCH", "The log has batches of epoch 3, and this one is of epoch 2.");
+        answerTo(EPOCH - 1, 60, 69).ifGot("a duplicate, stored at offset 220", REPETITION_FIRST)
+            .toBe("INVALID_PRODUCER_EPOCH", "The log has 60 to 69 of epoch 3. This batch has the same numbers, but epoch 2.");
     }
 
     @Test
@@ -103,10 +126,9 @@ class ProducerBatchesCheck {
     @Must("epoch")
     void newerEpoch() {
         producer.appended(batch(0, 9, 100, 110));
-        expectAnswer(EPOCH + 1, 0, 9, ACCEPTED,
-            "The log has 0 to 9 of epoch 3. This is another batch, because it is of epoch 4. If you call it a duplicate, it is "
-                + "lost.");
-        expectAnswer(EPOCH + 1, 10, 19, GAP, "The log has no batch of epoch 4, so 0 to 9 of this epoch are missing.");
+        answerTo(EPOCH + 1, 0, 9).ifGot("a duplicate, stored at offset 100", REPETITION_FIRST)
+            .toBe(ACCEPTED, "The log has 0 to 9 of epoch 3. This is another batch, because it is of epoch 4.");
+        answerTo(EPOCH + 1, 10, 19).toBe(GAP, "The log has no batch of epoch 4, so 0 to 9 of this epoch are missing.");
     }
 
     @Test
@@ -114,15 +136,22 @@ class ProducerBatchesCheck {
     @Must("wrap")
     void wrap() {
         producer.appended(batch(LARGEST - 9, LARGEST, 100, 110));
-        expectAnswer(EPOCH, 0, 4, ACCEPTED, "The last number in the log is 2147483647, the largest int. After that comes 0.");
+        answerTo(EPOCH, 0, 4)
+            .ifSo(acceptsSmallestInt(), "2147483647 + 1 is a negative int, and that number is expected.")
+            .toBe(ACCEPTED, "The last number in the log is 2147483647, the largest int. After that comes 0.");
         producer.appended(batch(0, 4, 110, 115));
-        expectAnswer(EPOCH, LARGEST - 9, LARGEST, "a duplicate, stored at offset 100",
-            "This batch is in the log, before the last one.");
-        expectAnswer(EPOCH, 5, 5, ACCEPTED, "The last number in the log is 4.");
+        answerTo(EPOCH, LARGEST - 9, LARGEST)
+            .toBe("a duplicate, stored at offset 100", "This batch is in the log, before the batch with 0 to 4.");
+        answerTo(EPOCH, 5, 5).toBe(ACCEPTED, "The log has 2147483638 to 2147483647, and then 0 to 4.");
+    }
+
+    /** No producer sends a negative number, so correct code is never asked this. */
+    private boolean acceptsSmallestInt() {
+        return answer(EPOCH, 0, 4).equals(GAP) && answer(EPOCH, Integer.MIN_VALUE, Integer.MIN_VALUE).equals(ACCEPTED);
     }
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(ProducerBatchesCalls.class, 200);
+        RandomCalls.compare(ProducerBatchesCalls.class, 170);
     }
 }

@@ -2,6 +2,7 @@ package minibroker.idempotence;
 
 import brokerfromscratch.testkit.random.From;
 import brokerfromscratch.testkit.random.UpTo;
+import minibroker.log.AppendOrigin;
 
 /** The random calls of step 2, with batches of one record. The two producers have the ids {@code firstId} and the next. */
 public final class ProducerStateCalls {
@@ -16,19 +17,26 @@ public final class ProducerStateCalls {
         return log.send(firstId + producer, epoch, sequence, 1);
     }
 
-    public String sendToFullDisk(@UpTo(1) int producer, @UpTo(1) int epoch, @UpTo(2) int sequence) {
-        return log.sendToFullDisk(firstId + producer, epoch, sequence, 1);
+    /** Returns the answer to a batch that is never written. */
+    public String ask(AppendOrigin origin, @UpTo(1) int producer, @UpTo(1) int epoch, @UpTo(2) int sequence) {
+        return log.ask(origin, firstId + producer, epoch, sequence, 1);
     }
 
     public String sendWithoutId() {
         return log.send(-1, -1, -1, 1);
     }
 
-    public String sendFromBroker() {
-        return log.sendFromBroker(firstId, 0, -1, 1);
+    /** A coordinator ends a transaction of this producer, with the epoch 1. */
+    public void marker(@UpTo(1) int producer) {
+        log.writeMarker(firstId + producer, 1);
     }
 
     public void restart() {
         log.restart();
+    }
+
+    @Override
+    public String toString() {
+        return "the last call of written(entry): " + log.reported();
     }
 }

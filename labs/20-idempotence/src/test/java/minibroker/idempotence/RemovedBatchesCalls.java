@@ -32,9 +32,23 @@ public final class RemovedBatchesCalls {
         if (batches > log.size()) {
             return "there are not so many";
         }
-        var asked = List.copyOf(log.subList(Math.max(0, log.size() - 7), log.size()));
+        var asked = lastSeven();
         nextOffset = log.get(log.size() - batches).baseOffset();
         log.subList(log.size() - batches, log.size()).clear();
+        return truncateAndAsk(asked);
+    }
+
+    /** Appends the marker of a transaction, and removes only that. */
+    public String truncateMarker() {
+        entry.appended(SmallLog.marker(7, epoch, nextOffset));
+        return truncateAndAsk(lastSeven());
+    }
+
+    private List<BatchHeader> lastSeven() {
+        return List.copyOf(log.subList(Math.max(0, log.size() - 7), log.size()));
+    }
+
+    private String truncateAndAsk(List<BatchHeader> asked) {
         if (!entry.truncatedTo(nextOffset)) {
             log.clear();
             entry = new ProducerEntry(7);

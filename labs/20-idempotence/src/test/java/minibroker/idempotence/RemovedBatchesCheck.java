@@ -2,6 +2,7 @@ package minibroker.idempotence;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -26,19 +27,12 @@ class RemovedBatchesCheck {
         }
     }
 
-    private void expectAnswer(int baseSequence, String expected, String suspicion) {
-        var batch = SmallLog.batch(PRODUCER, EPOCH, baseSequence, 10, 200);
-        expect("the answer to the batch %d to %d".formatted(baseSequence, baseSequence + 9), SmallLog.text(entry.admit(batch)))
-            .toBe(expected, suspicion);
+    private String answer(int baseSequence) {
+        return SmallLog.text(entry.admit(SmallLog.batch(PRODUCER, EPOCH, baseSequence, 10, 200)));
     }
 
-    @Test
-    @DisplayName("a batch that was removed is accepted again")
-    @Must("removed")
-    void removed() {
-        entry.truncatedTo(110);
-        expectAnswer(10, "accepted", "The records from offset 110 on were removed, so the log does not have this batch any "
-            + "more. If you call it a duplicate, the producer gets an acknowledgement, and its readings are lost.");
+    private Expect<String> answerTo(int baseSequence) {
+        return expect("the answer to the batch %d to %d".formatted(baseSequence, baseSequence + 9), answer(baseSequence));
     }
 
     @Test
@@ -46,9 +40,21 @@ class RemovedBatchesCheck {
     @Must("kept")
     void kept() {
         expect("truncatedTo(120)", entry.truncatedTo(120)).toBe(true, "The log still has the batches at 100 and 110.");
-        expectAnswer(0, "a duplicate, stored at offset 100", "The log still has this batch, at offset 100.");
-        expectAnswer(10, "a duplicate, stored at offset 110", "This batch ends before offset 120, so the log still has it.");
-        expectAnswer(20, "accepted", "This batch began at offset 120, and was removed.");
+        answerTo(0).toBe("a duplicate, stored at offset 100", "The log still has this batch, at offset 100.");
+        answerTo(10).ifGot("accepted", "the batch whose endOffset() equals newEndOffset is forgotten.")
+            .toBe("a duplicate, stored at offset 110", "This batch ends before offset 120, so the log still has it.");
+        answerTo(20).toBe("accepted", "This batch began at offset 120, and was removed.");
+    }
+
+    @Test
+    @DisplayName("a batch that was removed is accepted again")
+    @Must("removed")
+    void removed() {
+        entry.truncatedTo(110);
+        answerTo(10)
+            .ifSo(answer(10).startsWith("a duplicate") && answer(20).equals("accepted"),
+                "the batch that begins at newEndOffset is kept. Its producer gets an acknowledgement, and its readings are lost.")
+            .toBe("accepted", "The log had batches of ten records at 100, 110 and 120. All from offset 110 on was removed.");
     }
 
     @Test
@@ -56,7 +62,7 @@ class RemovedBatchesCheck {
     @Must("none")
     void none() {
         expect("truncatedTo(100)", entry.truncatedTo(100)).toBe(false,
-            "All batches that you remember were removed. The caller must know, because the log may have older ones.");
+            "All three batches were removed. The caller must know, because the log may have older ones.");
     }
 
     @RandomCheck

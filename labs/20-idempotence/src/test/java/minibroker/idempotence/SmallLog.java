@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import minibroker.log.AppendDecision;
 import minibroker.log.AppendOrigin;
+import minibroker.log.StateSnapshots;
 import minibroker.record.BatchBuilder;
 import minibroker.record.BatchHeader;
 import minibroker.runtime.Clock;
@@ -25,7 +26,22 @@ final class SmallLog {
     };
 
     private final List<BatchHeader> batches = new ArrayList<>();
-    private ProducerState producers = new ProducerState(CLOCK, () -> DAY_MS);
+    private ProducerState producers = newState();
+    private String reported = "";
+
+    private ProducerState newState() {
+        var limit = new ProducerLimit(Long.MAX_VALUE);
+        var state = new ProducerState(CLOCK, () -> DAY_MS, limit, StateSnapshots.NONE);
+        limit.add("log", state, entry -> reported = entry.producerId() < 0 ? reported
+            : "producer " + entry.producerId() + ", up to offset " + entry.neededBatch());
+        return state;
+    }
+
+    /** Returns the header of the marker that ends a transaction. It has an epoch, but no sequence number. */
+    static BatchHeader marker(long producerId, int epoch, long offset) {
+        return BatchHeader.read(BatchBuilder.startingAt(offset).producer(producerId, (short) epoch, -1).transactional().control()
+            .append(NOW_MS, new byte[4], new byte[6]).build(), 0);
+    }
 
     /** Returns the header of a batch with {@code records} records. */
     static BatchHeader batch(long producerId, int epoch, int baseSequence, int records, long baseOffset) {
@@ -42,14 +58,14 @@ final class SmallLog {
             return refused.error().toString();
         }
         return answer instanceof AppendDecision.Duplicate first
-            ? "a duplicate, stored at offset " + first.baseOffset() : "accepted";
+            ? "a duplicate, stored at offset " + first.baseOffset() : answer == null ? "null" : "accepted";
     }
 
     /** A client sends a batch. It is written if it is accepted. */
     String send(long producerId, int epoch, int baseSequence, int records) {
         var batch = batch(producerId, epoch, baseSequence, records, endOffset());
         var answer = producers.admit(batch, AppendOrigin.CLIENT);
-        if (answer == AppendDecision.ACCEPT) {
+        if (AppendDecision.ACCEPT.equals(answer)) {
             write(batch);
         }
         return text(answer);
@@ -57,17 +73,27 @@ final class SmallLog {
 
     /** Returns the answer to a batch that is never written, because the disk is full. */
     String sendToFullDisk(long producerId, int epoch, int baseSequence, int records) {
-        return text(producers.admit(batch(producerId, epoch, baseSequence, records, endOffset()), AppendOrigin.CLIENT));
+        return ask(AppendOrigin.CLIENT, producerId, epoch, baseSequence, records);
     }
 
-    /** Returns the answer to a batch that this broker itself writes. */
-    String sendFromBroker(long producerId, int epoch, int baseSequence, int records) {
-        return text(producers.admit(batch(producerId, epoch, baseSequence, records, endOffset()), AppendOrigin.COORDINATOR));
+    /** Returns the answer to a batch of this origin, and does not write it. */
+    String ask(AppendOrigin origin, long producerId, int epoch, int baseSequence, int records) {
+        return text(producers.admit(batch(producerId, epoch, baseSequence, records, endOffset()), origin));
     }
 
     /** Copies a batch from the leader, which has already checked it. */
     void copy(long producerId, int epoch, int baseSequence, int records) {
         write(batch(producerId, epoch, baseSequence, records, endOffset()));
+    }
+
+    /** A coordinator ends the transaction of a producer. */
+    void writeMarker(long producerId, int epoch) {
+        write(marker(producerId, epoch, endOffset()));
+    }
+
+    /** Returns what the entry of the last call of {@code written} had at that time. */
+    String reported() {
+        return reported.isEmpty() ? "no call" : reported;
     }
 
     private void write(BatchHeader batch) {
@@ -77,7 +103,7 @@ final class SmallLog {
 
     /** The broker starts again, and reads the headers in its log. */
     void restart() {
-        producers = new ProducerState(CLOCK, () -> DAY_MS);
+        producers = newState();
         readFrom(0);
     }
 
