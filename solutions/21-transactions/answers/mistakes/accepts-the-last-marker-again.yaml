@@ -5,5 +5,4 @@ replace: " || hasNextEpoch && isOpenIn(markerEpoch)"
 with: ""
 caughtBy: LateMarkerCheck.oldTransaction
 message: "is not decided yet"
-got: "NONE"
 breaks: "All or nothing. What a program sends in one transaction is never partly committed and partly aborted."

@@ -4,6 +4,5 @@ file: PendingCommits.java
 replace: "pending.subList(0, index).clear()"
 with: "pending.clear()"
 caughtBy: PendingCommitsCheck.others
-message: "C has written after A"
-got: "empty"
+message: "also removes the entries after its own"
 breaks: "All or nothing. What a program sends in one transaction is never partly committed and partly aborted."

@@ -5,7 +5,6 @@ replace: ".withMorePartitions(partitions)"
 with: ".withoutPartitions().withMorePartitions(partitions)"
 caughtBy: TransactionStateMachineCheck.collects
 message: "never gets its marker"
-got: "epoch 3 ONGOING [tickets-0, tickets-5], error NONE"
 breaks: "It ends. A decided transaction gets a marker in each partition to which it has written."
 evidence: |
   On Monday, A wrote to two partitions and committed. Only the second one has a marker; in alarms, the transaction is still

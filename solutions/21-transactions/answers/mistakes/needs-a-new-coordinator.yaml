@@ -4,6 +4,5 @@ file: PartitionTransactions.java
 replace: "markerCoordinatorEpoch < coordinatorEpoch"
 with: "markerCoordinatorEpoch <= coordinatorEpoch"
 caughtBy: LateMarkerCheck.accepted
-message: "a coordinator sends many markers"
-got: "TRANSACTION_COORDINATOR_FENCED"
+message: "an equal epoch of the coordinator counts as old"
 breaks: "It ends. A decided transaction gets a marker in each partition to which it has written."

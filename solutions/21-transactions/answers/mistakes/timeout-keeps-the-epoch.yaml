@@ -5,7 +5,6 @@ replace: "now.withNextEpoch().withState(TransactionState.PREPARE_ABORT)"
 with: "now.withState(TransactionState.PREPARE_ABORT)"
 caughtBy: TransactionStateMachineCheck.timeout
 message: "commits that half"
-got: "epoch 3 PREPARE_ABORT [alarms-0, tickets-0]"
 breaks: "All or nothing. What a program sends in one transaction is never partly committed and partly aborted."
 evidence: |
   On Tuesday, the timeout aborted the alarm. A did not notice, because its epoch was still valid. Its ticket began a new

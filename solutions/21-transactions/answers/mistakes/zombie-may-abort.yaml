@@ -4,8 +4,7 @@ file: TransactionStateMachine.java
 replace: "if (epoch != now.epoch()) {\n            return new Decision(now, Errors.PRODUCER_FENCED);\n        }\n        if (now.state() =="
 with: "if (commit && epoch != now.epoch()) {\n            return new Decision(now, Errors.PRODUCER_FENCED);\n        }\n        if (now.state() =="
 caughtBy: TransactionStateMachineCheck.fencedEnd
-message: "belongs to its successor"
-got: "epoch 3 EMPTY [], error INVALID_TXN_STATE"
+message: "the epoch is compared only for a commit"
 breaks: "One producer. After its successor has started, a producer cannot change anything."
 evidence: |
   On Thursday, A aborted after B had started, and the answer was ok. The record that it aborted was B's.

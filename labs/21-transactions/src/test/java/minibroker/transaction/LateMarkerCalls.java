@@ -9,14 +9,16 @@ public final class LateMarkerCalls {
 
     /** What the log has of the producer. Each number is -1 if there is none. */
     public LateMarkerCalls(@From(-1) short epoch, @From(-1) int coordinatorEpoch, @From(-1) long openSinceOffset) {
-        known = new PartitionTransactions.Producer(7, epoch, epoch < 0 ? -1 : coordinatorEpoch, -1,
-            epoch < 0 ? -1 : openSinceOffset, 0);
+        var markerOffset = epoch < 0 || coordinatorEpoch < 0 ? -1 : 0;
+        known = new PartitionTransactions.Producer(7, epoch, markerOffset < 0 ? -1 : coordinatorEpoch, markerOffset,
+            epoch < 0 || openSinceOffset < 0 ? -1 : markerOffset + 1 + openSinceOffset, epoch < 0 ? -1 : 0);
     }
 
     /** If both epochs of a marker are too old, each of the two errors is right. */
     public String markerError(@From(0) short epoch, @From(0) int coordinatorEpoch, boolean hasNextEpoch) {
         var error = known.markerError(epoch, coordinatorEpoch, hasNextEpoch);
         var isOld = epoch < known.epoch() || hasNextEpoch && known.isOpenIn(epoch);
-        return isOld && coordinatorEpoch < known.coordinatorEpoch() && error != Errors.NONE ? "an error" : error.name();
+        var isEither = error == Errors.INVALID_PRODUCER_EPOCH || error == Errors.TRANSACTION_COORDINATOR_FENCED;
+        return isOld && coordinatorEpoch < known.coordinatorEpoch() && isEither ? "one of the two errors" : error.name();
     }
 }

@@ -2,6 +2,7 @@ package minibroker.transaction;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -9,6 +10,7 @@ import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import minibroker.offset.CoordinatorRecord.OffsetCommit;
 import minibroker.offset.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -32,8 +34,9 @@ class PendingCommitsCheck {
     @Must("offset-counts")
     void commit() {
         add(A, 40);
-        expectEnd(A, true, "offset 40", "The results are committed, so the group continues after their input.");
-        expectEnd(A, true, NOTHING, "The marker is repeated. Did you remove the entry? Consumers wait while it is there.");
+        end(A, true).toBe("offset 40", "The results are committed, so the group continues after their input.");
+        end(A, true).ifGot("offset 40", "the entry stays in the list after a commit. Consumers wait while it is there.")
+            .toBe(NOTHING, "The marker is repeated.");
     }
 
     @Test
@@ -41,8 +44,10 @@ class PendingCommitsCheck {
     @Must("offset-counts")
     void abort() {
         add(A, 40);
-        expectEnd(A, false, NOTHING, "The results are aborted. If the offset counts, nobody processes their input again.");
-        expectEnd(A, true, NOTHING, "This marker is of A's next transaction. The aborted offset must be gone by now.");
+        end(A, false).ifGot("offset 40", "the offset is returned, whatever isCommit is.")
+            .toBe(NOTHING, "The results are aborted, so their input has to be processed again.");
+        end(A, true).ifGot("offset 40", "the entry stays in the list after an abort.")
+            .toBe(NOTHING, "This marker is of A's next transaction, which has written no offset.");
     }
 
     @Test
@@ -50,9 +55,9 @@ class PendingCommitsCheck {
     @Must("offset-own")
     void stranger() {
         add(A, 40);
-        expectEnd(B, true, NOTHING, "B has written no offset for this partition, and A's transaction is still open.");
-        expectEnd(C, false, NOTHING, "C has written no offset for this partition.");
-        expectEnd(A, true, "offset 40", "The markers of B and C must not remove A's offset.");
+        end(B, true).toBe(NOTHING, "B has written no offset for this partition, and A's transaction is still open.");
+        end(C, false).toBe(NOTHING, "C has written no offset for this partition.");
+        end(A, true).toBe("offset 40", "The markers of B and C were not about A's offset.");
     }
 
     @Test
@@ -62,9 +67,10 @@ class PendingCommitsCheck {
         add(A, 40);
         add(B, 50);
         add(C, 60);
-        expectEnd(B, false, NOTHING, "B has aborted.");
-        expectEnd(A, true, "offset 40", "B has aborted, so its offset has not replaced that of A.");
-        expectEnd(C, true, "offset 60", "C has written after A, so its offset still counts when it commits.");
+        end(B, false).toBe(NOTHING, "B has aborted.");
+        end(A, true).toBe("offset 40", "B has aborted, so its offset has not replaced that of A.");
+        end(C, true).ifSo(keepsLaterOffsetAfterAbort(), "a commit also removes the entries after its own.")
+            .toBe("offset 60", "C has written after A, so its offset still counts when it commits.");
     }
 
     @Test
@@ -74,10 +80,19 @@ class PendingCommitsCheck {
         add(A, 40);
         add(B, 50);
         add(C, 10);
-        expectEnd(C, true, "offset 10", "C has written last. Its offset may be smaller: a group can go back on purpose.");
+        end(C, true).toBe("offset 10", "C has written last. Its offset may be smaller: a group can go back on purpose.");
         expect("isEmpty() after " + String.join(", ", calls), commits.isEmpty()).toBe(true,
-            "A and B have written before C, so their offsets can never count now. Remove both.");
-        expectEnd(B, true, NOTHING, "B has written before C, so its offset is out of date.");
+            "A and B have written before C, so their offsets can never count now.");
+        end(B, true).toBe(NOTHING, "B has written before C, so its offset is out of date.");
+    }
+
+    private static boolean keepsLaterOffsetAfterAbort() {
+        var other = new PendingCommitsCalls(0);
+        other.add(0, 40);
+        other.add(1, 50);
+        other.add(2, 60);
+        other.end(1, false);
+        return other.end(2, true).equals(Optional.of(60L));
     }
 
     private void add(long producerId, long offset) {
@@ -86,10 +101,10 @@ class PendingCommitsCheck {
         commits.add(producerId, new OffsetCommit("monitors", new TopicPartition("readings", 0), value));
     }
 
-    private void expectEnd(long producerId, boolean isCommit, String expected, String suspicion) {
+    private Expect<String> end(long producerId, boolean isCommit) {
         calls.add("end(%s, %b)".formatted(NAMES.get(producerId), isCommit));
         var result = commits.end(producerId, isCommit).map(commit -> "offset " + commit.value().offset()).orElse(NOTHING);
-        expect("the last of " + String.join(", ", calls), result).toBe(expected, suspicion);
+        return expect("the last of " + String.join(", ", calls), result);
     }
 
     @RandomCheck

@@ -12,6 +12,7 @@ import static org.apache.kafka.common.protocol.Errors.INVALID_TXN_STATE;
 import static org.apache.kafka.common.protocol.Errors.NONE;
 import static org.apache.kafka.common.protocol.Errors.PRODUCER_FENCED;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -48,8 +49,11 @@ class TransactionStateMachineCheck {
     @DisplayName("a transaction collects all its partitions")
     @Must("commit")
     void collects() {
-        add(in(ONGOING), EPOCH, TICKETS, MORE_TICKETS).gives(in(ONGOING).withMorePartitions(List.of(MORE_TICKETS)), NONE,
-            "A producer adds its partitions one after the other. A partition that you forget never gets its marker.");
+        add(in(ONGOING), EPOCH, TICKETS, MORE_TICKETS)
+            .ifGot(new Transaction(EPOCH, ONGOING, Set.of(TICKETS, MORE_TICKETS)), NONE,
+                "the new partitions replace the old ones. A partition that is forgotten never gets its marker.")
+            .gives(in(ONGOING).withMorePartitions(List.of(MORE_TICKETS)), NONE,
+                "A producer adds its partitions one after the other.");
     }
 
     @Test
@@ -87,7 +91,7 @@ class TransactionStateMachineCheck {
     void fencedAdd() {
         for (var state : TransactionState.values()) {
             add(in(state), EPOCH - 1, MORE_TICKETS).changesNothing(PRODUCER_FENCED,
-                "This is the zombie. Look at the epoch before you look at the state.");
+                "This is the zombie. It is fenced in each state.");
             add(in(state), EPOCH + 1, MORE_TICKETS).changesNothing(PRODUCER_FENCED,
                 "Unlike in lab 20, a producer cannot raise its own epoch. Only the current one is valid.");
         }
@@ -99,8 +103,11 @@ class TransactionStateMachineCheck {
     void fencedEnd() {
         for (var state : TransactionState.values()) {
             for (var commit : List.of(true, false)) {
-                end(in(state), EPOCH - 1, commit).changesNothing(PRODUCER_FENCED,
-                    "This is the zombie, and the transaction belongs to its successor. Look at the epoch first.");
+                end(in(state), EPOCH - 1, commit)
+                    .ifSo(!commit && TransactionStateMachine.end(in(ONGOING), EPOCH - 1, false).error() == NONE
+                        && TransactionStateMachine.end(in(ONGOING), EPOCH - 1, true).error() == PRODUCER_FENCED,
+                        "the epoch is compared only for a commit.")
+                    .changesNothing(PRODUCER_FENCED, "This is the zombie, and the transaction belongs to its successor.");
                 end(in(state), EPOCH + 1, commit).changesNothing(PRODUCER_FENCED, "Only the current epoch is valid.");
             }
         }
@@ -110,8 +117,10 @@ class TransactionStateMachineCheck {
     @DisplayName("a timeout aborts an ongoing transaction, and fences its producer")
     @Must("abandoned")
     void timeout() {
-        timedOut(in(ONGOING)).gives(in(PREPARE_ABORT).withNextEpoch(), "The partitions need abort markers. And the producer may "
-            + "only be slow: if its epoch stays valid, it writes the second half of its records, and commits that half.");
+        timedOut(in(ONGOING))
+            .ifGot(in(PREPARE_ABORT), "the epoch stays valid. So the producer writes the second half of its records, and commits "
+                + "that half.")
+            .gives(in(PREPARE_ABORT).withNextEpoch(), "The partitions need abort markers, and the producer may only be slow.");
     }
 
     @Test
@@ -119,7 +128,7 @@ class TransactionStateMachineCheck {
     @Must("abandoned")
     void takesOver() {
         start(in(ONGOING)).gives(in(PREPARE_ABORT).withNextEpoch(), CONCURRENT_TRANSACTIONS, "The old producer has records in "
-            + "two partitions. Fence it, and abort. The new one must wait for the markers, or they would abort its records.");
+            + "two partitions, and may be alive. The new one waits for the markers, or they would abort its records.");
     }
 
     @Test
@@ -136,8 +145,11 @@ class TransactionStateMachineCheck {
     @Must("final")
     void waits() {
         for (var state : PREPARED) {
-            start(in(state)).changesNothing(CONCURRENT_TRANSACTIONS,
-                "The result is decided, also if its producer is gone. start is called again when the markers are written.");
+            start(in(state))
+                .ifGot(in(PREPARE_ABORT).withNextEpoch(), CONCURRENT_TRANSACTIONS,
+                    "a prepared transaction is treated like an ongoing one.")
+                .changesNothing(CONCURRENT_TRANSACTIONS,
+                    "The result is decided, also if its producer is gone. start is called again when the markers are written.");
             add(in(state), EPOCH, ALARMS).changesNothing(CONCURRENT_TRANSACTIONS,
                 "This is for the next transaction. If it began now, a marker of the last one could land after its records.");
         }
@@ -148,8 +160,10 @@ class TransactionStateMachineCheck {
     @Must("final")
     void repeated() {
         for (var state : List.of(PREPARE_COMMIT, COMPLETE_COMMIT, PREPARE_ABORT, COMPLETE_ABORT)) {
-            end(in(state), EPOCH, state.isCommitted()).changesNothing(NONE,
-                "The response was lost, and the producer asks again. It has the result that it wants, so this is no error.");
+            end(in(state), EPOCH, state.isCommitted())
+                .ifGot(in(state), CONCURRENT_TRANSACTIONS, "end waits for the markers. Only start and add do that.")
+                .changesNothing(NONE,
+                    "The response was lost, and the producer asks again. It has the result that it wants, so this is no error.");
         }
     }
 
@@ -198,21 +212,33 @@ class TransactionStateMachineCheck {
     }
 
     /** A call of your class, and what it has returned. */
-    private record Call(String call, Transaction now, String result) {
-        void gives(Transaction next, Errors error, String suspicion) {
-            is(text(new Decision(next, error)), suspicion);
+    private record Call(Transaction now, Expect<String> result) {
+        Call(String call, Transaction now, String result) {
+            this(now, expect(call + ", where now is " + text(now), result));
         }
 
-        void gives(Transaction next, String suspicion) {
-            is(text(next), suspicion);
+        Call ifGot(Transaction next, Errors error, String cause) {
+            return new Call(now, result.ifGot(text(new Decision(next, error)), cause));
         }
 
-        void changesNothing(Errors error, String suspicion) {
-            gives(now, error, suspicion);
+        Call ifGot(Transaction next, String cause) {
+            return new Call(now, result.ifGot(text(next), cause));
         }
 
-        private void is(String expected, String suspicion) {
-            expect(call + ", where now is " + text(now), result).toBe(expected, suspicion);
+        Call ifSo(boolean fits, String cause) {
+            return new Call(now, result.ifSo(fits, cause));
+        }
+
+        void gives(Transaction next, Errors error, String facts) {
+            result.toBe(text(new Decision(next, error)), facts);
+        }
+
+        void gives(Transaction next, String facts) {
+            result.toBe(text(next), facts);
+        }
+
+        void changesNothing(Errors error, String facts) {
+            gives(now, error, facts);
         }
     }
 
