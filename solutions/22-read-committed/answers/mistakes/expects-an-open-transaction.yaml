@@ -5,5 +5,4 @@ replace: "if (firstOffset == null)"
 with: "if (false)"
 caughtBy: TransactionIndexCheck.markerAlone
 message: "A marker can be repeated"
-got: "java.lang.NullPointerException..."
 breaks: "It goes on. When all transactions have replicated markers, a consumer can read up to the high watermark."

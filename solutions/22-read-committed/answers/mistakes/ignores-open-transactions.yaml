@@ -4,8 +4,7 @@ file: TransactionIndex.java
 replace: "stable = Math.min(stable, firstOffset);"
 with: ""
 caughtBy: TransactionIndexCheck.oldest
-message: "C began first"
-got: "6"
+message: "open transactions are not looked at"
 breaks: "Not too early. A consumer delivers no record of a transaction before its marker is replicated."
 evidence: |
   The consumer delivered the offsets 0 and 1 while the transaction of B was open. B committed later, but it could have aborted.

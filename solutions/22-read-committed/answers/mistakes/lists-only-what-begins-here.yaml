@@ -4,8 +4,7 @@ file: AbortedTransactions.java
 replace: "range.firstOffset() < to"
 with: "range.firstOffset() >= from && range.firstOffset() < to"
 caughtBy: AbortedTransactionsCheck.beganBefore
-message: "must skip the rest of it"
-got: "[]"
+message: "only transactions that begin within"
 breaks: "Nothing aborted. A consumer delivers no record of an aborted transaction."
 evidence: |
   The consumer skipped offset 3, but delivered offset 4 of the same aborted transaction. Its fetch began at 4, and the response

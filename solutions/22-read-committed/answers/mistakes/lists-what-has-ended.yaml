@@ -5,7 +5,6 @@ replace: ".tailMap(from, true)"
 with: ""
 caughtBy: AbortedTransactionsCheck.endedBefore
 message: "would skip A's committed records"
-got: "[A 10..20]"
 breaks: "Nothing skipped. A consumer delivers each committed record that it passes."
 evidence: |
   The record at offset 6 is committed, and the consumer passed it without delivering it. The response still listed the

@@ -4,6 +4,5 @@ file: TransactionIndex.java
 replace: "putIfAbsent"
 with: "put"
 caughtBy: TransactionIndexCheck.firstBatch
-message: "began at offset 1"
-got: "{1000=4, 1001=2}"
+message: "each batch replaces the first offset"
 breaks: "Not too early. A consumer delivers no record of a transaction before its marker is replicated."

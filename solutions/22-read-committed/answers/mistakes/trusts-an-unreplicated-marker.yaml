@@ -4,6 +4,5 @@ file: TransactionIndex.java
 replace: "range.markerOffset() < highWatermark"
 with: "range.markerOffset() <= highWatermark"
 caughtBy: TransactionIndexCheck.replicated
-message: "the first offset that is not replicated"
-got: "2"
+message: "exactly at the high watermark"
 breaks: "Not too early. A consumer delivers no record of a transaction before its marker is replicated."

@@ -4,8 +4,7 @@ file: TransactionIndex.java
 replace: "unreplicated.add(range);"
 with: "unreplicated.add(isCommit ? range : new TransactionRange(producerId, firstOffset, Long.MAX_VALUE));"
 caughtBy: TransactionIndexCheck.nothingOpen
-message: "An aborted one does not stop consumers"
-got: "2"
+message: "still counts as open"
 breaks: "It goes on. When all transactions have replicated markers, a consumer can read up to the high watermark."
 evidence: |
   At the end, each transaction has its marker. But the consumer still waits at offset 3, where the aborted transaction of A

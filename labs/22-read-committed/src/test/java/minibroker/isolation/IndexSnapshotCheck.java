@@ -25,7 +25,7 @@ class IndexSnapshotCheck {
     void aborted() {
         var index = restore(new TransactionRange(A, 0, 3), new TransactionRange(B, 5, FAR));
         expect("the aborted transactions", abortedIn(index)).toBe(List.of("A 0..3", "B 5..3000000000"),
-            "Each transaction with a marker in a snapshot is aborted. The index needs its first batch, and then its marker.");
+            "The snapshot has these two. Each transaction with a marker in a snapshot is aborted.");
     }
 
     @Test
@@ -34,7 +34,7 @@ class IndexSnapshotCheck {
     void open() {
         var index = restore(new TransactionRange(A, 4, IndexSnapshot.OPEN), new TransactionRange(B, FAR, IndexSnapshot.OPEN));
         expect("open()", new TreeMap<>(index.open())).toBe(new TreeMap<>(Map.of(A, 4L, B, FAR)),
-            "OPEN is no offset. These two have no marker yet, so consumers must still wait for them.");
+            "These two have no marker yet, so consumers must still wait for them. A is 1000, and B is 1001.");
         expect("open() after an empty snapshot", restore().open()).toBe(Map.of(), "Each call returns a new index.");
     }
 
@@ -44,8 +44,14 @@ class IndexSnapshotCheck {
     void order() {
         var index = restore(new TransactionRange(A, FAR, IndexSnapshot.OPEN), new TransactionRange(A, 5, 8),
             new TransactionRange(B, 1, 6), new TransactionRange(A, 0, 3));
-        var why = "The snapshot lists A's open transaction first, but it is the last one in the log. A marker ends what is open.";
-        expect("the aborted transactions", abortedIn(index)).toBe(List.of("A 0..3", "B 1..6", "A 5..8"), why);
+        var inLogOrder = restore(new TransactionRange(A, 0, 3), new TransactionRange(B, 1, 6), new TransactionRange(A, 5, 8),
+            new TransactionRange(A, FAR, IndexSnapshot.OPEN));
+        var aborted = List.of("A 0..3", "B 1..6", "A 5..8");
+        var why = "The snapshot has A open from 3000000000, A 5..8, B 1..6 and A 0..3, in this order.";
+        expect("the aborted transactions", abortedIn(index))
+            .ifSo(abortedIn(inLogOrder).equals(aborted) && abortedIn(index).contains("A 3000000000..8"),
+                "the index is called in the order of the list. A marker ends what is open, so the order of the log counts.")
+            .toBe(aborted, why);
         expect("open()", index.open()).toBe(Map.of(A, FAR), why);
     }
 

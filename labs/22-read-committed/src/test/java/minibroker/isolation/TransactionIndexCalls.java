@@ -28,6 +28,11 @@ public final class TransactionIndexCalls {
         index.ended(firstId + producer, endOffset++, isCommit);
     }
 
+    /** Appends records without a transaction. */
+    public void others(@From(1) long records) {
+        endOffset += records;
+    }
+
     /** Appends a batch and its marker. */
     public void transaction(@UpTo(2) int producer, boolean isCommit) {
         batch(producer);
@@ -35,8 +40,13 @@ public final class TransactionIndexCalls {
     }
 
     /** The high watermark moves up to this distance from the end, but never back. */
-    public long lastStableOffset(@UpTo(6) int unreplicated) {
+    public long lastStableOffset(@UpTo(9) int unreplicated) {
         highWatermark = Math.max(highWatermark, endOffset - unreplicated);
+        return index.lastStableOffset(highWatermark);
+    }
+
+    /** The followers have copied nothing since the last call. */
+    public long lastStableOffsetAgain() {
         return index.lastStableOffset(highWatermark);
     }
 

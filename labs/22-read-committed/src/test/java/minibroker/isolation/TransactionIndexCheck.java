@@ -2,6 +2,8 @@ package minibroker.isolation;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
+import brokerfromscratch.testkit.Footprint;
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Find the last stable offset")
 class TransactionIndexCheck {
     private static final long FAR = 3_000_000_000L;                    // larger than an int
+    private static final int MANY = 3_000;
 
     private final LogInWords log = new LogInWords();
 
@@ -24,7 +27,8 @@ class TransactionIndexCheck {
     @Must("open")
     void firstBatch() {
         log.append("- A B A A");
-        expectOpen(Map.of("A", 1L, "B", 2L), "The later batches of A belong to the transaction that began at offset 1.");
+        open().ifGot(byId(Map.of("A", 4L, "B", 2L)), "each batch replaces the first offset of its transaction.")
+            .toBe(byId(Map.of("A", 1L, "B", 2L)), "The later batches of A belong to the transaction that began at offset 1.");
     }
 
     @Test
@@ -32,9 +36,9 @@ class TransactionIndexCheck {
     @Must("open")
     void marker() {
         log.append("A B C A:commit C:abort");
-        expectOpen(Map.of("B", 1L), "A and C have their markers. For open(), the high watermark does not matter.");
+        open().toBe(byId(Map.of("B", 1L)), "A and C have their markers. For open(), the high watermark does not matter.");
         log.append("A");
-        expectOpen(Map.of("A", 5L, "B", 1L), "A has begun its second transaction.");
+        open().toBe(byId(Map.of("A", 5L, "B", 1L)), "A has begun its second transaction.");
     }
 
     @Test
@@ -45,19 +49,23 @@ class TransactionIndexCheck {
         try {
             log.append("A:commit C:abort");
         } catch (NullPointerException e) {
-            expect("a marker of a producer without an open transaction", e.toString()).toBe("no exception",
-                "A marker can be repeated, or its producer has written nothing here. A Map returns null then.");
+            expect("a marker of a producer without an open transaction", e.toString())
+                .ifSo(true, "a Map returns null for this producer, and that is used as an offset.")
+                .toBe("no exception", "A marker can be repeated, or its producer has written nothing here.");
         }
-        expectOpen(Map.of("B", 2L), "The last two markers have no transaction to end.");
+        open().toBe(byId(Map.of("B", 2L)), "The last two markers have no transaction to end.");
     }
 
     @Test
     @DisplayName("without an open transaction, consumers read up to the high watermark")
     @Must("stable")
     void nothingOpen() {
-        expectStable(0, 0, "The log is empty.");
+        stable(0).toBe(0L, "The log is empty.");
         log.append("- A B A:commit B:abort - -");
-        expectStable(7, 7, "All transactions are decided. An aborted one does not stop consumers: they skip it.");
+        stable(7)
+            .ifSo(stableOf("- A B A:commit B:abort", 5) == 2 && stableOf("- A B A:commit B:commit", 5) == 5,
+                "an aborted transaction still counts as open.")
+            .toBe(7L, "All transactions are decided. An aborted one does not stop consumers: they skip it.");
     }
 
     @Test
@@ -65,9 +73,10 @@ class TransactionIndexCheck {
     @Must("stable")
     void oldest() {
         log.append("- C A B C A:commit");
-        expectStable(6, 1, "C and B are open, and C began first. A has committed, but its record comes after one of C.");
+        stable(6).ifSo(stableOf("- C A B C A:commit", 6) == 6 && stableOf("A", 1) == 1, "open transactions are not looked at.")
+            .toBe(1L, "C and B are open, and C began first. A has committed, but its record comes after one of C.");
         log.append("C:abort C");
-        expectStable(8, 3, "The first transaction of C has ended. Now that of B is the oldest.");
+        stable(8).toBe(3L, "The first transaction of C has ended. Now that of B is the oldest.");
     }
 
     @Test
@@ -75,7 +84,7 @@ class TransactionIndexCheck {
     @Must("stable")
     void belowHighWatermark() {
         log.append("- - - A B A:commit");
-        expectStable(2, 2, "The followers do not have offset 2 yet, so no consumer may read it.");
+        stable(2).toBe(2L, "The followers do not have offset 2 yet, so no consumer may read it.");
     }
 
     @Test
@@ -86,7 +95,7 @@ class TransactionIndexCheck {
         log.index().appended(FAR + 1, FAR + 2);
         log.index().ended(FAR, FAR + 3, true);
         expect("the last stable offset", log.index().lastStableOffset(FAR + 4)).toBe(FAR + 2,
-            "Only the transaction at 3000000002 is open. Do you use an int, or compare two Long objects with ==?");
+            "Only the transaction at 3000000002 is open. That of producer 3000000000 has a replicated marker.");
     }
 
     @Test
@@ -94,10 +103,14 @@ class TransactionIndexCheck {
     @Must("replicated")
     void replicated() {
         log.append("- A B A:commit B:abort");
-        expectStable(3, 1, "A's marker is at offset 3. The high watermark is the first offset that is not replicated.");
-        expectStable(3, 1, "Nothing has changed since the last call. Did that call remove too much?");
-        expectStable(4, 2, "A's marker is replicated now, but that of B is not. The rule is the same for an abort.");
-        expectStable(5, 5, "Both markers are replicated.");
+        stable(3)
+            .ifSo(stableOf("- A A:commit", 2) == 2 && stableOf("- A - A:commit", 2) == 1,
+                "a marker counts when it is exactly at the high watermark.")
+            .toBe(1L, "A's marker is at offset 3. The high watermark is the first offset that is not replicated.");
+        stable(3).ifSo(true, "lastStableOffset removes something that is still needed.")
+            .toBe(1L, "Nothing has changed since the last call, which had the right result.");
+        stable(4).toBe(2L, "A's marker is replicated now, but that of B is not. The rule is the same for an abort.");
+        stable(5).toBe(5L, "Both markers are replicated.");
     }
 
     @Test
@@ -105,8 +118,11 @@ class TransactionIndexCheck {
     @Must("replicated")
     void markersInAnotherOrder() {
         log.append("- A B C B:commit A:commit C:commit");
-        expectStable(4, 1, "No marker is replicated. B ended first, but A began first. Compare the first offsets of all three.");
-        expectStable(6, 3, "The markers of B and A are replicated now, so only C is left.");
+        stable(4)
+            .ifSo(stableOf("- A B B:commit A:commit", 3) == 2 && stableOf("- B A B:commit A:commit", 3) == 1,
+                "only the transaction with the first marker is looked at.")
+            .toBe(1L, "No marker is replicated. B ended first, but A began first.");
+        stable(6).toBe(3L, "The markers of B and A are replicated now, so only C is left.");
     }
 
     @Test
@@ -114,9 +130,38 @@ class TransactionIndexCheck {
     @Must("replicated")
     void severalOfOneProducer() {
         log.append("A A:commit A A:abort A - B:commit");
-        expectStable(1, 0, "The marker at offset 1 is not replicated. Has a later transaction of A replaced the first one?");
-        expectStable(3, 2, "The first marker is replicated, and the second one is not.");
-        expectStable(7, 4, "The third transaction of A is open.");
+        stable(1)
+            .ifSo(stableOf("A A:commit B B:abort C", 1) == 0, "a later transaction of a producer replaces its earlier one.")
+            .toBe(0L, "The marker at offset 1 is not replicated.");
+        stable(3).toBe(2L, "The first marker is replicated, and the second one is not.");
+        stable(7).toBe(4L, "The third transaction of A is open.");
+    }
+
+    @Test
+    @DisplayName("thousands of transactions can wait for the high watermark")
+    @Must("replicated")
+    void manyWait() {
+        log.append("A A:abort ".repeat(MANY).strip());
+        expect("lastStableOffset(1) after " + MANY + " times [A, A:abort]", log.index().lastStableOffset(1))
+            .toBe(0L, "The first marker is not replicated.");
+    }
+
+    @Test
+    @DisplayName("committed transactions with replicated markers need no memory")
+    @Must("replicated")
+    void forgets() throws IllegalAccessException {
+        var index = log.index();
+        for (long id = 0; id < 20_000; id++) {
+            index.appended(id, 2 * id);
+            index.ended(id, 2 * id + 1, true);
+            if (id % 100 == 99) {
+                index.lastStableOffset(2 * id + 2);
+            }
+        }
+        var values = Footprint.of(index);
+        expect("the values in the fields of the index", values).toSatisfy(values <= 10_000, "at most 10,000",
+            "20,000 producers have each committed a transaction. lastStableOffset was called with a high watermark above all "
+                + "markers. A partition can have millions of transactions.");
     }
 
     @Test
@@ -126,7 +171,7 @@ class TransactionIndexCheck {
         log.append("A B A A:abort B:commit A A:commit A:abort A A:abort A:abort C");
         expectAborted(0, 12, List.of("A 0..3", "A 8..9"),
             "Each reaches from its first record to its marker. The markers at 7 and 10 have no transaction to abort.");
-        expectAborted(4, 8, List.of(), "No aborted transaction has a part in these offsets. AbortedTransactions finds that out.");
+        expectAborted(4, 8, List.of(), "No aborted transaction has a part in these offsets.");
     }
 
     @Test
@@ -138,20 +183,41 @@ class TransactionIndexCheck {
         expectAborted(0, 3, List.of("A 0..1"), "The high watermark has passed it, but a consumer may read it next week.");
     }
 
-    private void expectOpen(Map<String, Long> byName, String suspicion) {
-        var expected = new TreeMap<Long, Long>();
-        byName.forEach((name, offset) -> expected.put(LogInWords.producerId(name), offset));
-        expect("open() of the log " + log + ", where A is 1000", new TreeMap<>(log.index().open())).toBe(expected, suspicion);
+    @Test
+    @DisplayName("thousands of aborted transactions are all reported")
+    @Must("aborted")
+    void manyAborted() {
+        log.append("A A:abort ".repeat(MANY).strip());
+        log.index().lastStableOffset(2 * MANY);
+        expect("the size of aborted(0, %d) after %d times [A, A:abort]".formatted(2 * MANY, MANY),
+            log.index().aborted(0, 2 * MANY).size()).toBe(MANY, "A consumer can begin at the oldest offset.");
     }
 
-    private void expectStable(long highWatermark, long expected, String suspicion) {
-        expect("lastStableOffset(%d) of the log %s".formatted(highWatermark, log), log.index().lastStableOffset(highWatermark))
-            .toBe(expected, suspicion);
+    private static Map<Long, Long> byId(Map<String, Long> byName) {
+        var byId = new TreeMap<Long, Long>();
+        byName.forEach((name, offset) -> byId.put(LogInWords.producerId(name), offset));
+        return byId;
     }
 
-    private void expectAborted(long from, long to, List<String> expected, String suspicion) {
+    private Expect<Map<Long, Long>> open() {
+        return expect("open() of the log " + log + ", where A is 1000", new TreeMap<>(log.index().open()));
+    }
+
+    private Expect<Long> stable(long highWatermark) {
+        return expect("lastStableOffset(%d) of the log %s".formatted(highWatermark, log),
+            log.index().lastStableOffset(highWatermark));
+    }
+
+    /** Returns the last stable offset of another log. */
+    private static long stableOf(String words, long highWatermark) {
+        var other = new LogInWords();
+        other.append(words);
+        return other.index().lastStableOffset(highWatermark);
+    }
+
+    private void expectAborted(long from, long to, List<String> expected, String facts) {
         expect("aborted(%d, %d) of the log %s".formatted(from, to, log), LogInWords.text(log.index().aborted(from, to)))
-            .toBe(expected, suspicion);
+            .toBe(expected, facts);
     }
 
     @RandomCheck
