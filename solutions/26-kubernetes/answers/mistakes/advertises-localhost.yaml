@@ -4,6 +4,6 @@ file: mini-broker.yaml
 replace: "PLAINTEXT://$(POD_NAME).mini-broker:9092"
 with: "PLAINTEXT://localhost:9092"
 caughtBy: AddressCheck.reach
-message: "For a client, localhost is its own pod"
+message: "for a client, localhost is its own pod"
 breaks: "Reachable. The address that a broker tells its clients leads to this broker."
 evidence: null

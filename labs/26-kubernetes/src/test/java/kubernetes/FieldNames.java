@@ -74,7 +74,7 @@ final class FieldNames {
         return false;
     }
 
-    private static AssertionError wrong(Value at, String message) {
+    static AssertionError wrong(Value at, String message) {
         return new AssertionError("%s:%d: %s".formatted(Manifest.FILE, at.line(), message));
     }
 }

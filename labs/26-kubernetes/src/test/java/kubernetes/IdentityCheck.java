@@ -2,6 +2,7 @@ package kubernetes;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
@@ -24,7 +25,7 @@ class IdentityCheck {
         manifest.require("the service that names");
         var service = manifest.object("Service").get("metadata", "name").text();
         expect("serviceName", manifest.statefulSet().get("serviceName").text()).toBe(service,
-            "Without it, DNS does not know mini-broker-0.mini-broker, and the brokers do not find each other.");
+            "Only with this name does DNS know mini-broker-0.mini-broker, so that the brokers find each other.");
     }
 
     @Test
@@ -34,11 +35,13 @@ class IdentityCheck {
         manifest.require("KAFKA_NODE_ID");
         var ids = IntStream.range(0, Pods.COUNT).mapToObj(manifest::environment)
             .map(variables -> variables.getOrDefault("KAFKA_NODE_ID", "none")).toList();
-        expect("KAFKA_NODE_ID in the three pods", ids).toBe(List.of("0", "1", "2"), ids.contains("none")
-            ? "The lab reads only env. It does not see a variable that a command in the container sets."
-            : ids.stream().distinct().count() == 1
-            ? "All pods are made from one template, so a fixed value is the same in all of them. Take it from a label of the pod."
-            : "A node id is a number. The label apps.kubernetes.io/pod-index has the number of the pod.");
+        expect("KAFKA_NODE_ID in the three pods", ids)
+            .ifSo(ids.contains("none"), "env has no variable of this name. The lab does not see one that a command sets.")
+            .ifSo(ids.contains(""), "the variable has no value, or a pod has nothing at its fieldPath.")
+            .ifSo(ids.get(0).contains("$("), "$(NAME) is replaced only if NAME is defined before, in the same list.")
+            .ifSo(ids.get(0).matches("\\d+") && ids.get(0).equals(ids.get(1)),
+                "the value is fixed. All pods are made from one template, so it is the same in all of them.")
+            .toBe(List.of("0", "1", "2"), "A node id is a number. The label apps.kubernetes.io/pod-index has that of the pod.");
     }
 
     @Test
@@ -54,9 +57,9 @@ class IdentityCheck {
             clients.producer().send(new ProducerRecord<>("readings", "container-7", "-18.2")).get();
             pods.replaceAll();
             var topics = clients.admin().listTopics().names().get();
-            expect("the topics after all pods were replaced", topics)
-                .toSatisfy(topics.contains("readings"), "[readings]", whyEmpty());
-            expect("the records in it", clients.read("readings", 1).size()).toBe(1, whyEmpty());
+            withCauses(expect("the topics after all pods were replaced", topics))
+                .toSatisfy(topics.contains("readings"), "[readings]", "The broker writes to " + manifest.dataFolder() + ".");
+            expect("the records in it", clients.read("readings", 1).size()).toBe(1, "One record was acknowledged.");
         }
     }
 
@@ -67,18 +70,26 @@ class IdentityCheck {
         var size = claim.get("spec", "resources", "requests", "storage");
         expect("resources.requests.storage in volumeClaimTemplates", size.isMissing() ? "nothing" : size.text())
             .toSatisfy(!size.isMissing(), "a size, such as 10Gi", why);
+        expect("the size of the disk", size.text()).toSatisfy(FieldValues.bytes(size) >= 1e9, "at least 1G",
+            "One segment of a log can have 1 GiB. A size without a unit is in bytes.");
+        var modes = claim.get("spec", "accessModes").items();
+        modes.forEach(FieldValues::requireAccessMode);
+        var names = modes.stream().map(Value::text).toList();
+        expect("accessModes", names).toSatisfy(names.stream().anyMatch(mode -> mode.startsWith("ReadWrite")), "[ReadWriteOnce]",
+            "The broker must write to its disk.");
     }
 
-    private String whyEmpty() {
-        var mounts = manifest.container().get("volumeMounts");
-        return "The new pods have found an empty /var/lib/mini-broker. " + (mounts.isMissing()
-            ? "volumeMounts is missing, so the broker writes into its container, which is deleted with the pod."
-            : manifest.statefulSet().get("volumeClaimTemplates").isMissing()
-                ? "Only a volume from volumeClaimTemplates stays when a pod is deleted. An emptyDir does not."
-                : manifest.dataMount().isMissing()
-                    ? "mountPath must be exactly the folder in KAFKA_LOG_DIRS. A folder above it is not enough, because the image has "
-                        + "a volume of its own there, which is empty in each new pod."
-                    : "Compare the name in volumeMounts with the name in volumeClaimTemplates.");
+    private <T> Expect<T> withCauses(Expect<T> topics) {
+        var mounts = manifest.container().get("volumeMounts").items();
+        var isAbove = mounts.stream().anyMatch(mount -> manifest.dataFolder().startsWith(Manifest.folderOf(mount)));
+        return topics
+            .ifSo(mounts.isEmpty(), "volumeMounts has no element, so the broker writes into its container.")
+            .ifSo(manifest.statefulSet().get("volumeClaimTemplates").items().isEmpty(),
+                "volumeClaimTemplates has no element. Only such a volume stays when a pod is deleted; an emptyDir does not.")
+            .ifSo(manifest.dataMount().isMissing() && isAbove, "mountPath is above " + Manifest.IMAGE_VOLUME
+                + ". But the image has a volume of its own there, which is empty in each new pod.")
+            .ifSo(manifest.dataMount().isMissing(), "no mountPath is the folder in KAFKA_LOG_DIRS.")
+            .ifSo(!manifest.keepsData(), "the name in volumeMounts is not a name in volumeClaimTemplates.");
     }
 
     @Test
@@ -87,7 +98,7 @@ class IdentityCheck {
     void together() {
         manifest.require("how they start");
         expect("podManagementPolicy", manifest.statefulSet().get("podManagementPolicy").text()).toBe("Parallel",
-            "The default is OrderedReady: mini-broker-1 is created when mini-broker-0 is ready. But mini-broker-0 is ready when "
+            "With the default, OrderedReady, mini-broker-1 is created when mini-broker-0 is ready. But that is ready when "
                 + "it has found a second broker. Both wait for ever.");
     }
 

@@ -9,6 +9,7 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ final class Manifest {
     static final String FILE = "mini-broker.yaml";
     /** Names a system property with the path of another manifest. */
     static final String OTHER_FILE = "kubernetes.manifest";
+    static final String IMAGE_VOLUME = "/var/lib/mini-broker/";
     private static final char NO_BREAK_SPACE = '\u00a0';
     private static final Pattern TODO = Pattern.compile("# TODO (Lab \\d+, step (\\d+).*)");
     /** What the learner writes, by words of its todo. */
@@ -202,14 +204,24 @@ final class Manifest {
     }
 
     /**
-     * Where the container sees the disk to which the broker writes. A disk in the folder above would not help, because the image
-     * declares a volume for the folder itself, and that hides it.
+     * Where the container sees the disk to which the broker writes. A disk above {@link #IMAGE_VOLUME} would not help,
+     * because the image declares a volume there, and that hides it.
      */
     Value dataMount() {
-        var folder = environment(0).getOrDefault("KAFKA_LOG_DIRS", "/var/lib/mini-broker");
+        var folder = dataFolder();
+        var above = folder.startsWith(IMAGE_VOLUME) ? IMAGE_VOLUME : "/";
         return container().get("volumeMounts").items().stream()
-            .filter(mount -> folder.equals(String.valueOf(mount.get("mountPath").text()).replaceFirst("/$", "")))
-            .findFirst().orElse(Value.MISSING);
+            .filter(mount -> folder.startsWith(folderOf(mount)) && folderOf(mount).startsWith(above))
+            .max(Comparator.comparing(Manifest::folderOf)).orElse(Value.MISSING);
+    }
+
+    /** The folder to which the broker writes, with a slash at its end. */
+    String dataFolder() {
+        return environment(0).getOrDefault("KAFKA_LOG_DIRS", IMAGE_VOLUME).replaceFirst("/?$", "/");
+    }
+
+    static String folderOf(Value mount) {
+        return String.valueOf(mount.get("mountPath").text()).replaceFirst("/?$", "/");
     }
 
     /** True if the next pod of the same name gets the disk to which the broker writes. */

@@ -19,9 +19,15 @@ record Probes(Value container) {
      * @param answers true if the container answers on this port
      */
     int killsWithin(int seconds, IntPredicate answers) {
+        var killer = killer(answers);
+        return killer.isMissing() ? 0 : seconds / patienceSeconds(killer);
+    }
+
+    /** Returns the probe that kills the container sooner or later, if its answers never change. It is missing if none does. */
+    Value killer(IntPredicate answers) {
         var startup = container.get("startupProbe");
-        var decides = startup.isMissing() || passes(startup, answers) ? container.get("livenessProbe") : startup;
-        return passes(decides, answers) ? 0 : seconds / patienceSeconds(decides);
+        var decides = passes(startup, answers) ? container.get("livenessProbe") : startup;
+        return passes(decides, answers) ? Value.MISSING : decides;
     }
 
     /** Returns whether the container is ready. Without a probe, it always is. */
@@ -35,16 +41,32 @@ record Probes(Value container) {
 
     /** The time without an answer until Kubernetes acts. The numbers are its defaults. */
     static int patienceSeconds(Value probe) {
-        return Math.max(1, probe.get("initialDelaySeconds").number(0)
-            + probe.get("periodSeconds").number(10) * probe.get("failureThreshold").number(3));
+        return seconds(probe, probe.get("periodSeconds").number(10));
+    }
+
+    /** The same for a program that hangs. Each attempt lasts until its timeout, and the next one cannot begin earlier. */
+    static int secondsToNoticeHang(Value probe) {
+        return seconds(probe, Math.max(probe.get("periodSeconds").number(10), probe.get("timeoutSeconds").number(1)));
+    }
+
+    private static int seconds(Value probe, long eachAttempt) {
+        var seconds = probe.get("initialDelaySeconds").number(0) + eachAttempt * probe.get("failureThreshold").number(3);
+        return (int) Math.max(1, Math.min(Integer.MAX_VALUE, seconds));
     }
 
     /** Returns how many brokers may be stopped at the same time, as text; null if there is no limit. */
     static String mostStopped(Manifest manifest) {
         var budget = manifest.object("PodDisruptionBudget").get("spec");
         var least = budget.get("minAvailable");
-        return least.isMissing() ? budget.get("maxUnavailable").text()
-            : least.text().endsWith("%") ? least.text() : String.valueOf(Pods.COUNT - least.number(0));
+        var most = budget.get("maxUnavailable");
+        return least.isMissing() && most.isMissing() ? null
+            : String.valueOf(least.isMissing() ? pods(most) : Math.max(0, Pods.COUNT - pods(least)));
+    }
+
+    /** Kubernetes rounds a percentage up. */
+    private static int pods(Value limit) {
+        var text = String.valueOf(limit.text());
+        return text.matches("\\d{1,3}%") ? (Pods.COUNT * Integer.parseInt(text.replace("%", "")) + 99) / 100 : limit.number(0);
     }
 
     /** The command of a probe, as a list in YAML. */

@@ -12,10 +12,9 @@ import org.junit.jupiter.api.Test;
 @Step(3)
 @DisplayName("Restart only what is broken")
 class ProbesCheck {
-    private static final int DAY = 86_400;
     private static final int START_SECONDS = 20;          // on a busy machine; the defaults of Kubernetes are patient enough
     private static final Pattern COMMAND =
-        Pattern.compile("\\[(\"java\", \"@probe\", \"|\"(/bin/)?sh\", \"-c\", \"java @probe )909[23]\"]");
+        Pattern.compile("\\[(\"java\", \"@probe\", \"|\"(/bin/)?(ba)?sh\", \"-c\", \"(exec )?java @probe )\\d+\"]");
 
     private final Manifest manifest = Manifest.yours();
     private final Probes probes = new Probes(manifest.container());
@@ -29,14 +28,16 @@ class ProbesCheck {
         requireCommand("livenessProbe");
         expect("restarts of a broker in its first %d seconds".formatted(START_SECONDS),
             probes.killsWithin(START_SECONDS, port -> false)).toBe(0,
-            "Its ports are closed until java has started, but it is killed after periodSeconds x failureThreshold.");
+            "Its ports are closed until java has started. A probe kills after periodSeconds x failureThreshold.");
         try (var pods = Pods.of(Manifest.finished(), Manifest.finished(), Map.of())) {
             pods.begin(0);
             pods.await(0, 9093);
-            expect("restarts of mini-broker-0 in a day without the others",
-                probes.killsWithin(DAY, port -> pods.answers(0, port))).toBe(0,
-                "It is healthy, and its port 9093 is open. Port 9092 opens when its log is checked and a second broker is there. "
-                    + "If it is killed before that, it begins again.");
+            var killer = probes.killer(port -> pods.answers(0, port));
+            expect("mini-broker-0 without the others", killer.isMissing() ? "never killed"
+                    : "killed after " + Probes.patienceSeconds(killer) + " s, by the probe in line " + killer.line())
+                .ifSo(Probes.port(killer) == 9092, "this probe asks port 9092. That opens when the log is checked and a second "
+                    + "broker is there, which can take any time.")
+                .toBe("never killed", "It is healthy, and only its port 9093 is open. If it is killed, it begins again.");
         }
     }
 
@@ -49,13 +50,14 @@ class ProbesCheck {
         try (var pods = Pods.of(Manifest.finished(), Manifest.finished(), Map.of())) {
             pods.begin(0);
             pods.await(0, 9093);
-            expect("mini-broker-0 is ready without the others", probes.isReady(port -> pods.answers(0, port))).toBe(false,
-                "Its port 9092 is still closed. " + (manifest.container().get("readinessProbe").isMissing()
-                    ? "Without a readinessProbe, a pod is ready as soon as its process runs."
-                    : "Kubernetes would restart the next broker now, and then two of three are missing."));
+            expect("mini-broker-0 is ready without the others", probes.isReady(port -> pods.answers(0, port)))
+                .ifSo(manifest.container().get("readinessProbe").isMissing(),
+                    "there is no readinessProbe, so a pod is ready as soon as its process runs.")
+                .toBe(false, "Its port 9093 is open, but 9092 is still closed. If it were ready, Kubernetes would restart the "
+                    + "next broker now, and then two of three are missing.");
             pods.startAll();
-            expect("mini-broker-0 is ready together with the others", probes.isReady(port -> pods.answers(0, port))).toBe(true,
-                "Now its ports 9092 and 9093 are open. Which port does your readinessProbe ask?");
+            expect("mini-broker-0 is ready together with the others", probes.isReady(port -> pods.answers(0, port)))
+                .toBe(true, "Now its ports 9092 and 9093 are open, and no others.");
         }
     }
 
@@ -70,8 +72,9 @@ class ProbesCheck {
         expect("the livenessProbe runs java @probe", !liveness.get("exec").isMissing()).toBe(true,
             "The operating system accepts connections for a program that hangs. So an open port is not enough: the probe must wait "
                 + "for an answer.");
-        expect("seconds until a broker is killed that does not answer", Probes.patienceSeconds(liveness)).toSatisfy(
-            Probes.patienceSeconds(liveness) <= 300, "at most 300", "This is periodSeconds x failureThreshold.");
+        var seconds = Probes.secondsToNoticeHang(liveness);
+        expect("seconds until a broker is killed that does not answer", seconds).toSatisfy(seconds <= 300, "at most 300",
+            "This is initialDelaySeconds, plus failureThreshold times the larger one of periodSeconds and timeoutSeconds.");
     }
 
     @Test
@@ -79,15 +82,17 @@ class ProbesCheck {
     @Must("budget")
     void budget() {
         manifest.require("how many brokers");
-        var most = Probes.mostStopped(manifest);
-        expect("brokers that may be stopped at the same time", most).toBe("1", "0".equals(most)
-            ? "Then nobody can ever empty a machine for maintenance."
-            : String.valueOf(most).endsWith("%") ? "Kubernetes accepts a percentage, but the lab does not compute it. Write a number."
-            : "Two of three brokers are a majority, and min.insync.replicas is 2. If a second one stops, nobody can write.");
+        FieldValues.requireOneLimit(manifest.object("PodDisruptionBudget").get("spec"));
+        expect("brokers that may be stopped at the same time", Probes.mostStopped(manifest)).toBe("1",
+            "Two of three brokers are a majority, so a second one must not stop. And with 0, nobody can empty a machine for "
+                + "maintenance. Kubernetes rounds a percentage up.");
     }
 
     private void requireCommand(String name) {
+        FieldValues.requireProbe(manifest.container(), name);
         var probe = manifest.container().get(name);
+        expect("the " + name + " uses httpGet", !probe.get("httpGet").isMissing())
+            .toBe(false, "The ports of a broker use Kafka's protocol, and not HTTP.");
         expect("the command of the " + name, Probes.command(probe)).toSatisfy(probe.get("exec").isMissing()
             || COMMAND.matcher(Probes.command(probe)).matches(), "[\"java\", \"@probe\", \"PORT\"]",
             "Kubernetes starts the first string as a program, and the others are its arguments. Without quotes, a port is a number, "

@@ -60,7 +60,12 @@ record Value(int line, Node node) {
 
     /** Text in quotes, or anything else as it is in the file. The API of Kubernetes rejects a number in place of a text. */
     String quoted() {
-        return node != null && node.getTag().equals(Tag.STR) ? '"' + text() + '"' : text();
+        return isText() ? '"' + text() + '"' : text();
+    }
+
+    /** False for a number without quotes. */
+    boolean isText() {
+        return node != null && node.getTag().equals(Tag.STR);
     }
 
     int number(int otherwise) {
