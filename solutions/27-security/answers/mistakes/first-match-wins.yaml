@@ -4,7 +4,7 @@ file: Authorizer.java
 replace: "answers.contains(AclPermissionType.ALLOW) && !answers.contains(AclPermissionType.DENY)"
 with: "!answers.isEmpty() && answers.get(0) == AclPermissionType.ALLOW"
 caughtBy: AuthorizerCheck.denialWins
-message: "ACLs have no order"
+message: "decides alone, by its place in the list"
 breaks: "A denial wins. What an ACL denies to a user is refused, whatever other ACLs allow."
 evidence: |
   The ships may READ readings, although an ACL denies them that. The ACL for everybody stands before it.

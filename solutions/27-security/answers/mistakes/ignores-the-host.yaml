@@ -4,5 +4,5 @@ file: Authorizer.java
 replace: "acl.coversHost(action.host()) && "
 with: ""
 caughtBy: AuthorizerCheck.hosts
-message: "another network"
+message: "the host of the ACL is not compared"
 breaks: "Only what is allowed. On a resource that any ACL is about, a user can do only what an ACL allows."

@@ -28,9 +28,10 @@ public final class AuthorizerCalls {
     /** Returns the decision. Until the next ACL, the same authorizer makes it. */
     public boolean allows(@OneOf({"monitor", "ships", "admin"}) String user,
             @OneOf({"READ", "WRITE", "DESCRIBE"}) String operation, @OneOf({"topic", "group"}) String type,
-            @OneOf({"a", "ab", "abc", "ba", "*"}) String name, @OneOf({"10.1.2.3", "192.168.0.7"}) String host) {
+            @OneOf({"a", "ab", "abc", "ac", "ba", "*"}) String name,
+            @OneOf({"10.1.2.3", "192.168.0.7"}) String host) {
         if (authorizer == null) {
-            authorizer = new Authorizer(new ArrayList<>(acls), Set.of("User:admin"), allowIfNoAcl);
+            authorizer = new Authorizer(List.copyOf(acls), Set.of("User:admin"), allowIfNoAcl);
         }
         return authorizer.allows(AclWords.action(String.join(" ", user, operation, type, name, "from", host)));
     }

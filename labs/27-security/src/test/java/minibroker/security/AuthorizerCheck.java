@@ -25,10 +25,10 @@ class AuthorizerCheck {
     @DisplayName("an ACL allows its user its operation on its topic")
     @Must("allow")
     void allows() {
-        closed("ALLOW " + READS).allow(READS, "This ACL fits in every part. Are the strings compared with equals?");
+        closed("ALLOW " + READS).allow(READS, "This ACL fits in every part.");
         closed("ALLOW * READ topic readings").allow(READS, "The user of this ACL is Acl.ANY_USER, which stands for everybody.");
-        closed("ALLOW monitor ALL topic readings").allow(READS, "Operations.covers knows that ALL includes READ.");
-        closed("ALLOW " + READS).allow("monitor DESCRIBE topic readings", "Operations.covers knows that READ includes DESCRIBE.");
+        closed("ALLOW monitor ALL topic readings").allow(READS, "ALL includes READ.");
+        closed("ALLOW " + READS).allow("monitor DESCRIBE topic readings", "A permission to READ includes DESCRIBE.");
     }
 
     @Test
@@ -36,7 +36,11 @@ class AuthorizerCheck {
     @Must("allow")
     void nothingElse() {
         closed().refuse(READS, "No ACL allows this.");
-        closed("ALLOW " + READS).refuse("billing READ topic readings", "The ACL is for another user.")
+        closed("ALLOW " + READS)
+                .ifSo(closed("ALLOW " + READS).allows("monitor WRITE topic readings")
+                        && !closed("DENY " + READS).allows(READS) && closed("DENY " + READS).allows("ships READ topic readings"),
+                        "all that no ACL denies is allowed.")
+                .refuse("billing READ topic readings", "The ACL is for another user.")
                 .refuse("monitor-2 READ topic readings", "The name of a user is never a prefix.")
                 .refuse("Monitor READ topic readings", "Upper and lower case make two users.")
                 .refuse("monitor WRITE topic readings", "The ACL is for another operation.");
@@ -49,7 +53,9 @@ class AuthorizerCheck {
     @Must("allow")
     void hosts() {
         closed("ALLOW " + READS + " from 10.0.0.0/8")
-                .allow(READS + " from 10.1.2.3", "The address is in that range. acl.coversHost knows about ranges.")
+                .allow(READS + " from 10.1.2.3", "The address is in that range.")
+                .ifSo(closed("ALLOW " + READS + " from 10.0.0.0/8").allows(READS + " from 192.168.0.7"),
+                        "the host of the ACL is not compared with that of the action.")
                 .refuse(READS + " from 192.168.0.7", "The client comes from another network.");
         closed("ALLOW " + READS, "DENY " + READS + " from 192.168.0.7")
                 .allow(READS + " from 10.1.2.3", "The denial is for another host.");
@@ -92,6 +98,8 @@ class AuthorizerCheck {
                         "The ACL for the ships is about the same topic, but it takes nothing away from the monitor."));
             }
         }
+        closed("ALLOW monitor READ topics r", "ALLOW ships READ topics ra", "ALLOW ships READ topics rea-")
+                .allow(READS, "The name begins with r. The two other prefixes are about other topics.");
     }
 
     @Test
@@ -99,8 +107,10 @@ class AuthorizerCheck {
     @Must("deny")
     void denialWins() {
         closed("DENY " + READS).refuse(READS, "This ACL fits, but its permission is DENY.");
-        inBothOrders("ALLOW " + READS, "DENY " + READS).forEach(rules -> rules.refuse(READS,
-                "ACLs have no order. An ALLOW is the answer only when you have seen that no ACL denies."));
+        var both = inBothOrders("ALLOW " + READS, "DENY " + READS);
+        var dependsOnOrder = both.get(0).allows(READS) != both.get(1).allows(READS);
+        both.forEach(rules -> rules.ifSo(dependsOnOrder, "one of the ACLs that apply decides alone, by its place in the list.")
+                .refuse(READS, "ACLs have no order, and one of these two denies."));
         for (var wide : List.of("DENY * READ topic readings", "DENY monitor ALL topic readings", "DENY monitor READ topic *",
                 "DENY monitor READ topics r")) {
             inBothOrders("ALLOW " + READS, wide).forEach(rules -> rules.refuse(READS,
@@ -117,6 +127,23 @@ class AuthorizerCheck {
             inBothOrders("ALLOW " + READS, other).forEach(rules -> rules.allow(READS, "The denial is about something else."));
             closed(other).refuse(READS, "Nothing denies this, but nothing allows it either.");
         }
+    }
+
+    @Test
+    @DisplayName("a denial wins among thousands of ACLs, and for the longest name")
+    @Must("deny")
+    void many() {
+        var name = "x".repeat(249);
+        var acls = new ArrayList<>(acls("ALLOW * READ topic *"));
+        for (int i = 0; i < 2_000; i++) {
+            acls.addAll(acls("DENY ship-" + i + " READ topics " + name.substring(1)));
+        }
+        var authorizer = new Authorizer(acls, Set.of(), false);
+        var allowed = Stream.of("monitor", "ship-0", "ship-1000", "ship-1999")
+                .filter(user -> authorizer.allows(action(user + " READ topic " + name))).toList();
+        expect("those of monitor, ship-0, ship-1000 and ship-1999 that may read a topic whose name has 249 letters", allowed)
+                .toBe(List.of("monitor"), "All users may read all topics. But ship-0 to ship-1999 each have a denial for the "
+                        + "first 248 letters, as a prefix.");
     }
 
     @Test
@@ -137,6 +164,9 @@ class AuthorizerCheck {
         open().allow(READS, "No ACL is about this topic, so allowIfNoAcl is the answer.");
         open("ALLOW billing READ topic invoices").allow(READS, "There are ACLs, but none is about this topic.")
                 .allow("monitor READ group invoices", "The ACL is about a topic, and none is about this group.")
+                .ifSo(!open("ALLOW billing READ topic invoices", "DENY monitor READ topic invoices")
+                        .allows("monitor READ topic invoices"),
+                        "allowIfNoAcl is also the answer if ACLs are about the resource, but none of them applies.")
                 .refuse("monitor READ topic invoices", "An ACL is about this topic, so it is closed, also to all other users.")
                 .refuse("billing WRITE topic invoices", "An ACL is about this topic, so other operations are closed, too.");
         for (var acl : List.of("ALLOW billing READ topics read", "ALLOW billing READ topic *", "DENY ships READ topic readings",
@@ -153,7 +183,7 @@ class AuthorizerCheck {
         var after = closed();
         for (int round = 0; round < 2; round++) {
             before.allow("ships WRITE topic readings", "The second ACL allows this.").allow(READS, "The first ACL allows this.");
-            after.refuse(READS, "Another authorizer has an ACL for this, but this one has none. Is a field static?");
+            after.refuse(READS, "Another authorizer has an ACL for this, but this one has none.");
         }
     }
 
@@ -167,7 +197,7 @@ class AuthorizerCheck {
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(AuthorizerCalls.class);
+        RandomCalls.compare(AuthorizerCalls.class, 260);
     }
 
     private static List<Rules> inBothOrders(String one, String other) {
@@ -178,11 +208,21 @@ class AuthorizerCheck {
     private static final class Rules {
         private final Authorizer authorizer;
         private final String expression;
+        private String cause;                           // for the next question only; null if none fits
 
         Rules(boolean allowIfNoAcl, String... lines) {
             authorizer = new Authorizer(new ArrayList<>(acls(lines)), Set.of("User:admin", "User:node"), allowIfNoAcl);
             expression = "new Authorizer(acls(%s), Set.of(\"User:admin\", \"User:node\"), %s)".formatted(
                     Stream.of(lines).map("\"%s\""::formatted).collect(Collectors.joining(", ")), allowIfNoAcl);
+        }
+
+        boolean allows(String action) {
+            return authorizer.allows(action(action));
+        }
+
+        Rules ifSo(boolean fits, String likely) {
+            cause = fits ? likely : null;
+            return this;
         }
 
         Rules allow(String action, String why) {
@@ -194,7 +234,9 @@ class AuthorizerCheck {
         }
 
         private Rules answer(String action, boolean expected, String why) {
-            expect(expression + ".allows(action(\"" + action + "\"))", authorizer.allows(action(action))).toBe(expected, why);
+            expect(expression + ".allows(action(\"" + action + "\"))", allows(action)).ifSo(cause != null, cause)
+                    .toBe(expected, why);
+            cause = null;
             return this;
         }
     }

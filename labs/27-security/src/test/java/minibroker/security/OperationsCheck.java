@@ -13,8 +13,11 @@ import static org.apache.kafka.common.acl.AclOperation.READ;
 import static org.apache.kafka.common.acl.AclOperation.UNKNOWN;
 import static org.apache.kafka.common.acl.AclOperation.WRITE;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
+import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -38,8 +41,8 @@ class OperationsCheck {
     void named() {
         for (var permission : List.of("ALLOW", "DENY")) {
             for (var wanted : WANTED) {
-                covers(permission, wanted, wanted, true, "The ACL names this very operation.");
-                covers(permission, ALL, wanted, true, "ALL stands for each operation, in a permission and in a denial.");
+                covers(permission, wanted, wanted).toBe(true, "The ACL names this very operation.");
+                covers(permission, ALL, wanted).toBe(true, "ALL stands for each operation, in a permission and in a denial.");
             }
         }
     }
@@ -48,7 +51,7 @@ class OperationsCheck {
     @DisplayName("a permission includes the description that a client needs first")
     @Must("included")
     void included() {
-        INCLUDED.forEach((named, wanted) -> covers("ALLOW", named, wanted, true,
+        INCLUDED.forEach((named, wanted) -> covers("ALLOW", named, wanted).toBe(true,
                 "Without " + wanted + ", a client cannot look at what it may " + named + "."));
     }
 
@@ -58,7 +61,8 @@ class OperationsCheck {
     void nothingElse() {
         for (var named : WANTED) {
             WANTED.stream().filter(wanted -> wanted != named && wanted != INCLUDED.get(named)).forEach(wanted ->
-                    covers("ALLOW", named, wanted, false, "This would give away " + wanted + ", which nobody has allowed."));
+                    covers("ALLOW", named, wanted)
+                            .toBe(false, "This would give away " + wanted + ", which nobody has allowed."));
         }
     }
 
@@ -67,14 +71,20 @@ class OperationsCheck {
     @Must("no-more")
     void denials() {
         for (var named : WANTED) {
-            WANTED.stream().filter(wanted -> wanted != named).forEach(wanted -> covers("DENY", named, wanted, false,
-                    "A denial includes nothing. A user who must not " + named + " may need " + wanted + " for other work."));
+            WANTED.stream().filter(wanted -> wanted != named).forEach(wanted -> covers("DENY", named, wanted)
+                    .ifSo(wanted == INCLUDED.get(named), "a denial includes the description, as a permission does.")
+                    .toBe(false, "A user who must not " + named + " may need " + wanted + " for other work."));
         }
     }
 
-    private static void covers(String permission, AclOperation named, AclOperation wanted, boolean expected, String why) {
+    @RandomCheck
+    void randomCalls() {
+        RandomCalls.compare(OperationsCalls.class, 40);
+    }
+
+    private static Expect<Boolean> covers(String permission, AclOperation named, AclOperation wanted) {
         var line = permission + " ships " + named + " topic readings";
-        expect("Operations.covers(acl(\"" + line + "\"), AclOperation." + wanted + ")", Operations.covers(acl(line), wanted))
-                .toBe(expected, why);
+        return expect("Operations.covers(acl(\"" + line + "\"), AclOperation." + wanted + ")",
+                Operations.covers(acl(line), wanted));
     }
 }

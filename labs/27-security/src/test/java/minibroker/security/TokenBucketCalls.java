@@ -25,13 +25,10 @@ public final class TokenBucketCalls {
                 .toBe(new TokenBucket(before.bytesPerSecond(), before.capacity(), bucket.bytes(), before.atMs() + afterMs));
     }
 
-    /** Asks for the wait, unless that is too long for an int. */
     public void waitMs() {
-        var exactMs = Math.max(0, -bucket.bytes() * 1000 / bucket.bytesPerSecond());
-        if (exactMs < Integer.MAX_VALUE - 1) {
-            var waitMs = bucket.waitMs();
-            expect("waitMs() of " + bucket, waitMs)
-                    .toSatisfy(exactMs == 0 ? waitMs == 0 : Math.abs(waitMs - exactMs) < 1.001, "about " + exactMs, "");
-        }
+        var exactMs = Math.min(Integer.MAX_VALUE, Math.max(0, -bucket.bytes() * 1000 / bucket.bytesPerSecond()));
+        var waitMs = bucket.waitMs();
+        expect("waitMs() of " + bucket, waitMs)
+                .toSatisfy(exactMs == 0 ? waitMs == 0 : Math.abs(waitMs - exactMs) < 1.001, "about " + Math.round(exactMs), "");
     }
 }
