@@ -5,5 +5,4 @@ replace: "outage.plus(catchUp).toSeconds()"
 with: "outage.toSeconds()"
 caughtBy: SizingCheck.catchesUp
 message: "the producers do not wait"
-got: "40"
 breaks: "Enough. Each prediction covers what the cluster really needs."

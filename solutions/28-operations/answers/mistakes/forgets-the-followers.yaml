@@ -4,6 +4,5 @@ file: Sizing.java
 replace: "(replicas - 1 + load.groups())"
 with: "load.groups()"
 caughtBy: SizingCheck.countsReaders
-message: "so does each follower"
-got: "800000"
+message: "only the groups are counted"
 breaks: "Enough. Each prediction covers what the cluster really needs."

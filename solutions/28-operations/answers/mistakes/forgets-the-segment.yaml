@@ -5,5 +5,4 @@ replace: "(retained + segmentBytes)"
 with: "retained"
 caughtBy: SizingCheck.countsSegments
 message: "only complete segments"
-got: "172800000"
 breaks: "Enough. Each prediction covers what the cluster really needs."

@@ -5,5 +5,4 @@ replace: "first.lag() > 0"
 with: "last.lag() > 1_000"
 caughtBy: LagAlarmCheck.stuck
 message: "The lag is only 1"
-got: "FINE"
 breaks: "Alarm. A group gets an alarm if it needs help, and only then."

@@ -5,5 +5,4 @@ replace: "trips.stream()"
 with: "trips.stream().filter(trip -> trip.receivedMs() != null)"
 caughtBy: LatencyCheck.countsLost
 message: "faster by losing"
-got: "5.0"
 breaks: "Honest. A latency includes all the time for which somebody has waited."

@@ -5,5 +5,4 @@ replace: "(long) load.recordsPerSecond()"
 with: "load.recordsPerSecond()"
 caughtBy: SizingCheck.countsReaders
 message: "the product of two ints"
-got: "-2589934592"
 breaks: "Enough. Each prediction covers what the cluster really needs."

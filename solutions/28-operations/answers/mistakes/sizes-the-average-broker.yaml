@@ -5,5 +5,4 @@ replace: "return onFullestBroker * (retained + segmentBytes);"
 with: "return (retained + segmentBytes) * partitions * replicas / brokers;"
 caughtBy: SizingCheck.fullestBroker
 message: "a replica cannot be split"
-got: "6913200000"
 breaks: "Enough. Each prediction covers what the cluster really needs."

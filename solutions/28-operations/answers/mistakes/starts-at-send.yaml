@@ -5,5 +5,4 @@ replace: "trip.receivedMs() - trip.dueMs()"
 with: "trip.receivedMs() - trip.sentMs()"
 caughtBy: LatencyCheck.countsFromDue
 message: "count from dueMs"
-got: "2.0"
 breaks: "Honest. A latency includes all the time for which somebody has waited."

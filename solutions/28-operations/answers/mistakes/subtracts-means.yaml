@@ -4,6 +4,5 @@ file: Latency.java
 replace: "(after.count() * after.meanMs() - before.count() * before.meanMs()) / requests"
 with: "after.meanMs() - before.meanMs()"
 caughtBy: LatencyCheck.meanOfInterval
-message: "Sums can be subtracted"
-got: "3.0"
+message: "sums can be subtracted"
 breaks: "Honest. A latency includes all the time for which somebody has waited."

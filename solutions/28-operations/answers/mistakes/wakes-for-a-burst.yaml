@@ -5,5 +5,4 @@ replace: "hasOldRecordsLeft && "
 with: ""
 caughtBy: LagAlarmCheck.keepsUp
 message: "just uploaded"
-got: "FALLING_BEHIND"
 breaks: "Alarm. A group gets an alarm if it needs help, and only then."

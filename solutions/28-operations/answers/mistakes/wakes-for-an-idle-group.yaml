@@ -5,5 +5,4 @@ replace: " && first.lag() > 0"
 with: ""
 caughtBy: LagAlarmCheck.idle
 message: "no record waits"
-got: "STUCK"
 breaks: "Alarm. A group gets an alarm if it needs help, and only then."

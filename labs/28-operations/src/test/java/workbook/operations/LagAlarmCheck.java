@@ -29,6 +29,24 @@ class LagAlarmCheck {
     }
 
     @Test
+    @DisplayName("a group that has nothing to do is fine")
+    @Must("fine")
+    void idle() {
+        expectVerdict("0 0 0", "42 42 42", "42 42 42", Verdict.FINE, "The group does not move, because no record waits.");
+        expectVerdict("0 0 0", "42 42 42", "42 42 43", Verdict.FINE, "The only record may have arrived a millisecond ago.");
+    }
+
+    @Test
+    @DisplayName("a group that keeps up or catches up is fine, however large its lag is")
+    @Must("fine")
+    void keepsUp() {
+        expectVerdict("0 0 0", "0 900000 1800000", "5000000 5100000 5200000", Verdict.FINE,
+                "The lag is large, but it shrinks. Nobody needs to get up for that.");
+        expectVerdict("0 0 0 0", "0 1000 2000 3000", "10 1010 2010 80000", Verdict.FINE,
+                "A ship has just uploaded its readings. The group has processed all that was there at the look before.");
+    }
+
+    @Test
     @DisplayName("a group is losing records if the log starts after its offset")
     @Must("losing")
     void losing() {
@@ -47,6 +65,8 @@ class LagAlarmCheck {
                 "The lag is only 1, but this record has waited all the time.");
         expectVerdict("0 0 0 0", "41 41 41 41", "50 900 2000 3000", Verdict.STUCK,
                 "The lag grows, but more consumers would not help: the group does not move at all.");
+        expectVerdict("0 0 0 0 0", "0 200 200 400 400", "100 200 300 400 500", Verdict.FINE,
+                "This group does move. It commits every second minute, and then it has processed all records.");
     }
 
     @Test
@@ -56,25 +76,7 @@ class LagAlarmCheck {
         expectVerdict("0 0 0 0", "0 60 120 180", "100 200 300 400", Verdict.FALLING_BEHIND,
                 "100 records arrive each minute, and the group processes 60.");
         expectVerdict("0 0 0 0 0", "0 20 60 70 100", "50 100 135 190 240", Verdict.FALLING_BEHIND,
-                "The lag has shrunk once, but it has grown from 50 to 140. Look at more than two neighbours.");
-    }
-
-    @Test
-    @DisplayName("a group that has nothing to do is fine")
-    @Must("fine")
-    void idle() {
-        expectVerdict("0 0 0", "42 42 42", "42 42 42", Verdict.FINE, "The group does not move, because no record waits.");
-        expectVerdict("0 0 0", "42 42 42", "42 42 43", Verdict.FINE, "The only record may have arrived a millisecond ago.");
-    }
-
-    @Test
-    @DisplayName("a group that keeps up or catches up is fine, however large its lag is")
-    @Must("fine")
-    void keepsUp() {
-        expectVerdict("0 0 0", "0 900000 1800000", "5000000 5100000 5200000", Verdict.FINE,
-                "The lag is large, but it shrinks. Nobody needs to get up for that.");
-        expectVerdict("0 0 0 0", "0 1000 2000 3000", "10 1010 2010 80000", Verdict.FINE,
-                "A ship has just uploaded its readings. The group has processed all that was there at the look before.");
+                "The lag has shrunk once, but it has grown from 50 to 140.");
     }
 
     @RandomCheck

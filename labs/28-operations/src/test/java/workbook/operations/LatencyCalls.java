@@ -19,18 +19,18 @@ public final class LatencyCalls {
         return trips.isEmpty() ? 0 : Latency.percentileMs(List.copyOf(trips), percent);
     }
 
-    /** Asks about a hundred other trips, which take 1 to 100 ms. */
-    public double percentileOfHundred(@From(1) @UpTo(100) int percent) {
-        var hundred = IntStream.rangeClosed(1, 100).mapToObj(ms -> new Latency.Trip(0, 0, (double) ms)).toList();
-        return Latency.percentileMs(hundred, percent);
+    /** Asks about other trips, which take from {@code count} down to 1 ms. */
+    public double percentileOfMany(@From(1) @UpTo(300) int count, @From(1) @UpTo(100) int percent) {
+        var many = IntStream.range(0, count).mapToObj(i -> new Latency.Trip(0, 0, (double) count - i)).toList();
+        return Latency.percentileMs(many, percent);
     }
 
-    /** Returns the mean of the new requests in tenths of a millisecond. */
-    public long meanBetween(@UpTo(1L << 33) long oldRequests, @UpTo(9) int oldMeanMs, @UpTo(1L << 33) long newRequests,
-            @UpTo(9) int newMeanMs) {
+    /** Returns the mean of the new requests in tenths of a millisecond. The given means have the same unit. */
+    public long meanBetween(@UpTo(1L << 33) long oldRequests, @UpTo(90) int oldMean, @UpTo(1L << 33) long newRequests,
+            @UpTo(90) int newMean) {
         var count = oldRequests + newRequests;
-        var meanMs = count == 0 ? 0 : (double) (oldRequests * oldMeanMs + newRequests * newMeanMs) / count;
-        var before = new Latency.Timer(oldRequests, oldMeanMs);
+        var meanMs = count == 0 ? 0 : (oldRequests * oldMean + newRequests * newMean) / 10.0 / count;
+        var before = new Latency.Timer(oldRequests, oldMean / 10.0);
         return Math.round(10 * Latency.meanMsBetween(before, new Latency.Timer(count, meanMs)));
     }
 }

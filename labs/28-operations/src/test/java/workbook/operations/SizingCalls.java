@@ -15,18 +15,19 @@ public final class SizingCalls {
     private final long bytesPerSecond;
 
     public SizingCalls(@From(1) @UpTo(3_000_000) int recordsPerSecond, @From(1) @UpTo(1_000) int bytesPerRecord,
-            @From(1) @UpTo(100) int retentionHours, @From(1) @UpTo(4) int groups, @From(1) @UpTo(3) int replicas,
-            @UpTo(9) int moreBrokers) {
-        this.load = new Workload(recordsPerSecond, bytesPerRecord, Duration.ofHours(retentionHours), groups, 100);
+            @From(600) @UpTo(604_800) int retentionSeconds, @From(1) @UpTo(4) int groups,
+            @From(10) @UpTo(100_000) int consumerPerSecond, @From(1) @UpTo(5) int replicas, @UpTo(9) int moreBrokers) {
+        this.load = new Workload(recordsPerSecond, bytesPerRecord, Duration.ofSeconds(retentionSeconds), groups,
+            consumerPerSecond);
         this.brokers = replicas + moreBrokers;
         this.replicas = replicas;
         this.bytesPerSecond = (long) recordsPerSecond * bytesPerRecord;
         this.sizing = new Sizing(load, brokers, replicas);
     }
 
-    /** A consumer processes 100 records in a second. */
     public long partitions(@UpTo(100_000) int outageSeconds, @From(30) @UpTo(100_000) int catchUpSeconds) {
-        var needed = roundedUp((long) load.recordsPerSecond() * (outageSeconds + catchUpSeconds), 100L * catchUpSeconds);
+        var needed = roundedUp((long) load.recordsPerSecond() * (outageSeconds + catchUpSeconds),
+            (long) load.consumerPerSecond() * catchUpSeconds);
         return enough(sizing.partitions(Duration.ofSeconds(outageSeconds), Duration.ofSeconds(catchUpSeconds)), needed, needed);
     }
 
