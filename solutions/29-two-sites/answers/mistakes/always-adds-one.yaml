@@ -4,6 +4,5 @@ file: Failover.java
 replace: "(sync.upstreamOffset() < offset ? 1 : 0)"
 with: "1"
 caughtBy: FailoverCheck.atSync
-message: "An offset names the next record to read"
-got: "101"
+message: "1 is always added"
 breaks: "No gap. A consumer that changes the site skips no reading."

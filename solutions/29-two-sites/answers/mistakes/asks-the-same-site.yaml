@@ -5,5 +5,4 @@ replace: "other.has(notKnownAt(other))"
 with: "current.has(notKnownAt(other))"
 caughtBy: GatewayCheck.keepsUntilCopied
 message: "Only the other site can tell you"
-got: "[]"
 breaks: "Kept. The gateway has a reading until both sites have it, and no longer."

@@ -4,8 +4,7 @@ file: Gateway.java
 replace: "nowMs - failingSinceMs.getAsLong() >= patienceMs"
 with: "true"
 caughtBy: GatewayCheck.isPatient
-message: "Count the time from the first send that has failed"
-got: "[a1]"
+message: "counted from the first send that has failed"
 breaks: "Steady. The gateway changes the site when its patience is over, and only then."
 evidence: |
   The first failure is at second 20, and the gateway sends to west at second 40, before its 30 s are over.

@@ -4,6 +4,5 @@ file: Failover.java
 replace: "isCopy ? sync : sync.reversed()"
 with: "sync"
 caughtBy: FailoverCheck.toOriginal
-message: "your offset is on their downstream side"
-got: "0"
+message: "the offset is on their downstream side"
 breaks: "No gap. A consumer that changes the site skips no reading."

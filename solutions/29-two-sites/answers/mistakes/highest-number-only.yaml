@@ -4,8 +4,7 @@ file: Monitor.java
 replace: "if (below != null && number <= below.getValue()) {"
 with: "if (!ranges.isEmpty() && number <= ranges.lastEntry().getValue()) {"
 caughtBy: MonitorCheck.outOfOrder
-message: "The highest number is not enough"
-got: "[a1, a5]"
+message: "only the highest number is remembered"
 breaks: "Once. The monitor's results do not depend on how often or in which order readings arrive."
 evidence: |
   Five different readings arrive, and the count is 3.

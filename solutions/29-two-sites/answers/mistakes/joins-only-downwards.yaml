@@ -5,5 +5,4 @@ replace: "var lastOfAbove = ranges.remove(number + 1);"
 with: "Long lastOfAbove = null;"
 caughtBy: MonitorCheck.memory
 message: "its two sides become one row"
-got: "200012"
 breaks: "Small. The monitor's memory grows with the gaps, and not with the readings."

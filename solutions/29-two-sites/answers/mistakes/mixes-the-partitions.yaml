@@ -5,5 +5,4 @@ replace: ".filter(sync -> sync.partition() == partition.partition())"
 with: ""
 caughtBy: FailoverCheck.randomHistories
 message: "paste them into"
-got: "1"
 breaks: "No gap. A consumer that changes the site skips no reading."

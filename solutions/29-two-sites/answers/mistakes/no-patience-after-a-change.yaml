@@ -4,6 +4,5 @@ file: Gateway.java
 replace: "failingSinceMs = OptionalLong.empty();      // the new site gets the same patience"
 with: ""
 caughtBy: GatewayCheck.randomVoyages
-message: "Count anew after a success, and after a change"
-got: "east"
+message: "after a success or a change"
 breaks: "Steady. The gateway changes the site when its patience is over, and only then."

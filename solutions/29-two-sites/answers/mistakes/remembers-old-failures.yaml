@@ -5,5 +5,4 @@ replace: "            failingSinceMs = OptionalLong.empty();\n        } catch"
 with: "        } catch"
 caughtBy: GatewayCheck.isPatient
 message: "A success ends the row of failures"
-got: "[a1, a2]"
 breaks: "Steady. The gateway changes the site when its patience is over, and only then."

@@ -4,8 +4,7 @@ file: Gateway.java
 replace: "var missing = notKnownAt(current);"
 with: "var missing = kept().stream().filter(reading -> kept.get(reading).isEmpty()).toList();"
 caughtBy: GatewayCheck.sendsAgain
-message: "was lost before the mirror copied them"
-got: "[a3, b1, b2]"
+message: "only what no site has acknowledged"
 breaks: "Delivered. The site in use gets each reading that it lacks."
 evidence: |
   East has acknowledged a1 and a2, but west never gets them.

@@ -4,6 +4,5 @@ file: Gateway.java
 replace: "sites.size() == 2"
 with: "!sites.isEmpty()"
 caughtBy: GatewayCheck.keepsUntilCopied
-message: "An acknowledgement means that one site has the reading"
-got: "[]"
+message: "a reading is forgotten when one site has it"
 breaks: "Kept. The gateway has a reading until both sites have it, and no longer."

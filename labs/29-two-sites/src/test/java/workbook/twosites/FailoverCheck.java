@@ -7,11 +7,13 @@ import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.story.Stories;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -40,12 +42,17 @@ class FailoverCheck {
 
     /** Returns the position of a consumer at south that has only this partition. Its {@code auto.offset.reset} is latest. */
     private static long position(TopicPartition partition, long beginning, Map<TopicPartition, Long> offsets) {
-        var consumer = new MockConsumer<String, Reading>("latest");
+        var consumer = prepared(new MockConsumer<>("latest"), partition, beginning);
+        new Failover("north", "south", offsets, MIXED).resume(consumer, List.of(partition));
+        return consumer.position(partition);
+    }
+
+    private static MockConsumer<String, Reading> prepared(MockConsumer<String, Reading> consumer, TopicPartition partition,
+            long beginning) {
         consumer.assign(List.of(partition));
         consumer.updateBeginningOffsets(Map.of(partition, beginning));
         consumer.updateEndOffsets(Map.of(partition, END));
-        new Failover("north", "south", offsets, MIXED).resume(consumer, List.of(partition));
-        return consumer.position(partition);
+        return consumer;
     }
 
     @Test
@@ -55,13 +62,13 @@ class FailoverCheck {
         var found = translated(490);
         expect("offset 490, with the syncs 200→0, 350→100 and 500→200", found)
             .ifSo(Set.of("240", "290").contains(found),
-                "you have added the distance to a sync. But 150 offsets became 100: the distance is not kept.")
+                "the distance from a sync is added. But 150 offsets became 100: the distance is not kept.")
             .ifSo(Set.of("200", "201").contains(found),
                 "the consumer has not reached this sync, so it would skip the records from 490 to 499.")
             .ifGot("100", "the consumer has read the record of this sync, so it can continue after it.")
             .ifSo(Set.of("0", "1").contains(found),
                 "that skips nothing, but a later sync proves that the consumer has read more.")
-            .toBe("101", "Which is the last record that the consumer has read, and whose downstream offset you know?");
+            .toBe("101", "The record at 350 is the last one that the consumer has read, and whose downstream offset is known.");
     }
 
     @Test
@@ -77,9 +84,9 @@ class FailoverCheck {
     @Must("translate")
     void atSync() {
         var found = translated(350);
-        expect("offset 350, with the sync 350→100", found).toBe("100", found.equals("101")
-            ? "An offset names the next record to read. The consumer has not read the one at 350 yet."
-            : "The sync names the very record that the consumer would have read next.");
+        expect("offset 350, with the sync 350→100", found)
+            .ifGot("101", "1 is always added. But an offset names the next record to read, so the one at 350 is not read yet.")
+            .toBe("100", "The sync names the very record that the consumer would have read next.");
     }
 
     @Test
@@ -95,24 +102,43 @@ class FailoverCheck {
     @DisplayName("a consumer of the original continues in the copy")
     @Must("copy")
     void toCopy() {
-        var suspicion = "At north, this partition belonged to the topic readings. Take the offset from there, and only the syncs "
-            + "with the site north and the same partition.";
+        var facts = "At north, this partition belonged to the topic readings. The list also has syncs of the site south, and of "
+            + "another partition.";
         expect("the position in north.readings-0, for offset 400 and the sync 350→100",
-            position(partition("north.readings", 0), 0, AT_NORTH)).toBe(101L, suspicion);
+            position(partition("north.readings", 0), 0, AT_NORTH)).toBe(101L, facts);
         expect("the position in north.readings-1, for offset 365 and the sync 360→170",
-            position(partition("north.readings", 1), 0, AT_NORTH)).toBe(171L, suspicion);
+            position(partition("north.readings", 1), 0, AT_NORTH)).toBe(171L, facts);
     }
 
     @Test
     @DisplayName("a consumer of the copy continues in the original")
     @Must("original")
     void toOriginal() {
-        var suspicion = "At north, this partition belonged to south.readings. Its syncs have the site south, and your offset is "
+        var facts = "At north, this partition belonged to south.readings. Its syncs have the site south, and the offset is "
             + "on their downstream side.";
         expect("the position in readings-0, for offset 330 in the copy, and the syncs 380→310 and 900→700",
-            position(partition("readings", 0), 0, AT_NORTH)).toBe(381L, suspicion);
+            position(partition("readings", 0), 0, AT_NORTH)).toBe(381L, facts);
         expect("the position in readings-1, for offset 25 in the copy, and the sync " + LARGE + "→20",
-            position(partition("readings", 1), 0, AT_NORTH)).toBe(LARGE + 1, suspicion);
+            position(partition("readings", 1), 0, AT_NORTH)).toBe(LARGE + 1, facts);
+    }
+
+    @Test
+    @DisplayName("a translated partition does not begin again")
+    @Must("copy")
+    void emptyMeansAll() {
+        var copy = partition("north.readings", 0);
+        var consumer = new MockConsumer<String, Reading>("latest") {
+            /** Does what KafkaConsumer does with an empty collection. */
+            @Override
+            public synchronized void seekToBeginning(Collection<TopicPartition> partitions) {
+                super.seekToBeginning(partitions.isEmpty() ? assignment() : partitions);
+            }
+        };
+        new Failover("north", "south", AT_NORTH, MIXED).resume(prepared(consumer, copy, 0), List.of(copy));
+        expect("the position in north.readings-0, for offset 400 and the sync 350→100", consumer.position(copy))
+            .ifSo(position(copy, 0, AT_NORTH) == 101,
+                "seekToBeginning gets an empty collection, which stands for all partitions.")
+            .toBe(101L, "This is the only partition of the consumer.");
     }
 
     @Test
@@ -121,9 +147,10 @@ class FailoverCheck {
     void notTranslated() {
         for (var offsets : List.of(Map.<TopicPartition, Long>of(), Map.of(partition("readings", 0), 90L))) {
             var found = position(partition("north.readings", 0), 40, offsets);
-            expect("the position in north.readings-0, which begins at 40, for the offsets " + offsets, found).toBe(40L,
-                found == END ? "Without a seek, auto.offset.reset decides, and its default skips everything."
-                    : "The first record is not always at offset 0, and the offset of north means nothing here.");
+            expect("the position in north.readings-0, which begins at 40, for the offsets " + offsets, found)
+                .ifGot(END, "no position is set. Then auto.offset.reset decides, and its default skips everything.")
+                .ifGot(0L, "0 is taken for the first offset. Retention may have deleted that record.")
+                .toBe(40L, "No sync is at or before an offset of north.");
         }
     }
 
@@ -132,13 +159,33 @@ class FailoverCheck {
     @Must("beginning")
     void deleted() {
         expect("the position in north.readings-0, which begins at 130, if the translation is 101",
-            position(partition("north.readings", 0), 130, AT_NORTH)).toBe(130L,
-            "Retention has deleted offset 101. The broker rejects a fetch there, and auto.offset.reset jumps to the end.");
+            position(partition("north.readings", 0), 130, AT_NORTH))
+            .ifSo(position(partition("north.readings", 0), 130, AT_NORTH) == 101,
+                "the translation is not compared with the first offset.")
+            .toBe(130L, "Retention has deleted offset 101. The broker rejects a fetch there, and the consumer jumps to the end.");
     }
 
     @Test
-    @DisplayName("after 200 random histories with markers and repeated copies, no reading is skipped")
+    @DisplayName("a timeout does not let the consumer jump to the end")
     @Must("beginning")
+    void timeout() {
+        var copy = partition("north.readings", 0);
+        var consumer = prepared(new MockConsumer<>("latest"), copy, 130);
+        consumer.setOffsetsException(new TimeoutException("the broker does not respond"));
+        try {
+            new Failover("north", "south", AT_NORTH, MIXED).resume(consumer, List.of(copy));
+        } catch (RuntimeException e) {
+            if (e instanceof TimeoutException || e.getCause() instanceof TimeoutException) {
+                return;                                       // the caller knows, and can try again
+            }
+            throw e;
+        }
+        expect("the position in north.readings-0, which begins at 130, if the translation is 101", consumer.position(copy))
+            .toBe(130L, "The first call of beginningOffsets has thrown a TimeoutException, and resume has not thrown it.");
+    }
+
+    @RandomCheck
+    @DisplayName("after 200 random histories with markers and repeated copies, no reading is skipped")
     void randomHistories() {
         Stories.check(200, RandomFailover.story());
     }

@@ -1,9 +1,10 @@
 package workbook.twosites;
 
 import brokerfromscratch.testkit.random.From;
+import brokerfromscratch.testkit.random.OneOf;
 import brokerfromscratch.testkit.random.UpTo;
 
-/** The random calls of step 3, for the containers c0 and c1. */
+/** The random calls of step 3, for two containers whose names have the same hash code. */
 public final class MonitorCalls {
     private final Monitor monitor = new Monitor();
     private final long firstNumber;
@@ -12,11 +13,11 @@ public final class MonitorCalls {
         this.firstNumber = firstNumber;
     }
 
-    public boolean add(@UpTo(1) int container, @UpTo(300) int afterFirstNumber) {
-        return monitor.add(new Reading("c" + container, firstNumber + afterFirstNumber, -18));
+    public boolean add(@OneOf({"Aa", "BB"}) String container, @UpTo(300) int afterFirstNumber) {
+        return monitor.add(new Reading(new String(container), firstNumber + afterFirstNumber, afterFirstNumber % 7 - 20));
     }
 
-    public String countAndLatest(@UpTo(1) int container) {
-        return monitor.count("c" + container) + ", " + monitor.latest("c" + container);
+    public String countAndLatest(@OneOf({"Aa", "BB"}) String container) {
+        return monitor.count(container) + ", " + monitor.latest(container);
     }
 }

@@ -37,12 +37,14 @@ class MonitorCheck {
     @DisplayName("the pattern matches the readings of all sites, and no other topic")
     @Must("topics")
     void topics() {
-        var wanted = List.of("readings", "east.readings", "west.readings", "north-2.readings");
-        var others = List.of("heartbeats", "east.heartbeats", "readings-rejected", "east.readings-rejected", "old-readings");
+        var wanted = List.of("readings", "east.readings", "west.readings", "north-2.readings", "EU_1.readings");
+        var others = List.of("heartbeats", "east.heartbeats", "readings-rejected", "east.readings-rejected", "old-readings",
+            "readings.rejected", "east.readings.rejected");
         var matched = Stream.concat(wanted.stream(), others.stream()).filter(Monitor.topics().asMatchPredicate()).toList();
-        expect("the topics that match", matched).toBe(wanted, matched.containsAll(wanted)
-            ? "A copy has the name of a site, a dot, and readings. In a pattern, a dot alone matches any character."
-            : "Ships write to readings, and the mirror writes to SITE.readings. A site can have any name without a dot.");
+        expect("the topics that match", matched)
+            .ifSo(matched.contains("old-readings") && !Monitor.topics().matcher("xreadings").matches(),
+                "the pattern has a dot without a backslash, which matches any character.")
+            .toBe(wanted, "Ships write to readings, and the mirror to SITE.readings. A site can have any name without a dot.");
     }
 
     @Test
@@ -53,7 +55,7 @@ class MonitorCheck {
         expect("the new ones of a1 b1 a1 a2 c1 a1 a2 b1", newAmong(monitor, "a1", "b1", "a1", "a2", "c1", "a1", "a2", "b1"))
             .toBe(List.of("a1", "b1", "a2", "c1"), "A reading is identified by its container and its number together.");
         expect("the counts of a, b, c and d", Stream.of("a", "b", "c", "d").map(monitor::count).toList())
-            .toBe(List.of(2L, 1L, 1L, 0L), "Count only what is new, for each container.");
+            .toBe(List.of(2L, 1L, 1L, 0L), "Different readings have arrived: two of a, one of b, and one of c.");
     }
 
     @Test
@@ -62,8 +64,9 @@ class MonitorCheck {
     void outOfOrder() {
         var monitor = new Monitor();
         expect("the new ones of a1 a5 a3 a5 a2 a4 a3", newAmong(monitor, "a1", "a5", "a3", "a5", "a2", "a4", "a3"))
+            .ifGot(List.of("a1", "a5"), "only the highest number is remembered.")
             .toBe(List.of("a1", "a5", "a3", "a2", "a4"),
-                "The highest number is not enough. The readings come through two topics, so a lower number can still be new.");
+                "The readings come through two topics, so a lower number can still be new.");
         expect("the count of a", monitor.count("a")).toBe(5L, "a1 to a5 have arrived.");
     }
 
@@ -75,8 +78,8 @@ class MonitorCheck {
         expect("the new ones of a5000000007 a5000000004 a5000000007 b0 b0",
             newAmong(monitor, "a5000000007", "a5000000004", "a5000000007", "b0", "b0"))
             .toBe(List.of("a5000000007", "a5000000004", "b0"),
-                "What is below the first number has not arrived yet. A number can be 0, and it needs a long.");
-        expect("the count of a", monitor.count("a")).toBe(2L, "Count the readings that have arrived, and not their numbers.");
+                "What is below the first number has not arrived yet, and a number can be 0.");
+        expect("the count of a", monitor.count("a")).toBe(2L, "Two different readings of a have arrived.");
     }
 
     @Test
@@ -86,7 +89,10 @@ class MonitorCheck {
         var monitor = new Monitor();
         LongStream.rangeClosed(1, MANY).filter(number -> number != 7).forEach(n -> monitor.add(new Reading("a", n, -18)));
         expect("the new ones of a6 a7 a7 a8, after " + MANY + " readings without a7", newAmong(monitor, "a6", "a7", "a7", "a8"))
-            .toBe(List.of("a7"), "A site can come back after weeks, so a window of recent readings is not enough.");
+            .toBe(List.of("a7"), "Only a7 has not arrived before. A site can come back after weeks.");
+        expect("the new ones of a270000 a235000 a270000 a8, after those",
+            newAmong(monitor, "a270000", "a235000", "a270000", "a8"))
+            .toBe(List.of("a270000", "a235000"), "Many readings in a row can be missing, and each of them can still arrive.");
     }
 
     @Test
@@ -97,7 +103,7 @@ class MonitorCheck {
         LongStream.range(0, 5_000).forEach(n -> monitor.add(new Reading("a", 2 * n, -18)));
         var found = LongStream.range(0, 10_000).filter(n -> monitor.add(new Reading("a", n, -18))).count();
         expect("the new ones of all numbers below 10,000, after the even ones", found).toBe(5_000L,
-            "Do not give up a gap to save memory: its reading can still arrive.");
+            "The 5,000 odd numbers have not arrived before.");
         expect("the count of a", monitor.count("a")).toBe(10_000L, "Each number below 10,000 has arrived.");
     }
 
@@ -108,8 +114,9 @@ class MonitorCheck {
         var monitor = new Monitor();
         var warm = new Reading("a", 9, 4);
         Stream.of(reading("a1"), warm, reading("b12"), reading("a8"), reading("a1")).forEach(monitor::add);
-        expect("the latest reading of a, after a1 a9 b12 a8 a1", monitor.latest("a")).toBe(Optional.of(warm),
-            "The reading that arrives last need not be the one that was measured last. Here, an old one would end the alarm.");
+        expect("the latest reading of a, after a1 a9 b12 a8 a1", monitor.latest("a"))
+            .ifGot(Optional.of(reading("a8")), "each new reading replaces the latest one, whatever its number is.")
+            .toBe(Optional.of(warm), "The reading that arrives last need not be the one that was measured last.");
         expect("the latest reading of an unknown container", monitor.latest("d")).toBe(Optional.empty(), "None has arrived.");
     }
 
@@ -124,17 +131,19 @@ class MonitorCheck {
                     monitor.add(new Reading("a", 1_000 + next, -18));
                 }
             }
+            if (number % 100 == 0) {
+                monitor.add(new Reading("a", 1_000 + number / 8 * 4, -18));
+            }
         }
         var values = Footprint.of(monitor);
         expect("the values in the monitor's fields", values).toSatisfy(values <= MOST_VALUES, "at most " + MOST_VALUES,
-            "A monitor runs for years. Numbers in a row need no entry each, also after a gap that never closes. And when a gap "
-                + "does close, its two sides become one row.");
+            "The numbers begin at 1,000, and arrive in the order 1 3 0 2 5 7 4 6, some of them twice. Ten never arrive. Each "
+                + "other gap closes, and then its two sides become one row.");
         expect("the count of a", monitor.count("a")).toBe(MANY - 10L, "Ten readings are missing.");
     }
 
-    @Test
+    @RandomCheck
     @DisplayName("in 200 random orders with duplicates, each reading is counted once")
-    @Must("once")
     void randomOrders() {
         Stories.check(200, new RandomMoves<>(() -> new Compared(new Monitor(), new HashSet<>()),
             List.of("var monitor = new Monitor()"), MonitorCheck::arrivals));

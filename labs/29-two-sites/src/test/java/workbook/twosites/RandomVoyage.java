@@ -7,6 +7,7 @@ import static brokerfromscratch.testkit.twosites.SitesByHand.reading;
 import brokerfromscratch.testkit.twosites.SiteByHand;
 import brokerfromscratch.testkit.twosites.SitesByHand;
 import brokerfromscratch.testkit.twosites.SitesByHand.Send;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +22,8 @@ final class RandomVoyage {
     private static final long NEVER = Long.MAX_VALUE;
 
     private final SitesByHand both = new SitesByHand();
-    private final Gateway gateway = new Gateway(both.east, both.west, PATIENCE_MS);
+    private final Gateway gateway;
+    private final long patienceMs;
     private final List<Reading> added = new ArrayList<>();
     private final Set<String> acknowledged = new HashSet<>();       // since the last change
     private SiteByHand inUse = both.east;
@@ -29,9 +31,15 @@ final class RandomVoyage {
     private long mayChangeAtMs = NEVER;
     private long mustChangeAtMs = NEVER;
     private long lastFailureMs = -1;
+    private boolean isSiteKnown = true;                             // false if it may have changed without a send
+
+    RandomVoyage(long patienceMs) {
+        this.gateway = new Gateway(both.east, both.west, patienceMs);
+        this.patienceMs = patienceMs;
+    }
 
     static RandomMoves<RandomVoyage> story() {
-        return new RandomMoves<>(RandomVoyage::new, List.of("var both = new SitesByHand()",
+        return new RandomMoves<>(() -> new RandomVoyage(PATIENCE_MS), List.of("var both = new SitesByHand()",
             "var gateway = new Gateway(both.east, both.west, " + PATIENCE_MS + ")"), RandomVoyage::moves);
     }
 
@@ -52,6 +60,11 @@ final class RandomVoyage {
                 moves.add(onLand(random.nextBoolean() ? "east" : "west", random));
             }
         }
+        long endMs = clockMs;
+        moves.add(Move.of(voyage -> voyage.calmDown(endMs), """
+            both.east.recover(); both.west.recover()
+            for (int i = 0; i < 4; i++) { gateway.upload(%d); for (var site : List.of(both.east, both.west)) { \
+            site.mirror(0, 999); site.mirror(1, 999); } }""", endMs));
         return moves;
     }
 
@@ -67,11 +80,11 @@ final class RandomVoyage {
         };
     }
 
-    private SiteByHand site(String name) {
+    SiteByHand site(String name) {
         return name.equals("east") ? both.east : both.west;
     }
 
-    private void add(Reading reading) {
+    void add(Reading reading) {
         added.add(reading);
         gateway.add(reading);
     }
@@ -80,7 +93,7 @@ final class RandomVoyage {
         return names(added.stream().filter(fine.negate()).toList());
     }
 
-    private void upload(long nowMs) {
+    void upload(long nowMs) {
         var isOverdue = lastFailureMs > mustChangeAtMs;
         both.sends.clear();
         gateway.upload(nowMs);
@@ -97,20 +110,57 @@ final class RandomVoyage {
         atBoth.retainAll(both.west.readings());
         expect("the readings that are forgotten, but not at both sites", addedExcept(r -> kept.contains(r) || atBoth.contains(r)))
             .toBe(List.of(), "If the one site that has them is lost now, so are they.");
-        var mayHaveChanged = both.sends.isEmpty() && nowMs >= mayChangeAtMs && both.other(inUse).readings().containsAll(added);
-        if (both.sends.stream().allMatch(Send::acknowledged) && !mayHaveChanged) {
+        if (both.sends.isEmpty() ? !excuseSilence(kept, nowMs) : both.sends.stream().allMatch(Send::acknowledged)) {
             expect("the readings that the site in use lacks", addedExcept(inUse.readings()::contains)).toBe(List.of(),
                 "No send of the last upload has failed, so " + inUse.name() + " should have all of them.");
         }
     }
 
+    /**
+     * Returns true if an upload without a send can be right, although the site in use lacks readings. A gateway may ask a site
+     * before it sends, and count an exception of that question as a failed send. So it can change the site without any send.
+     */
+    private boolean excuseSilence(List<Reading> kept, long nowMs) {
+        if (isDown(inUse) && !acknowledged.containsAll(names(kept))) {
+            lastFailureMs = nowMs;
+            mayChangeAtMs = Math.min(mayChangeAtMs, nowMs + patienceMs);
+        }
+        var other = both.other(inUse);
+        var mayHaveChanged = nowMs >= mayChangeAtMs;
+        isSiteKnown &= !(mayHaveChanged && isDown(other));
+        return isDown(inUse) || mayHaveChanged && (isDown(other) || other.readings().containsAll(added));
+    }
+
+    private static boolean isDown(Uplink site) {
+        try {
+            site.has(List.of());
+            return false;
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    /** Both sites work again, and the mirrors catch up. */
+    private void calmDown(long nowMs) {
+        var sites = List.of(both.east, both.west);
+        sites.forEach(SiteByHand::recover);
+        for (int i = 0; i < 4; i++) {
+            upload(nowMs);
+            sites.forEach(site -> site.mirror(0, 999));
+            sites.forEach(site -> site.mirror(1, 999));
+        }
+        expect("the kept readings at the end", names(gateway.kept()))
+            .toBe(List.of(), "Both sites work, and have had all readings for two uploads.");
+    }
+
     private void follow(Send send, long nowMs) {
-        if (site(send.site()) != inUse) {
+        if (site(send.site()) != inUse || !isSiteKnown) {
             expect("the site of a send", send.site()).toSatisfy(nowMs >= mayChangeAtMs, inUse.name(),
-                inUse.name() + " has not failed for patienceMs yet. Count anew after a success, and after a change.");
+                inUse.name() + " has not failed for patienceMs yet, counted from its first failure after a success or a change.");
             inUse = site(send.site());
             acknowledged.clear();
-            mayChangeAtMs = lastFailureMs + PATIENCE_MS;
+            mayChangeAtMs = isSiteKnown ? lastFailureMs + patienceMs : nowMs;
+            isSiteKnown = true;
             mustChangeAtMs = NEVER;
         }
         expect("the readings that are sent again", send.readings().stream().filter(acknowledged::contains).toList())
@@ -123,8 +173,8 @@ final class RandomVoyage {
             mustChangeAtMs = NEVER;
         } else {
             lastFailureMs = nowMs;
-            mayChangeAtMs = Math.min(mayChangeAtMs, nowMs + PATIENCE_MS);
-            mustChangeAtMs = Math.min(mustChangeAtMs, nowMs + PATIENCE_MS);
+            mayChangeAtMs = Math.min(mayChangeAtMs, nowMs + patienceMs);
+            mustChangeAtMs = Math.min(mustChangeAtMs, nowMs + patienceMs);
         }
     }
 }
