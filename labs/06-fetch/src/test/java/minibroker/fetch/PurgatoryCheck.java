@@ -8,6 +8,7 @@ import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.ConcurrentModificationException;
 import java.util.List;
 import minibroker.simulator.SimNode;
@@ -131,6 +132,7 @@ class PurgatoryCheck {
         var tried = names.stream().map(name -> name + " tried").toList();
         var woken = wake("x");
         expect("the calls of wake(x)", woken)
+            .ifGot(tried.stream().sorted(Comparator.reverseOrder()).toList(), "the newest request is tried first.")
             .ifSo(woken.stream().sorted().toList().equals(tried),
                 "the collection does not keep the order in which the requests came. A HashSet, for example, does not.")
             .ifGot(List.of("a tried"), "only the first request of a key is tried, or the loop ends at a request that must wait.")
