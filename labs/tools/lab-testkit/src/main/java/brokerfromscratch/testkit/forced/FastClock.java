@@ -1,7 +1,7 @@
 package brokerfromscratch.testkit.forced;
 
+import java.time.Clock;
 import java.time.Instant;
-import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -11,30 +11,32 @@ import net.bytebuddy.jar.asm.Opcodes;
 import net.bytebuddy.jar.asm.Type;
 
 /**
- * Runs code whose clock jumps by ten minutes each time it is read. So code that gives up after some time does so immediately,
- * and the check need not wait. Code that only reads the clock, for example for its log, works as before.
+ * Runs code whose clock jumps by ten minutes each time it is read, and whose sleeps end immediately. So code that gives up after
+ * some time does so immediately, and the check need not wait. Code that only reads the clock, for example for its log, works as
+ * before.
  */
 public final class FastClock {
     private static final AtomicLong NOW_MS = new AtomicLong();
     private static final long JUMP_MS = 600_000;
+    private static final String SELF = Type.getInternalName(FastClock.class);
+    private static final Set<String> SLEEPS = Set.of("java/lang/Thread.sleep(J)V", "java/util/concurrent/TimeUnit.sleep(J)V");
     private static final Set<String> READINGS = Set.of("java/lang/System.nanoTime()J", "java/lang/System.currentTimeMillis()J",
-        "java/time/Instant.now()Ljava/time/Instant;", "java/time/LocalDateTime.now()Ljava/time/LocalDateTime;");
+        "java/time/Clock.millis()J", "java/time/Clock.instant()Ljava/time/Instant;");
 
     private FastClock() {}
 
     /** Runs a new object of this class. All classes of its package read this clock in place of the system's. */
     public static void run(Class<? extends Runnable> scenario) {
-        new RewrittenPackage(scenario, any -> true, (type, next) -> new MethodVisitor(Opcodes.ASM9, next) {
-            @Override
-            public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-                if (READINGS.contains(owner + "." + name + descriptor)) {
-                    super.visitMethodInsn(opcode, Type.getInternalName(FastClock.class),
-                        owner.endsWith("LocalDateTime") ? "localNow" : name, descriptor, false);
-                } else {
-                    super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
-                }
-            }
-        }).run();
+        new RewrittenPackage(scenario, any -> true, (type, next) -> new SkipsSleeps(new ReadsFastClock(next))).run();
+    }
+
+    /** Returns a copy of a class whose package does not sleep, but has the system's clock. Random calls need it for speed. */
+    public static Class<?> withoutSleeps(Class<?> calls) {
+        try {
+            return new RewrittenPackage(calls, any -> true, (type, next) -> new SkipsSleeps(next)).loadClass(calls.getName());
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("broken invariant: " + calls + " was loaded before", e);
+        }
     }
 
     /** Takes the place of {@link System#currentTimeMillis}. */
@@ -47,13 +49,56 @@ public final class FastClock {
         return TimeUnit.MILLISECONDS.toNanos(currentTimeMillis());
     }
 
-    /** Takes the place of {@link Instant#now()}. */
-    public static Instant now() {
+    /** Takes the place of {@link Clock#millis}. */
+    public static long millis(Clock any) {
+        return currentTimeMillis();
+    }
+
+    /** Takes the place of {@link Clock#instant}. */
+    public static Instant instant(Clock any) {
         return Instant.ofEpochMilli(currentTimeMillis());
     }
 
-    /** Takes the place of {@link LocalDateTime#now()}. */
-    public static LocalDateTime localNow() {
-        return LocalDateTime.ofInstant(now(), ZoneOffset.UTC);
+    /** Returns the argument for {@link Instant#now(Clock)}, and for the same method of other classes. */
+    public static Clock clock() {
+        return Clock.fixed(Instant.ofEpochMilli(currentTimeMillis()), ZoneOffset.UTC);
+    }
+
+    private static final class ReadsFastClock extends MethodVisitor {
+        ReadsFastClock(MethodVisitor next) {
+            super(Opcodes.ASM9, next);
+        }
+
+        @Override
+        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+            var method = owner + "." + name + descriptor;
+            var withClock = descriptor.replace("()", "(Ljava/time/Clock;)");
+            if (READINGS.contains(method)) {
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, SELF, name, owner.endsWith("Clock") ? withClock : descriptor, false);
+            } else if (method.startsWith("java/time/") && method.contains(".now()")) {
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, SELF, "clock", "()Ljava/time/Clock;", false);
+                super.visitMethodInsn(opcode, owner, name, withClock, false);
+            } else if (method.equals("java/util/Date.<init>()V")) {
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, SELF, "currentTimeMillis", "()J", false);
+                super.visitMethodInsn(opcode, owner, name, "(J)V", false);
+            } else {
+                super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+            }
+        }
+    }
+
+    private static final class SkipsSleeps extends MethodVisitor {
+        SkipsSleeps(MethodVisitor next) {
+            super(Opcodes.ASM9, next);
+        }
+
+        @Override
+        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+            if (SLEEPS.contains(owner + "." + name + descriptor)) {
+                super.visitInsn(Opcodes.POP2);
+                super.visitInsn(Opcodes.LCONST_0);
+            }
+            super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+        }
     }
 }
