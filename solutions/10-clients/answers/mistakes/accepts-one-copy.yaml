@@ -5,5 +5,4 @@ replace: "\"all\", \"enable.idempotence\", true"
 with: "\"1\""
 caughtBy: GatewayCheck.settings
 message: "it is lost with this broker"
-got: "1"
 breaks: "Kept. The gateway has a reading until it is acknowledged, and no longer."

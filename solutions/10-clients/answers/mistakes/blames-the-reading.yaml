@@ -4,6 +4,5 @@ file: Gateway.java
 replace: "return error instanceof RecordTooLargeException ||"
 with: "return error != null && !(error instanceof RetriableException) ||"
 caughtBy: GatewayCheck.keepsUnauthorized
-message: "nothing is wrong with the readings"
-got: "[]"
+message: "counts as the fault of the reading"
 breaks: "Kept. The gateway has a reading until it is acknowledged, and no longer."

@@ -5,7 +5,6 @@ replace: "try {\n            records.forEach(record -> work.process(record.value
 with: "try {\n            records.forEach(record -> { work.process(record.value()); consumer.commitSync(); });"
 caughtBy: MonitorCheck.skipsNothing
 message: "commits all records of the poll"
-got: "[a2, b1, b2, c1, c2]"
 breaks: "At least once. With atLeastOnce, no reading is skipped."
 evidence: |
   With atLeastOnce, neither the monitor that crashes nor the next one processes b2, c1 and c2.

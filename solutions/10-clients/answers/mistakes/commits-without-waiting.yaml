@@ -5,7 +5,6 @@ replace: "commitSync(records.nextOffsets());\n        records"
 with: "commitAsync();\n        records"
 caughtBy: MonitorCheck.repeatsNothing
 message: "commitAsync does not wait"
-got: "[a1]"
 breaks: "At most once. With atMostOnce, no reading is processed twice."
 evidence: |
   With atMostOnce, a1, a2 and b1 are processed before the crash, and again by the next monitor.

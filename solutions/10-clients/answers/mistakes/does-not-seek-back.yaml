@@ -4,8 +4,7 @@ file: Monitor.java
 replace: "consumer.seek(partition, records.records(partition).get(0).offset());"
 with: ""
 caughtBy: MonitorCheck.readsAgain
-message: "A poll continues at the position"
-got: "[a1, a2, b1, b2, c1, c2]"
+message: "no position is moved back"
 breaks: "At least once. With atLeastOnce, no reading is skipped."
 evidence: |
   After the work has thrown, b1, b2, c1 and c2 are never processed.

@@ -4,6 +4,5 @@ file: Totals.java
 replace: "database.rollback();"
 with: ""
 caughtBy: TotalsCheck.rollsBack
-message: "An exception does not end a transaction"
-got: "{a=4, b=3, c=1}"
+message: "Only commit and rollback end a transaction"
 breaks: "Exact totals. The database counts each record once."

@@ -4,7 +4,6 @@ file: Monitor.java
 replace: "consumer.commitSync(records.nextOffsets());\n        records.forEach("
 with: "try {\n            consumer.commitSync(records.nextOffsets());\n        } catch (org.apache.kafka.clients.consumer.CommitFailedException e) {\n            System.err.println(e);\n        }\n        records.forEach("
 caughtBy: MonitorCheck.commitFails
-message: "only after a commit that has succeeded"
-got: "[a1, a2, b1, b2, c1, c2]"
+message: "the work is done although the commit has failed"
 breaks: "At most once. With atMostOnce, no reading is processed twice."
 evidence: null

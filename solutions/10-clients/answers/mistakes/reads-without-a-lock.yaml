@@ -4,6 +4,5 @@ file: Totals.java
 replace: "database.lockOffset("
 with: "database.readOffset("
 caughtBy: TotalsCheck.sameTime
-message: "Lock it when you read it"
-got: "{a=5, b=3, c=1}"
+message: "unless it is locked from the read until the write"
 breaks: "Exact totals. The database counts each record once."

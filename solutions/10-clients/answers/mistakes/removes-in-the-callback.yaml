@@ -5,6 +5,5 @@ replace: "reading.container(), reading));"
 with: "reading.container(), reading), (place, error) -> {\n                if (error == null) {\n                    pending.remove(reading);\n                }\n            });"
 caughtBy: GatewayCheck.resultsArriveEarly
 message: "your callback changes the collection"
-got: "java.util.ConcurrentModificationException"
 breaks: "Kept. The gateway has a reading until it is acknowledged, and no longer."
 evidence: null

@@ -4,6 +4,5 @@ file: StatusSchemas.java
 replace: "[\"container\", \"celsius\"]"
 with: "[\"container\", \"celsius\", \"humidity\"]"
 caughtBy: StatusSchemasCheck.readsOld
-message: "A new field cannot be required"
-got: "[required property 'humidity' not found]"
+message: "They have a battery, and no humidity"
 breaks: "At least once. With atLeastOnce, no reading is skipped."

@@ -5,5 +5,4 @@ replace: "concernsAllReadings(errorOf(result))"
 with: "errorOf(result) != null"
 caughtBy: GatewayCheck.goesOnAfterTooLarge
 message: "this ship would never deliver a later reading"
-got: "[c1]"
 breaks: "Kept. The gateway has a reading until it is acknowledged, and no longer."

@@ -4,8 +4,7 @@ file: Totals.java
 replace: "record.offset() >= next"
 with: "true"
 caughtBy: TotalsCheck.slowConsumer
-message: "Only b4 is new"
-got: "{a=4, b=5, c=1}"
+message: "not compared with the offset that the database has now"
 breaks: "Exact totals. The database counts each record once."
 evidence: |
   Each container has four readings, but its total is 6. The slow consumer has counted its poll, too.

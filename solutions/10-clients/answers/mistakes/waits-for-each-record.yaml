@@ -5,5 +5,4 @@ replace: "result.isDone() && "
 with: ""
 caughtBy: GatewayCheck.waitsOnce
 message: "each batch has one record"
-got: "6"
 breaks: "Kept. The gateway has a reading until it is acknowledged, and no longer."

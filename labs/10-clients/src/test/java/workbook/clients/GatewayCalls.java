@@ -7,31 +7,50 @@ import brokerfromscratch.testkit.random.OneOf;
 import brokerfromscratch.testkit.random.UpTo;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.NotEnoughReplicasException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 
 /**
  * The random calls of step 1. A gateway may stop an upload early, so they compare with the rules on the page. {@code a3} is the
- * third reading that was added, and is of container a.
+ * reading of container a at time 3.
  */
 public final class GatewayCalls {
     private final Gateway gateway = new Gateway();
     private final List<Reading> unacknowledged = new ArrayList<>();
-    private int added;
+    private int time;
 
-    public void add(@OneOf({"a", "b", "c"}) String container, @From(1) @UpTo(3) int readings) {
+    /** Each of these containers makes so many readings, at the same times. */
+    public void add(@OneOf({"a", "b", "c", "a b c"}) String containers, @From(1) @UpTo(3) int readings) {
         for (int i = 0; i < readings; i++) {
-            var reading = SmallTopic.reading(container + ++added);
-            unacknowledged.add(reading);
-            gateway.add(reading);
+            time++;
+            for (var container : containers.split(" ")) {
+                unacknowledged.add(SmallTopic.reading(container + time));
+                gateway.add(SmallTopic.reading(container + time));
+            }
         }
         verifyPending();
     }
 
-    /** The readings of one container time out. The buffer has room for all. */
-    public void upload(@OneOf({"none", "a", "b"}) String failing) throws InterruptedException {
-        var byResult = unacknowledged.stream().collect(Collectors.partitioningBy(each -> each.container().equals(failing)));
-        var producer = new ScriptedProducer(byResult.get(true).toArray(Reading[]::new));
-        gateway.upload(producer);
+    /** The readings of these containers fail after they have left the buffer, which has room for all. */
+    public void upload(@OneOf({"", "a", "b", "a c"}) String failing,
+            @OneOf({"timeout", "too few replicas", "no permission"}) String error) throws InterruptedException {
+        var byResult = unacknowledged.stream().collect(Collectors.partitioningBy(each -> failing.contains(each.container())));
+        var producer = new ScriptedProducer(byResult.get(true).toArray(Reading[]::new)).withError(switch (error) {
+            case "timeout" -> new TimeoutException(error);
+            case "too few replicas" -> new NotEnoughReplicasException(error);
+            default -> new TopicAuthorizationException(Set.of(Reading.TOPIC));
+        });
+        try {
+            gateway.upload(producer);
+        } catch (KafkaException e) {
+            if (!error.equals("no permission") || byResult.get(true).isEmpty()) {
+                throw e;
+            }
+        }
         expect("the readings at the broker", SmallTopic.names(producer.readings())).toBe(SmallTopic.names(byResult.get(false)));
         unacknowledged.retainAll(byResult.get(true));
         verifyPending();

@@ -2,7 +2,6 @@ package workbook.clients;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
-import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Review;
@@ -15,9 +14,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.DisplayName;
@@ -72,11 +73,11 @@ class GatewayCheck {
         gateway().upload(producer);
         producer.flush();
         expect("the readings at the broker (container and time)", SmallTopic.names(producer.readings())).toBe(SIX,
-            "Send each pending reading once, in the order of the calls of add.");
+            "The six readings were added in this order. The broker acknowledges each one that is sent.");
         for (var record : producer.stored()) {
             expect("the topic", record.topic()).toBe(Reading.TOPIC, "The consumers read Reading.TOPIC.");
             expect("the key", record.key()).toBe(record.value().container(),
-                "Without this key, the readings of one container go to different partitions, and lose their order.");
+                "With the container as the key, its readings go to one partition, and keep their order.");
         }
         expect("whether the producer is closed", producer.closed()).toBe(false, "The next upload needs it, too.");
     }
@@ -87,9 +88,10 @@ class GatewayCheck {
     void waitsOnce() throws Exception {
         var producer = new ScriptedProducer();
         gateway().upload(producer);
-        expect("how often you have waited for the broker", producer.roundTrips()).toBe(1, producer.roundTrips() == 0
-            ? "send only puts a record into a buffer. Wait with flush() or get() before upload returns."
-            : "If you wait after each send, each batch has one record. Send all of them first.");
+        expect("how often you have waited for the broker", producer.roundTrips())
+            .ifGot(0, "upload returns without waiting. send only puts a record into a buffer.")
+            .ifSo(producer.roundTrips() >= SIX.size(), "you wait after each send, so each batch has one record.")
+            .toBe(1, "Six readings are pending. They can share a batch if all are sent before the first flush() or get().");
     }
 
     @Test
@@ -99,7 +101,8 @@ class GatewayCheck {
         var gateway = gateway();
         expect("the pending readings before the upload", SmallTopic.names(gateway.pending())).toBe(SIX, "None was sent yet.");
         var producer = new ScriptedProducer();
-        expect("the pending readings", pendingAfterUpload(gateway, producer)).toBe(List.of(), "All six were acknowledged.");
+        expect("the pending readings", pendingAfterUpload(gateway, producer)).toBe(List.of(),
+            "The broker acknowledges each reading for which upload waits.");
         gateway.upload(producer);
         expect("the readings at the broker after two uploads", SmallTopic.names(producer.readings())).toBe(SIX,
             "The second upload has nothing to send.");
@@ -110,17 +113,37 @@ class GatewayCheck {
     @Must("keep")
     void keepsFailed() throws Exception {
         var gateway = gateway();
-        for (int upload = 1; upload <= 2; upload++) {
-            var pending = pendingAfterUpload(gateway, new ScriptedProducer(SmallTopic.reading("a2"), SmallTopic.reading("a4")));
-            expect("the pending readings after a2 and a4 have failed in upload " + upload, pending).toBe(List.of("a2", "a4"),
-                pending.size() < 2 ? "flush() throws nothing if a record fails. Only its future, or its callback, tells you."
-                    : "Each partition succeeds or fails alone. Keep exactly those that have failed, in their order.");
+        var failing = new Reading[] {SmallTopic.reading("a2"), SmallTopic.reading("a4")};
+        var first = new ScriptedProducer(failing);
+        var keepsUnsent = SmallTopic.names(gateway.pending()).equals(SIX);
+        expect("the pending readings after a2 and a4 have failed", pendingAfterUpload(gateway, first))
+            .ifSo(keepsUnsent && gateway.pending().isEmpty() && first.stored().size() == 4,
+                "each reading that was sent is forgotten, whatever its result is.")
+            .toBe(List.of("a2", "a4"), "The gateway had " + SIX + ". The others were acknowledged, a2 and a4 have timed out. "
+                + "flush() throws nothing if a record fails: only its future and its callback get the error.");
+        for (int upload = 2; upload <= 200; upload++) {
+            expect("the pending readings after a2 and a4 have failed in " + upload + " uploads",
+                pendingAfterUpload(gateway, new ScriptedProducer(failing))).toBe(List.of("a2", "a4"),
+                "A ship can be without a connection for days, and a reading stays pending until it is acknowledged.");
         }
         gateway.add(SmallTopic.reading("a7"));
         var producer = new ScriptedProducer();
         gateway.upload(producer);
         expect("the next upload", SmallTopic.names(producer.readings())).toBe(List.of("a2", "a4", "a7"),
-            "The oldest reading comes first.");
+            "a2 and a4 had failed, then a7 was added, and the broker acknowledges all three. The oldest reading comes first.");
+    }
+
+    @Test
+    @DisplayName("the readings of many hours without a connection are all kept, and all sent")
+    @Must("keep")
+    void keepsMany() throws Exception {
+        var gateway = new Gateway();
+        IntStream.rangeClosed(1, 12_000).forEach(time -> gateway.add(SmallTopic.reading("a" + time)));
+        expect("the number of pending readings", gateway.pending().size()).toBe(12_000, "So many were added, and none was sent.");
+        var producer = new ScriptedProducer();
+        gateway.upload(producer);
+        expect("the number of readings at the broker", producer.stored().size()).toBe(12_000,
+            "So many were pending before the upload, and the buffer has room for all.");
     }
 
     @Test
@@ -128,28 +151,49 @@ class GatewayCheck {
     @Must("keep")
     void resultsArriveEarly() throws Exception {
         var gateway = gateway();
-        var producer = new ScriptedProducer().withOwnThread();
+        var producer = new ScriptedProducer();
+        var facts = "The producer's thread runs a callback as soon as a full batch is acknowledged, and does not wait for "
+            + "flush(). Here, each of the six readings is acknowledged before the next one is sent.";
+        producer.respondInOwnThread();
         try {
             gateway.upload(producer);
         } catch (ConcurrentModificationException e) {
-            throw new CheckFailure("upload", "no exception", e.toString(), CheckFailure.FITS + "your callback changes the "
-                + "collection over which upload is looping. The producer's thread runs it as soon as a full batch is "
-                + "acknowledged, and does not wait for flush().");
-        } finally {
-            producer.flush();
+            expect("what upload throws", e).ifSo(pendingAfterUpload(gateway(), new ScriptedProducer()).isEmpty(),
+                "your callback changes the collection over which upload is looping.").toSatisfy(false, "nothing", facts);
         }
-        expect("the readings at the broker", SmallTopic.names(producer.readings())).toBe(SIX);
-        expect("the pending readings", SmallTopic.names(gateway.pending())).toBe(List.of());
+        producer.flush();
+        expect("the readings at the broker", SmallTopic.names(producer.readings())).toBe(SIX, facts);
+        expect("the pending readings", SmallTopic.names(gateway.pending())).toBe(List.of(), facts);
     }
 
     @Test
     @DisplayName("the gateway waits for a slow broker as long as the producer does")
     @Must("keep")
     void slowBroker() throws Exception {
-        expect("the pending readings, if the broker acknowledges all six after 19 seconds",
-            pendingAfterUpload(gateway(), new ScriptedProducer().slow())).toBe(List.of(),
-            "A reading has not failed when you stop waiting for it. The producer still delivers it, and the next upload would "
-                + "store it again. Each future has its result after delivery.timeout.ms at the latest.");
+        var producer = new ScriptedProducer(SmallTopic.reading("c1"));
+        producer.respondAfter(19_000);
+        expect("the pending readings, if the results arrive after 19 seconds, and only c1 has failed",
+            pendingAfterUpload(gateway(), producer)).toBe(List.of("c1"),
+            "When a wait ends with a timeout, the reading has neither failed nor succeeded: the producer still tries to deliver "
+                + "it. Each future has its result after delivery.timeout.ms at the latest.");
+    }
+
+    @Test
+    @DisplayName("no reading is lost when the wait is interrupted")
+    @Must("keep")
+    void interrupted() {
+        var gateway = gateway();
+        var producer = new ScriptedProducer(SIX.stream().map(SmallTopic::reading).toArray(Reading[]::new));
+        producer.interruptNextWait();
+        try {
+            gateway.upload(producer);
+        } catch (InterruptedException | RuntimeException permitted) {
+            // the caller decides whether the program ends
+        } finally {
+            Thread.interrupted();
+        }
+        expect("the pending readings", SmallTopic.names(gateway.pending())).toBe(SIX,
+            "The first flush() or get() was interrupted, and none of the six readings was acknowledged.");
     }
 
     @Test
@@ -162,7 +206,7 @@ class GatewayCheck {
             gateway.upload(producer);
         }
         expect("the readings at the broker after three uploads, with room for two", SmallTopic.names(producer.readings()))
-            .toBe(SIX, "If the buffer is full, send returns a future that has failed. What you have not sent stays, too.");
+            .toBe(SIX, "If the buffer is full, send returns a future that has failed. So each upload can deliver two readings.");
     }
 
     @Test
@@ -176,7 +220,7 @@ class GatewayCheck {
         lost.removeAll(SmallTopic.names(producer.readings()));
         lost.removeAll(SmallTopic.names(gateway.pending()));
         expect("the readings that are neither acknowledged nor pending", lost).toBe(List.of(),
-            "send has thrown an exception for b3. Remove a reading only after its acknowledgement, and not before you send it.");
+            "The gateway had " + SIX + ", and send has thrown an exception for b3.");
     }
 
     @Test
@@ -186,21 +230,30 @@ class GatewayCheck {
         var gateway = gateway();
         uploadMayThrow(gateway, refusingTooLarge());
         expect("whether the gateway still has a2, which is too large", returnsSomewhere(gateway, SmallTopic.reading("a2")))
-            .toBe(true, "No retry helps this reading, but if you drop it, nobody learns of the loss. Keep it pending, "
+            .toBe(true, "No retry helps this reading, but without it, nobody learns of the loss. It can be pending, "
                 + "or in a second list that a method returns.");
     }
 
     @Test
-    @DisplayName("no reading is given up when the ship is not allowed to write")
+    @DisplayName("no reading is given up when the ship has no connection, or is not allowed to write")
     @Must("keep")
     void keepsUnauthorized() throws Exception {
+        var afterTimeout = uploadAfter(new TimeoutException("no metadata within max.block.ms"));
+        expect("the next upload, after one in which each send has timed out", afterTimeout).toBe(SIX,
+            "In the first upload, send has returned futures that had failed already. Now the broker acknowledges all.");
+        expect("the next upload, after somebody has given the permission",
+            uploadAfter(new TopicAuthorizationException(Set.of(Reading.TOPIC))))
+            .ifGot(List.of(), "each error that is not retriable counts as the fault of the reading.")
+            .toBe(SIX, "A TopicAuthorizationException is not retriable, but nothing is wrong with the readings.");
+    }
+
+    /** Returns what the second upload delivers, if each send of the first one gets this error. */
+    private static List<String> uploadAfter(RuntimeException error) throws InterruptedException {
         var gateway = gateway();
-        uploadMayThrow(gateway, new ScriptedProducer().refusing(new TopicAuthorizationException(Set.of(Reading.TOPIC)),
-            SIX.stream().map(SmallTopic::reading).toList()));
+        uploadMayThrow(gateway, new ScriptedProducer().refusing(error, SIX.stream().map(SmallTopic::reading).toList()));
         var producer = new ScriptedProducer();
         uploadMayThrow(gateway, producer);
-        expect("the next upload, after somebody has given the permission", SmallTopic.names(producer.readings())).toBe(SIX,
-            "A TopicAuthorizationException is not retriable, but nothing is wrong with the readings. Send them again.");
+        return SmallTopic.names(producer.readings());
     }
 
     @Test
@@ -209,7 +262,7 @@ class GatewayCheck {
     void settings() {
         var settings = new HashMap<>(Gateway.settings());
         var unknown = settings.keySet().stream().filter(name -> !ProducerConfig.configNames().contains(name)).sorted().toList();
-        expect("the settings that Kafka does not know", unknown).toBe(List.of(), "A producer ignores them. Is there a typo?");
+        expect("the settings that Kafka does not know", unknown).toBe(List.of(), "A producer ignores such a name.");
         settings.putAll(Map.of("bootstrap.servers", "127.0.0.1:0", "key.serializer", StringSerializer.class,
             "value.serializer", StringSerializer.class));
         var config = new ProducerConfig(settings);
@@ -221,6 +274,9 @@ class GatewayCheck {
         long attemptMs = config.getLong("linger.ms") + config.getInt("request.timeout.ms");
         expect("linger.ms + request.timeout.ms", attemptMs).toSatisfy(attemptMs < 20_000, "less than 20000",
             "One attempt must leave time for a retry. If it is longer than delivery.timeout.ms, the producer does not start.");
+        var retries = config.getInt("retries");
+        expect("retries", retries).toSatisfy((retries + 1L) * attemptMs >= 20_000, "enough for 20 seconds, as the default is",
+            "One attempt takes at most " + attemptMs + " ms. After its last retry, the producer gives up, even if it has time.");
     }
 
     @Test
@@ -233,8 +289,9 @@ class GatewayCheck {
             uploadMayThrow(gateway, producer);
         }
         expect("the readings at the broker after three uploads, if a2 is too large", SmallTopic.names(producer.readings()))
-            .toBe(List.of("c1", "b3", "a4", "c5", "b6"), "a2 fails each time, so this ship would never deliver a later reading. "
-                + "Look at getCause(): a RecordTooLargeException is permanent and concerns one reading. Go on with the next.");
+            .ifGot(List.of("c1"), "each upload ends at a2, so this ship would never deliver a later reading.")
+            .toBe(List.of("c1", "b3", "a4", "c5", "b6"), "The gateway had " + SIX + ". For a2, send returns a future that has "
+                + "failed with a RecordTooLargeException as its cause. This error is permanent, and concerns one reading.");
     }
 
     @Test
@@ -244,9 +301,9 @@ class GatewayCheck {
         var producer = new ScriptedProducer().withRoomFor(2);
         gateway().upload(producer);
         expect("the calls of send that have found the buffer full", producer.rejected()).toSatisfy(producer.rejected() <= 1,
-            "at most 1", "Each of them waits for max.block.ms, one minute. Stop if send returns a future that has already "
-                + "failed (isDone() does not wait) with a RetriableException as the cause. Do not stop at every failure: "
-                + "one reading that is too large would then hold back all later ones.");
+            "at most 1", "Each of them waits for max.block.ms, one minute. Then send returns a future that has already failed "
+                + "(isDone() does not wait) with a RetriableException as the cause. A reading that is too large fails in the "
+                + "same way with another cause, and must not hold back the later ones.");
     }
 
     @RandomCheck

@@ -4,9 +4,14 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.random.OneOf;
 import brokerfromscratch.testkit.random.UpTo;
+import brokerfromscratch.testkit.streams.Failures;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.CommitFailedException;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.apache.kafka.common.errors.TimeoutException;
 
 /** The random calls of step 2, on the twelve readings of {@link SmallTopic}. They compare with the rules on the page. */
 public final class MonitorCalls {
@@ -20,30 +25,46 @@ public final class MonitorCalls {
     }
 
     /** Calls the method once. After so many readings, the work may fail, or the program may crash and start again. */
-    public void poll(@UpTo(5) int readings, @OneOf({"nothing fails", "the work throws", "crash"}) String then) {
-        var failure = new IllegalStateException("the alarm cannot be sent now");
+    public void poll(@UpTo(5) int readings,
+            @OneOf({"nothing fails", "the work throws", "crash", "the work times out"}) String then) {
+        var failure = then.endsWith("times out") ? new TimeoutException("the producer of the alarms gets no response")
+            : new IllegalStateException("the alarm cannot be sent now");
         var failsAt = processed.size() + readings;
+        var attempts = new AtomicInteger();
         try {
-            call(reading -> {
+            var isPassedOn = Failures.isPassedOn(failure, () -> call(reading -> {
                 if (processed.size() == failsAt && then.equals("crash")) {
                     consumer.crashed = true;
                     throw new Crash();
-                } else if (processed.size() == failsAt && then.equals("the work throws")) {
+                } else if (processed.size() == failsAt && then.startsWith("the work") && attempts.incrementAndGet() < 100) {
                     throw failure;
                 }
                 note(reading);
-            });
+            }));
+            expect("whether the exception of the work is passed on", isPassedOn || atMostOnce || attempts.get() == 0).toBe(true);
         } catch (Crash planned) {
             consumer = topic.consumer();
-        } catch (RuntimeException e) {
-            if (e != failure && e.getCause() != failure) {
-                throw e;
-            }
         }
+    }
+
+    /** Calls the method once, while commits fail. Then the same consumer continues, or a new one. */
+    public void pollWithFailingCommit(@OneOf({"timeout", "rebalance", "not a member"}) String error, boolean restarts) {
+        var failure = error.equals("timeout") ? new TimeoutException(error)
+            : error.equals("rebalance") ? new RebalanceInProgressException(error) : new CommitFailedException(error);
+        consumer.failCommits(failure);
+        Failures.isPassedOn(failure, () -> call(this::note));
+        consumer.failCommits(null);
+        consumer = restarts ? topic.consumer() : consumer;
+    }
+
+    /** The next polls have no records of these containers. */
+    public void delay(@OneOf({"", "a", "b c", "a b c"}) String containers) {
+        consumer.silent = containers;
     }
 
     /** Calls the method until all is read. */
     public void pollToTheEnd() {
+        consumer.silent = "";
         IntStream.range(0, 3).forEach(i -> call(this::note));
         var skipped = SmallTopic.ALL.stream().filter(name -> !atMostOnce && !processed.contains(name)).toList();
         expect("the readings that were skipped", skipped).toBe(List.of());

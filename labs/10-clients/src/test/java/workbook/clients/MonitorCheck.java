@@ -6,6 +6,7 @@ import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
+import brokerfromscratch.testkit.streams.Failures;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,9 +31,11 @@ class MonitorCheck {
     private static void expectEachOnce(BiConsumer<Consumer<String, Reading>, Monitor.Work> monitor) {
         var topic = new SmallTopic();
         expect("the readings that were processed (container and time)", topic.run(monitor).stream().sorted().toList())
-            .toBe(SmallTopic.ALL, "Nothing has failed. Process each record of the poll once.");
-        expect("what the next monitor processes", topic.run(monitor)).toBe(List.of(),
-            "Commit for each partition the offset of the next record, and not that of the last one.");
+            .toBe(SmallTopic.ALL, "The topic has these readings. A poll returns two of each partition, and nothing fails.");
+        expect("what the next monitor processes", topic.run(monitor))
+            .ifGot(List.of("a4", "b4", "c4"), "you commit the offset of the last record, and not that of the next one.")
+            .toBe(List.of(), "The first monitor has processed all readings, and has polled again. The next one begins at the "
+                + "committed offsets.");
     }
 
     @Test
@@ -50,8 +53,9 @@ class MonitorCheck {
             var topic = new SmallTopic();
             var twice = topic.crashAfter(last, Monitor::atMostOnce);
             twice.retainAll(topic.run(Monitor::atMostOnce));
-            expect("the readings that are processed twice, with a crash after " + last, twice).toBe(List.of(),
-                "The broker must have the commit before the work begins. commitAsync does not wait for that.");
+            expect("the readings that are processed twice, with a crash after " + last, twice)
+                .ifSo(topic.hasSeenCommitAsync, "commitAsync does not wait until the broker has the offsets.")
+                .toBe(List.of(), "The next monitor begins at the offsets that the broker has at the time of the crash.");
         }
     }
 
@@ -63,16 +67,13 @@ class MonitorCheck {
             var topic = new SmallTopic();
             var consumer = topic.consumer();
             List<String> twice = new ArrayList<>();
-            consumer.commitFailure = failure;
-            try {
-                Monitor.atMostOnce(consumer, reading -> twice.add(SmallTopic.name(reading)));
-            } catch (RuntimeException permitted) {
-                // the program ends, and another monitor gets its partitions
-            }
+            consumer.failCommits(failure);
+            Failures.isPassedOn(failure, () -> Monitor.atMostOnce(consumer, reading -> twice.add(SmallTopic.name(reading))));
             twice.retainAll(topic.run(Monitor::atMostOnce));
             expect("the readings that are processed twice, if commitSync throws a " + failure.getClass().getSimpleName(), twice)
-                .toBe(List.of(), "The broker does not have the offsets, so the next monitor gets the same records. Do the work "
-                    + "only after a commit that has succeeded.");
+                .ifSo(twice.size() == 6, "the work is done although the commit has failed.")
+                .toBe(List.of(), "After this exception, the broker does not have the offsets, so the next monitor gets the same "
+                    + "records.");
         }
     }
 
@@ -92,10 +93,22 @@ class MonitorCheck {
             var processed = topic.crashAfter(last, Monitor::atLeastOnce);
             processed.remove(last);                        // the work for it has not returned
             processed.addAll(topic.run(Monitor::atLeastOnce));
-            expect("the readings that nobody has finished, with a crash during " + last, missingIn(processed)).toBe(List.of(),
-                "They were committed before their work was done. commitSync() commits all records of the poll, also if you "
-                    + "call it inside of your loop.");
+            expect("the readings that nobody has finished, with a crash during " + last, missingIn(processed))
+                .ifSo(last.equals("a2") && missingIn(processed).equals(List.of("a2", "b1", "b2", "c1", "c2")),
+                    "you commit after a1. Without offsets, commitSync() commits all records of the poll, also inside of a loop.")
+                .toBe(List.of(), "A poll returns two readings of each container. The next monitor begins at the offsets that "
+                    + "were committed before the crash.");
         }
+    }
+
+    @Test
+    @DisplayName("atLeastOnce skips nothing if the monitor crashes in a large poll")
+    @Must("at-least")
+    void largePoll() {
+        var topic = new SmallTopic(SmallTopic.many(500), 500);
+        topic.crashAfter("a499", Monitor::atLeastOnce);
+        expect("whether the next monitor processes a499", topic.run(Monitor::atLeastOnce).contains("a499")).toBe(true,
+            "One poll has returned a1 to a500, and atLeastOnce has crashed during the work for a499.");
     }
 
     @Test
@@ -104,13 +117,18 @@ class MonitorCheck {
     void readsAgain() {
         for (var failing : SmallTopic.ALL) {
             var thrown = new ArrayList<RuntimeException>();
-            var missing = missingIn(new SmallTopic().failOnceAt(failing, thrown));
-            expect("the readings that were skipped after an exception for " + failing, missing).toBe(List.of(),
-                missing.contains(failing) ? "A poll continues at the position, and not at the committed offset. Move it back."
-                    : "The poll had records of other partitions, too. Their positions have also moved.");
+            var missing = missingIn(new SmallTopic().failAt(failing, 1, thrown));
             expect("the exceptions that the caller has seen", thrown.size()).toBe(1,
-                "Throw the exception again, so that the caller can report it, and wait.");
+                "The work has thrown one exception, for " + failing + ". The caller needs it to report it, and to wait.");
+            expect("the readings that were skipped after an exception for " + failing, missing)
+                .ifGot(List.of("a1", "a2", "b1", "b2", "c1", "c2"), "no position is moved back after the exception.")
+                .ifGot(List.of("b1", "b2", "c1", "c2"), "only the position of the partition of " + failing + " is moved back.")
+                .toBe(List.of(), "A poll continues at the position, and not at the committed offset. It returns two readings of "
+                    + "each container, and the offsets of b are 10, 14, 15 and 19.");
         }
+        expect("the readings that were skipped after 200 exceptions for b1",
+            missingIn(new SmallTopic().failAt("b1", 200, new ArrayList<>()))).toBe(List.of(),
+            "The work succeeds at the next attempt. Until then, the caller calls atLeastOnce again and again.");
     }
 
     @Test
@@ -126,7 +144,7 @@ class MonitorCheck {
             // the program ends
         }
         expect("the readings that the next monitor skips", missingIn(topic.run(Monitor::atLeastOnce))).toBe(List.of(),
-            "The work has failed, but its offsets were committed. Is the commit in a finally block?");
+            "The work has thrown an exception for each reading that it got. The next monitor begins at the committed offsets.");
     }
 
     @Test
@@ -145,6 +163,6 @@ class MonitorCheck {
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.check(MonitorCalls.class, 40);
+        RandomCalls.check(MonitorCalls.class, 100);
     }
 }

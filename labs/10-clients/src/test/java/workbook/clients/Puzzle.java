@@ -38,7 +38,7 @@ final class Puzzle {
         topic = new SmallTopic();
         row("atLeastOnce, until a crash", topic.crashAfter("b1", Monitor::atLeastOnce));
         row("  the next monitor", topic.run(Monitor::atLeastOnce));
-        row("atLeastOnce, the work throws once", new SmallTopic().failOnceAt("b1", new ArrayList<>()));
+        row("atLeastOnce, the work throws once", new SmallTopic().failAt("b1", 1, new ArrayList<>()));
     }
 
     private static void totals() throws SQLException {

@@ -1,5 +1,6 @@
 package workbook.clients;
 
+import brokerfromscratch.testkit.streams.Failures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,11 +28,29 @@ final class SmallTopic {
     static final List<TopicPartition> PARTITIONS = IntStream.range(0, 3).mapToObj(p -> new TopicPartition(Reading.TOPIC, p))
         .toList();
     static final List<String> ALL = List.of("a1", "a2", "a3", "a4", "b1", "b2", "b3", "b4", "c1", "c2", "c3", "c4");
-    private static final long[][] OFFSETS = {{0, 1, 2, 3}, {10, 14, 15, 19},
+    private static final long[][] OFFSETS = {{10, 14, 15, 19},                                   // of b and c
         {5_000_000_000L, 5_000_000_001L, 5_000_000_002L, 5_000_000_003L}};
     private static final int POLLS = 6;                    // more than a consumer needs
 
     private final Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>();
+    private final List<String> readings;
+    private final int perPoll;
+    boolean hasSeenCommitAsync;
+
+    SmallTopic() {
+        this(ALL, 2);
+    }
+
+    /** Creates a topic with other readings, of which a poll returns so many for each partition. */
+    SmallTopic(List<String> readings, int perPoll) {
+        this.readings = readings;
+        this.perPoll = perPoll;
+    }
+
+    /** Returns a1, a2 and so on, which have the offsets from 0 on. */
+    static List<String> many(int count) {
+        return IntStream.rangeClosed(1, count).mapToObj(time -> "a" + time).toList();
+    }
 
     static Reading reading(String name) {
         return new Reading(name.substring(0, 1), Long.parseLong(name.substring(1)), -18);
@@ -48,8 +67,8 @@ final class SmallTopic {
     private static ConsumerRecord<String, Reading> record(String name) {
         var reading = reading(name);
         int partition = name.charAt(0) - 'a';
-        return new ConsumerRecord<>(Reading.TOPIC, partition, OFFSETS[partition][name.charAt(1) - '1'], reading.container(),
-            reading);
+        var offset = partition == 0 ? reading.timeMs() - 1 : OFFSETS[partition - 1][(int) reading.timeMs() - 1];
+        return new ConsumerRecord<>(Reading.TOPIC, partition, offset, reading.container(), reading);
     }
 
     /** Returns the result of a poll with these readings. */
@@ -93,35 +112,33 @@ final class SmallTopic {
         return processed;
     }
 
-    /** Calls {@link Monitor#atLeastOnce} in a loop. The work throws once for this reading, and the loop continues. */
-    List<String> failOnceAt(String failing, List<RuntimeException> thrown) {
+    /** Calls {@link Monitor#atLeastOnce} in a loop. The work throws so often for this reading, and the loop continues. */
+    List<String> failAt(String failing, int times, List<RuntimeException> thrown) {
         var consumer = consumer();
         var processed = new ArrayList<String>();
         var attempts = new AtomicInteger();
         var failure = new IllegalStateException("the alarm cannot be sent now");
-        for (int i = 0; i < POLLS; i++) {
-            try {
-                Monitor.atLeastOnce(consumer, reading -> {
-                    if (name(reading).equals(failing) && attempts.getAndIncrement() == 0) {
-                        throw failure;
-                    }
-                    processed.add(name(reading));
-                });
-            } catch (RuntimeException e) {
-                if (e != failure && e.getCause() != failure) {
-                    throw e;
+        for (int i = 1; i < times + POLLS; i++) {
+            if (Failures.isPassedOn(failure, () -> Monitor.atLeastOnce(consumer, reading -> {
+                if (name(reading).equals(failing) && attempts.getAndIncrement() < times) {
+                    throw failure;
                 }
-                thrown.add(e);
+                processed.add(name(reading));
+            }))) {
+                thrown.add(failure);
             }
         }
         return processed;
     }
 
-    /** A poll returns up to two readings of each partition. An asynchronous commit reaches the broker with the next poll. */
+    /** An asynchronous commit reaches the broker with the next poll or commit, and its callback runs then. */
     final class Member extends MockConsumer<String, Reading> {
         private final Map<TopicPartition, OffsetAndMetadata> onTheirWay = new HashMap<>();
+        private final List<Runnable> callbacks = new ArrayList<>();
+        private RuntimeException commitFailure;
+        private int failingCommits;
         boolean crashed;
-        RuntimeException commitFailure;                    // null while commits succeed
+        String silent = "";                                // the containers whose broker is too slow for the next polls
 
         private Member() {
             super("earliest");
@@ -130,22 +147,30 @@ final class SmallTopic {
             committed.forEach(this::seek);
         }
 
+        /** The next 20 commits fail, so a few retries do not help, but a loop that retries for ever ends. Null ends that. */
+        void failCommits(RuntimeException failure) {
+            commitFailure = failure;
+            failingCommits = failure == null ? 0 : 20;
+        }
+
         @Override
         public ConsumerRecords<String, Reading> poll(Duration timeout) {
             store(Map.of());
-            var records = records(PARTITIONS.stream().flatMap(partition -> unread(partition).limit(2)).toArray(String[]::new));
+            var records = records(PARTITIONS.stream().filter(partition -> !paused().contains(partition))
+                .flatMap(partition -> unread(partition).limit(perPoll)).toArray(String[]::new));
             records.nextOffsets().forEach(this::seek);
             return records;
         }
 
         private Stream<String> unread(TopicPartition partition) {
-            return ALL.stream().filter(name -> record(name).partition() == partition.partition())
-                .filter(name -> record(name).offset() >= position(partition));
+            var position = position(partition);
+            return readings.stream().filter(name -> name.charAt(0) - 'a' == partition.partition())
+                .filter(name -> silent.indexOf(name.charAt(0)) < 0 && record(name).offset() >= position);
         }
 
         @Override
         public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets) {
-            if (commitFailure != null) {
+            if (failingCommits-- > 0) {
                 throw commitFailure;
             }
             store(offsets);
@@ -156,12 +181,20 @@ final class SmallTopic {
                 committed.putAll(onTheirWay);
                 committed.putAll(offsets);
                 onTheirWay.clear();
+                while (!callbacks.isEmpty()) {
+                    callbacks.remove(0).run();
+                }
             }
         }
 
         @Override
         public void commitAsync(Map<TopicPartition, OffsetAndMetadata> offsets, OffsetCommitCallback callback) {
-            onTheirWay.putAll(offsets);
+            hasSeenCommitAsync = true;
+            var failure = failingCommits-- > 0 ? commitFailure : null;
+            onTheirWay.putAll(failure == null ? offsets : Map.of());
+            if (callback != null) {
+                callbacks.add(() -> callback.onComplete(offsets, failure));
+            }
         }
 
         @Override

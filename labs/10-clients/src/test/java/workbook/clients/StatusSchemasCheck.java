@@ -27,8 +27,8 @@ class StatusSchemasCheck {
         return "{" + fields.replace('\'', '"') + "}";
     }
 
-    private static void expectAccepted(String fields, String suspicion) {
-        expect("the problems of " + json(fields), StatusSchemas.version2().problems(json(fields))).toBe(List.of(), suspicion);
+    private static void expectAccepted(String fields, String facts) {
+        expect("the problems of " + json(fields), StatusSchemas.version2().problems(json(fields))).toBe(List.of(), facts);
     }
 
     @Test
@@ -37,10 +37,10 @@ class StatusSchemasCheck {
     void readsNew() {
         expectAccepted(NEW, "New units send humidity, and no battery.");
         expect("the fields", StatusSchemas.version2().types().toString())
-            .toBe("{celsius=number, container=string, humidity=integer}", "Add humidity, remove battery, and keep the others.");
+            .toBe("{celsius=number, container=string, humidity=integer}", "Version 2 has humidity in place of battery.");
         for (var wrong : List.of(json("'celsius': -18"), json("'container': 'c7'"), json(NEW.replace("65", "'wet'")), "7")) {
             expect("whether " + wrong + " is accepted", StatusSchemas.version2().problems(wrong).isEmpty()).toBe(false,
-                "A status is still an object, and still needs container and celsius.");
+                "A status is still an object, still needs container and celsius, and its humidity is an integer.");
         }
     }
 
@@ -48,7 +48,7 @@ class StatusSchemasCheck {
     @DisplayName("version 2 accepts the records of old units")
     @Must("old")
     void readsOld() {
-        expectAccepted(OLD, "Old records stay in the topic. A new field cannot be required, and a removed one must be allowed.");
+        expectAccepted(OLD, "Old records stay in the topic. They have a battery, and no humidity.");
     }
 
     @Test
