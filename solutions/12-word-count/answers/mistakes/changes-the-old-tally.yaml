@@ -5,5 +5,4 @@ replace: "var numbers = new TreeMap<>(lastNumbers);"
 with: "var numbers = lastNumbers.isEmpty() ? new TreeMap<String, Long>() : lastNumbers;"
 caughtBy: TallyCheck.doesNotChange
 message: "the line is never counted"
-got: "7 ship-1:4"
 breaks: "Late is not repeated. A line that was not counted before is counted, however old it is."

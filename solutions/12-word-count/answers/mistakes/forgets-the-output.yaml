@@ -6,7 +6,6 @@ replace: |-
                   .to(WordCountApplication.OUTPUT);
 with: ".toStream();"
 caughtBy: CountCheck.countsWords
-message: "Nothing is written to the output topic"
-got: "none"
+message: "The results belong in this topic"
 breaks: "Together. All occurrences of a word are counted in the same row."
 evidence: null

@@ -5,6 +5,5 @@ replace: ".count(Materialized.as(WordCountApplication.STORE))"
 with: ".count()"
 caughtBy: CountCheck.hasStore
 message: "Without a name, the store gets a number"
-got: "[KSTREAM-AGGREGATE-STATE-STORE-0000000003]"
 breaks: "Logged. Each change of the table is in its changelog."
 evidence: null

@@ -5,6 +5,5 @@ replace: ".groupBy((key, word) -> word)"
 with: ".groupByKey()"
 caughtBy: CountCheck.countsWords
 message: "Kafka Streams skips a record whose key is null"
-got: "[]"
 breaks: "Together. All occurrences of a word are counted in the same row."
 evidence: null

@@ -9,7 +9,6 @@ replace: |-
           }
 with: "table.put(change.key(), change.value());"
 caughtBy: TableCheck.nullRemoves
-message: "A row with the value null is not the same as no row"
-got: "{be=1, to=null}"
+message: "a row with the value null is not the same as no row"
 breaks: "The last record counts. A record of the changelog has the complete new value."
 evidence: null

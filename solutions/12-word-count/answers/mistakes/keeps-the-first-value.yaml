@@ -4,8 +4,7 @@ file: ChangelogTable.java
 replace: "table.put(change.key(), change.value());"
 with: "table.putIfAbsent(change.key(), change.value());"
 caughtBy: TableCheck.lastOneWins
-message: "do not keep the first"
-got: "{be=1, to=1}"
+message: "you keep the first value"
 breaks: "The last record counts. A record of the changelog has the complete new value."
 evidence: |
   The last record of "storm" in the changelog says 3, but the restored table says 1. This is the value of the first record.

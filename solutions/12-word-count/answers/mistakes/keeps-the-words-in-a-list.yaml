@@ -4,7 +4,6 @@ file: WordCountTopology.java
 replace: ".flatMapValues("
 with: ".mapValues("
 caughtBy: CountCheck.countsWords
-message: "A record has a list as its value. Use flatMapValues"
-got: "java.util.ImmutableCollections$ListN"
+message: "a value is a list"
 breaks: "Together. All occurrences of a word are counted in the same row."
 evidence: null

@@ -6,7 +6,6 @@ with: |-
   .toStream()
                   .mapValues(count -> count + 0)
 caughtBy: CountCheck.countsWords
-message: "After a step that changes a type, name the new one"
-got: "java.lang.Long"
+message: "needs a serde for its type"
 breaks: "Together. All occurrences of a word are counted in the same row."
 evidence: null

@@ -7,7 +7,6 @@ replace: |-
           }
 with: "consumer.poll(POLL).forEach(change -> apply(table, change));"
 caughtBy: TableCheck.readsAll
-message: "Not all records were read"
-got: "{to=1}"
+message: "you poll only once"
 breaks: "The last record counts. A record of the changelog has the complete new value."
 evidence: null

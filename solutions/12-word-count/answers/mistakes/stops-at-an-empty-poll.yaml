@@ -10,7 +10,6 @@ with: |-
               changes.forEach(change -> apply(table, change));
           }
 caughtBy: TableCheck.readsToTheEnd
-message: "Only the position tells whether the end is reached"
-got: "{to=1}"
+message: "the loop ends at an empty poll"
 breaks: "The last record counts. A record of the changelog has the complete new value."
 evidence: null

@@ -4,7 +4,6 @@ file: HourlyTopology.java
 replace: ".count()"
 with: ".count(org.apache.kafka.streams.kstream.Materialized.with(Serdes.String(), Serdes.Long()))\n.suppress(org.apache.kafka.streams.kstream.Suppressed.untilWindowCloses(org.apache.kafka.streams.kstream.Suppressed.BufferConfig.unbounded()))"
 caughtBy: HourCheck.hasKey
-message: "Held back by suppress"
-got: "[]"
+message: "held back by suppress"
 breaks: "Together. All occurrences of a word are counted in the same row."
 evidence: null

@@ -5,6 +5,5 @@ replace: "consumer.position(partition) < end"
 with: "consumer.position(partition) != end"
 caughtBy: TableCheck.addedMeanwhile
 message: "The position can be greater than `end`"
-got: "more than 20; the position is 3, and `end` is 2"
 breaks: "The last record counts. A record of the changelog has the complete new value."
 evidence: null

@@ -15,6 +15,5 @@ with: |-
           }
 caughtBy: TableCheck.lastOffsetWithoutRecord
 message: "Some offsets have no record"
-got: "more than 20; the position is 3, and `end` is 3"
 breaks: "The last record counts. A record of the changelog has the complete new value."
 evidence: null

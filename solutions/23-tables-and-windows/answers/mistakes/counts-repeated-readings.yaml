@@ -4,8 +4,7 @@ file: HourlyAverages.java
 replace: "hour.times().contains(reading.time()) ? hour : "
 with: ""
 caughtBy: AveragesCheck.ignoresRepeated
-message: "Compare its time with all times"
-got: "{c-1 2026-01-01T10:00:00Z=-15.5}"
+message: "all four are counted"
 breaks: "Once. A reading that arrives again changes no average."
 evidence: |
   c-2 measured -18, -9 and -3, so its average is -10.0. The report has -12.0, because the reading of 10:00 is in it twice.

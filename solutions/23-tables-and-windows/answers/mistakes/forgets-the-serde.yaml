@@ -4,7 +4,6 @@ file: HourlyAverages.java
 replace: ".withValueSerde(Hour.SERDE)"
 with: ""
 caughtBy: AveragesCheck.averages
-message: "Wrong type. The settings name serdes for strings"
-got: "workbook.tables.Hour"
+message: "needs a serde for its type"
 breaks: "Its own hour. A reading counts in the hour of its timestamp, unless this hour is closed."
 evidence: null

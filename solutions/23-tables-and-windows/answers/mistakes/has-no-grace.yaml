@@ -4,8 +4,7 @@ file: HourlyAverages.java
 replace: "ofSizeAndGrace(Duration.ofHours(1), grace)"
 with: "ofSizeWithNoGrace(Duration.ofHours(1))"
 caughtBy: AveragesCheck.acceptsLate
-message: "Do you use the parameter grace?"
-got: "{c-1 2026-01-01T10:00:00Z=-18.0, c-2 2026-01-01T13:00:00Z=4.0}"
+message: "is open until 14:00"
 breaks: "Its own hour. A reading counts in the hour of its timestamp, unless this hour is closed."
 evidence: |
   The readings of c-2 from 10:20 and 10:40 change no average. The stream time was 12:20, and their hour should be open until

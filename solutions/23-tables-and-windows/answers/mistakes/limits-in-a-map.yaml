@@ -5,6 +5,5 @@ replace: "readings.leftJoin(containers, (reading, container) -> {"
 with: "var limits = new java.util.HashMap<String, Container>();\n        containers.toStream().foreach(limits::put);\n        readings.mapValues((key, reading) -> {\n            var container = limits.get(key);"
 caughtBy: AlarmsCheck.keepsStateInTable
 message: "a collection of your own"
-got: "[c-1 = -9.0 is too warm for fish]"
 breaks: "Alarms. A reading causes an alarm unless it is within a known limit."
 evidence: null

@@ -4,8 +4,7 @@ file: HourlyAverages.java
 replace: "hour.times().contains(reading.time())"
 with: "hour.times().stream().anyMatch(time -> !time.isBefore(reading.time()))"
 caughtBy: AveragesCheck.acceptsOutOfOrder
-message: "out of order, but not repeated"
-got: "{c-1 2026-01-01T10:00:00Z=-18.0}"
+message: "is taken for a repeated one"
 breaks: "Its own hour. A reading counts in the hour of its timestamp, unless this hour is closed."
 evidence: |
   The reading of c-2 from 10:20 arrives after that of 10:40, and the average stays at -10.5. It was taken for a repeated one.

@@ -4,8 +4,7 @@ file: HourlyReports.java
 replace: "untilWindowCloses("
 with: "<Windowed<String>>untilTimeLimit(java.time.Duration.ofHours(1), "
 caughtBy: ReportsCheck.waits
-message: "Wait until the window closes"
-got: "[c-1 2026-01-01T10:00:00Z = -18.0]"
+message: "is open until 21:00"
 breaks: "Final. An hour with readings has one report, after it is closed."
 evidence: |
   The hour of c-2 from 10:00 has several reports, the first at stream time 12:20. It was open until 14:00.

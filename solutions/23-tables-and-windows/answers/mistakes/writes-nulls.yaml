@@ -5,6 +5,5 @@ replace: ".filter((container, alarm) -> alarm != null)"
 with: ""
 caughtBy: AlarmsCheck.isQuiet
 message: "even null"
-got: "[c-1 = null, c-2 = null, c-1 = null]"
 breaks: "Alarms. A reading causes an alarm unless it is within a known limit."
 evidence: null

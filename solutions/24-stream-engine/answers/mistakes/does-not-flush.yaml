@@ -4,7 +4,6 @@ file: AtLeastOnce.java
 replace: "producer.flush();"
 with: ""
 caughtBy: AtLeastOnceCheck.storesFirst
-message: "only in the producer's memory"
-got: "[sent a, committed]"
+message: "does not wait for the producer"
 breaks: "The offset. A committed offset is the one after the last record whose results are stored."
 evidence: null

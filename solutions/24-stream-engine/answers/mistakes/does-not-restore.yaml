@@ -4,8 +4,7 @@ file: Task.java
 replace: "store.restore(changelogs);"
 with: ""
 caughtBy: TaskCheck.restores
-message: "Restore the store once"
-got: "[k = b]"
+message: "a store that was not restored"
 breaks: "Restored. A task has read its changelog before it processes a record."
 evidence: |
   Partition 1 of the changelog has storm = 2, but instance b continues with storm = 1.

@@ -5,6 +5,5 @@ replace: "failure = exception;"
 with: ""
 caughtBy: AtLeastOnceCheck.noticesFailure
 message: "flush returns normally"
-got: "[sent a, sent too large, sent b, stored a, rejected too large, stored b, committed]"
 breaks: "The offset. A committed offset is the one after the last record whose results are stored."
 evidence: null

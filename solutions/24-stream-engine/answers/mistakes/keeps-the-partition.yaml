@@ -4,8 +4,7 @@ file: Task.java
 replace: "part.sink(), null"
 with: "part.sink(), input.partition()"
 caughtBy: TaskCheck.leavesPartitionOpen
-message: "Let the producer choose"
-got: "2"
+message: "you pass the partition of the task"
 breaks: "By key. Each result goes to the partition of its key, with the timestamp of its input."
 evidence: |
   The records for the output name partition 1, that of the task. In a repartition topic, the same word would reach several

@@ -4,7 +4,6 @@ file: Store.java
 replace: "changelog.partition(), "
 with: ""
 caughtBy: StoreCheck.namesPartition
-message: "Name the partition"
-got: "null"
+message: "the producer chooses one by the key"
 breaks: "Logged. Each change of a store is written once, to the changelog partition of its task."
 evidence: null

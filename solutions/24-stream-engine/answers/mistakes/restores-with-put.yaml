@@ -4,8 +4,7 @@ file: Store.java
 replace: "this::apply"
 with: "this::put"
 caughtBy: StoreCheck.restores
-message: "Does restore call put?"
-got: "9"
+message: "restore calls put"
 breaks: "Logged. Each change of a store is written once, to the changelog partition of its task."
 evidence: |
   Instance b sends the three changes of instance a again before it counts. The changelog doubles with each restore.

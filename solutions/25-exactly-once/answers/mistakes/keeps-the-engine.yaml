@@ -4,8 +4,7 @@ file: Supervisor.java
 replace: "close();\n            if"
 with: "if"
 caughtBy: SupervisorCheck.replacesEngine
-message: "Close it."
-got: "[new, commit, commit, failure, commit]"
+message: "the engine is not closed"
 breaks: "Start again. A turn that was not committed is repeated, or the program stops."
 evidence: |
   The total 120 was never committed, and its turn was not repeated. The engine has continued with its old position, after this

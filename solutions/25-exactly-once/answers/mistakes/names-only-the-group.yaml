@@ -4,7 +4,6 @@ file: ExactlyOnce.java
 replace: "consumer.groupMetadata()"
 with: "new org.apache.kafka.clients.consumer.ConsumerGroupMetadata(\"energy\")"
 caughtBy: ExactlyOnceCheck.namesGeneration
-message: "for each commit"
-got: "[-1, -1]"
+message: "It changes with each rebalance"
 breaks: "One owner. Only the current owner of a partition can commit for it."
 evidence: null

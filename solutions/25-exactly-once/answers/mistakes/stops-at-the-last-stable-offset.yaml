@@ -4,7 +4,6 @@ file: CommittedChangelogs.java
 replace: "uncommitted.endOffsets"
 with: "committed.endOffsets"
 caughtBy: ChangelogsCheck.waitsForMarker
-message: "Which consumer knows the real end?"
-got: "[100]"
+message: "you ask only the consumer with read_committed"
 breaks: "Committed state. A restored store has all committed changes, and no others."
 evidence: null

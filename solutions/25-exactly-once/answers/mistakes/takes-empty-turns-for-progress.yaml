@@ -4,7 +4,6 @@ file: Supervisor.java
 replace: "turn() > 0"
 with: "turn() >= 0"
 caughtBy: SupervisorCheck.givesUp
-message: "An empty turn is no progress"
-got: "null"
+message: "an empty turn sets the count back"
 breaks: "Start again. A turn that was not committed is repeated, or the program stops."
 evidence: null

@@ -1,5 +1,6 @@
 package wordcount;
 
+import brokerfromscratch.testkit.random.From;
 import brokerfromscratch.testkit.random.OneOf;
 import brokerfromscratch.testkit.streams.StreamDriver;
 import java.time.Instant;
@@ -11,8 +12,9 @@ public final class CountCalls implements AutoCloseable {
 
     /** Sends a line, and returns the newest counts. */
     public Map<String, String> send(@OneOf({"null", "ship-1"}) String key,
-            @OneOf({"storm", "to be", "storm storm", "be or not be"}) String line) {
-        return driver.send(WordCountApplication.INPUT, key, line, Instant.EPOCH).longs(WordCountApplication.OUTPUT).newest();
+            @OneOf({"storm", "to be", "storm storm", "be or not be", "a 7 to_be"}) String line, @From(0) long timestampMs) {
+        driver.send(WordCountApplication.INPUT, key, line, Instant.ofEpochMilli(timestampMs));
+        return driver.longs(WordCountApplication.OUTPUT).newest();
     }
 
     @Override

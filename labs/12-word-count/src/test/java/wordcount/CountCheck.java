@@ -4,12 +4,13 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
-import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.StreamDriver;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.streams.TopologyDescription;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Count words")
 class CountCheck {
     private static final Map<String, Integer> COUNTS = Map.of("to", 2, "be", 2, "or", 1, "not", 2, "me", 1);
+    private static final String LINES = "The lines were \"to be or not to be\" and \"not me\", both with the key null. ";
 
     private final StreamDriver driver = new StreamDriver("word-count", WordCountTopology.create());
 
@@ -31,11 +33,14 @@ class CountCheck {
     @Must("count-words")
     void countsWords() {
         send("to be or not to be", "not me");
-        driver.keys(WordCountApplication.OUTPUT)
-            .ifNothing("Kafka Streams skips a record whose key is null when it counts, and our lines have no key. "
-                + "Group the words by the word itself.")
-            .ifWrongKey("The key of each record in the output is one word.")
-            .toHaveKeys(COUNTS.keySet(), "Each word of each line is a key, and nothing else is.");
+        var output = driver.keys(WordCountApplication.OUTPUT);
+        if (output.lines().isEmpty()) {
+            driver.send(WordCountApplication.INPUT, "ship-1", "to be", Instant.EPOCH);
+            var hasResultsWithKey = !driver.keys(WordCountApplication.OUTPUT).lines().isEmpty();
+            output.ifSo(any -> hasResultsWithKey, "you group by the key of the line. Kafka Streams skips a record whose key is "
+                + "null when it counts.");
+        }
+        output.toHaveKeys(COUNTS.keySet(), LINES + "Each word is a key, and nothing else is.");
     }
 
     @Test
@@ -44,7 +49,7 @@ class CountCheck {
     void hasTypes() {
         send("to be or not to be", "not me");
         driver.longs(WordCountApplication.OUTPUT)
-            .toEndWith(COUNTS, "The newest record of a word has its count in all lines so far.");
+            .toEndWith(COUNTS, LINES + "The newest record of a word has its count in all lines so far.");
     }
 
     @Test
@@ -55,7 +60,7 @@ class CountCheck {
         var stores = driver.stores();
         expect("names of the stores", stores).toSatisfy(stores.contains(WordCountApplication.STORE), "[counts-store]",
             "Without a name, the store gets a number that changes when the topology changes, and its old counts are lost. "
-                + "count(...) takes a Materialized with the name.");
+                + "A Materialized gives a store its name.");
     }
 
     @Test
@@ -67,20 +72,44 @@ class CountCheck {
             try (var instance = new StreamDriver("word-count", program)) {
                 instance.send(WordCountApplication.INPUT, null, "storm", Instant.EPOCH);
                 expect("the counts after one \"storm\" in start " + start + ", with an empty store",
-                    instance.longs(WordCountApplication.OUTPUT).newest()).ifGot(Map.of("storm", "2"), "you count in a variable "
-                        + "of your own. Only the store moves to another instance.").toBe(Map.of("storm", "1"));
+                    instance.longs(WordCountApplication.OUTPUT).newest())
+                    .ifSo(start == 2 && instance.longs(WordCountApplication.OUTPUT).lines().equals(List.of("storm = 2")),
+                        "you count in a variable of your own. Only the store moves to another instance.")
+                    .toBe(Map.of("storm", "1"));
             }
         }
         StreamDriver.expectChangelogs(program);
     }
 
     @Test
+    @DisplayName("the store has room for any number of words")
+    @Must("count-store")
+    void hasNoLimit() {
+        driver.expectNoLimits();
+    }
+
+    @Test
     @DisplayName("upper case, punctuation and empty lines make no words of their own")
-    @Review
+    @Must("count-words")
     void usesWords() {
-        send("Été! \"Storm\" -- storm?", "", " ");
-        var advice = "WordCountApplication.words(line) does this already.";
-        driver.longs(WordCountApplication.OUTPUT).ifWrongKey(advice).toEndWith(Map.of("été", 1, "storm", 2), advice);
+        send("Été! 'Storm' -- storm?", "", " ");
+        driver.longs(WordCountApplication.OUTPUT).toEndWith(Map.of("été", 1, "storm", 2), "The lines were \"Été! 'Storm' -- "
+            + "storm?\", an empty one, and a space. WordCountApplication.words(line) defines what their words are.");
+    }
+
+    @Test
+    @DisplayName("the words pass a repartition topic before they are counted")
+    @Must("count-words")
+    void bringsWordsTogether() {
+        for (var part : WordCountTopology.create().describe().subtopologies()) {
+            var readsLines = part.nodes().stream().anyMatch(node -> node instanceof TopologyDescription.Source source
+                && source.topicSet() != null && source.topicSet().contains(WordCountApplication.INPUT));
+            var counts = part.nodes().stream().anyMatch(node -> node instanceof TopologyDescription.Processor step
+                && step.stores().contains(WordCountApplication.STORE));
+            expect("topics between the lines and the store", readsLines && counts ? "none" : "one").toBe("one",
+                "Each partition of the input would have its own count of a word. Kafka Streams adds a repartition topic if a "
+                    + "new key is set before the records are grouped, as groupBy does.");
+        }
     }
 
     private void send(String... lines) {

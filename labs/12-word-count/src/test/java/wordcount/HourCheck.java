@@ -23,16 +23,18 @@ class HourCheck {
     @DisplayName("the key has the word and the start of the hour")
     @Must("hour-key")
     void hasKey() {
-        countsOfStormAt("10:59:59.999", "11:00").toHaveKeys(Set.of(TEN, ELEVEN),
-            "The lines are from 10:59:59.999 and 11:00. An hour contains its start, but not its end.");
+        countsOfStormAt("10:59:59.999", "11:00")
+            .ifGot(Map.of("storm 1767261600000", 1, "storm 1767265200000", 1), "the key has start(), and not startTime().")
+            .toHaveKeys(Set.of(TEN, ELEVEN), "Two lines \"storm\" with the key null are from 10:59:59.999 and 11:00. An hour "
+                + "contains its start, but not its end.");
     }
 
     @Test
     @DisplayName("a line that arrives up to ten minutes late is counted in its own hour")
     @Must("hour-own")
     void countsLate() {
-        countsOfStormAt("10:30", "11:09:59", "10:59").toEndWith(Map.of(TEN, 2, ELEVEN, 1),
-            "The third line was written at 10:59. The newest line is from 11:09:59, so the hour from 10 to 11 is still open.");
+        countsOfStormAt("10:30", "11:09:59.999", "10:59").toEndWith(Map.of(TEN, 2, ELEVEN, 1),
+            "The lines are from 10:30, 11:09:59.999 and 10:59. For the third one, the hour from 10 to 11 is still open.");
     }
 
     @Test
@@ -40,7 +42,7 @@ class HourCheck {
     @Must("hour-late")
     void ignoresTooLate() {
         countsOfStormAt("10:30", "11:10", "10:59").toEndWith(Map.of(TEN, 1, ELEVEN, 1),
-            "The newest line is from 11:10, so the hour from 10 to 11 is closed. Is the grace period part of the window?");
+            "The lines are from 10:30, 11:10 and 10:59. The second one closes the hour from 10 to 11.");
     }
 
     @Test
@@ -55,9 +57,7 @@ class HourCheck {
             for (var time : times) {
                 driver.send(WordCountApplication.INPUT, null, "storm", at(time));
             }
-            return driver.longs(HourlyTopology.OUTPUT)
-                .ifNothing("Our lines have the key null, and such records are not counted. Group the words by the word itself.")
-                .ifWrongKey("A key is the word, a space, and window().startTime() of a window of one hour.");
+            return driver.longs(HourlyTopology.OUTPUT);
         }
     }
 

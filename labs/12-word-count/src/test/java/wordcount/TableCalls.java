@@ -24,7 +24,7 @@ public final class TableCalls {
     private long end;
 
     /** Appends a record after a gap in the offsets. The count -1 stands for a tombstone. */
-    public void change(@From(0) long gap, @OneOf({"to", "be", ""}) String word, @From(-1) long count) {
+    public void change(@From(0) long gap, @OneOf({"to", "be", "", "To"}) String word, @From(-1) long count) {
         changes.add(new ConsumerRecord<>(CHANGELOG.topic(), CHANGELOG.partition(), end + gap, word, count < 0 ? null : count));
         end += gap + 1;
     }
@@ -35,14 +35,15 @@ public final class TableCalls {
     }
 
     /** The first polls return nothing, because the network is slow. */
-    public Map<String, Long> read(@From(1) @UpTo(3) int recordsInAPoll, @UpTo(300) int emptyPolls) {
+    public Map<String, Long> read(@From(1) @UpTo(3) int recordsInAPoll, @UpTo(2) int emptyPolls) {
         var consumer = new MockConsumer<String, Long>("earliest") {
             private int polls;
             private int next;
 
             @Override
             public synchronized ConsumerRecords<String, Long> poll(Duration timeout) {
-                expect("the calls of poll", ++polls).toSatisfy(polls < emptyPolls + changes.size() + 50, "fewer", "");
+                expect("the calls of poll", ++polls).toSatisfy(polls < emptyPolls + changes.size() + 50, "fewer",
+                    "The position has reached `end`.");
                 var from = next;
                 if (polls > emptyPolls) {
                     next = Math.min(changes.size(), from + recordsInAPoll);
@@ -57,14 +58,16 @@ public final class TableCalls {
         return new TreeMap<>(ChangelogTable.read(consumer, CHANGELOG));
     }
 
-    /** Reads one record that comes after three polls without any, while hours pass. */
+    /** Reads one record that comes after many polls without any, while hours pass. */
     static final class SlowNetwork implements Runnable {
         @Override
         public void run() {
             var changelog = new TableCalls();
             changelog.change(0, "to", 1);
-            expect("the table, if the only record arrives after several hours", changelog.read(1, 3)).toBe(Map.of("to", 1L),
-                "However long it takes, only the position tells whether the table is complete.");
+            var table = changelog.read(1, 50_000);
+            expect("the table, if the only record arrives after several hours, and 50000 empty polls", table)
+                .ifGot(Map.of(), "the loop gives up after some time, or after a number of polls.")
+                .toBe(Map.of("to", 1L), "However long it takes, only the position tells whether the table is complete.");
         }
     }
 }

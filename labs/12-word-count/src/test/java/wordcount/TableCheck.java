@@ -2,20 +2,22 @@ package wordcount;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
-import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.forced.FastClock;
 import brokerfromscratch.testkit.random.RandomCalls;
+import brokerfromscratch.testkit.streams.Failures;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -73,23 +75,29 @@ class TableCheck {
             addRecord(new ConsumerRecord<>(CHANGELOG.topic(), CHANGELOG.partition(), offset, word, count));
         }
 
-        /** Returns the likely cause of a wrong table: records are missing, or else {@code cause}. */
-        String unlessIncomplete(String cause) {
-            return position < end ? "Not all records were read. Call `poll` again until the position is `end` or greater." : cause;
+        /** The next poll returns a record, and another program appends one more in the meantime. */
+        Changelog thenWhileItGrows(long offset, String word) {
+            schedulePollTask(() -> {
+                add(offset, word, 1L);
+                updateEndOffsets(Map.of(CHANGELOG, end + offset + 1));
+            });
+            return this;
         }
 
         @Override
         public synchronized ConsumerRecords<String, Long> poll(Duration timeout) {
             if (++polls > 20) {
-                throw new CheckFailure("calls of poll()", "as many as it takes to reach the end",
-                    "more than 20; the position is " + position + ", and `end` is " + end, position > end
-                    ? "The position can be greater than `end`, because other programs can add records while you read. Stop then, too."
-                    : "Compare consumer.position(partition) with `end`. Some offsets have no record: compaction has removed it, or it "
-                        + "marks the end of a transaction.");
+                expect("calls of poll()", "more than 20; the position is " + position + ", and `end` is " + end)
+                    .toBe("as many as it takes to reach the end", whyItEnds());
             }
             var records = super.poll(timeout);
             position = position(CHANGELOG);
             return records;
+        }
+
+        private String whyItEnds() {
+            return position > end ? "The position can be greater than `end`, because other programs can add records."
+                : "The position is at `end`. Some offsets have no record: it was compacted, or a transaction ends there.";
         }
     }
 
@@ -110,8 +118,10 @@ class TableCheck {
     @DisplayName("the last record of a word is its row")
     @Must("table-last")
     void lastOneWins() {
-        expect("the table after the changes to=1 and to=2", tableAfter(1L, 2L)).toBe(new TreeMap<>(Map.of("to", 2L, "be", 1L)),
-            "Each record has the complete new value of its key. Do not add it to the old one, and do not keep the first.");
+        expect("the table after the changes to=1 and to=2", tableAfter(1L, 2L))
+            .ifGot(Map.of("to", 3L, "be", 1L), "you add the value to the old one.")
+            .ifGot(Map.of("to", 1L, "be", 1L), "you keep the first value.")
+            .toBe(new TreeMap<>(Map.of("to", 2L, "be", 1L)), "The table had be=1. Each record has the complete new value.");
         expect("the table after the changes to=2 and to=1", tableAfter(2L, 1L)).toBe(new TreeMap<>(Map.of("to", 1L, "be", 1L)),
             "A count can also become smaller, for example after a correction.");
     }
@@ -121,9 +131,13 @@ class TableCheck {
     @Must("table-null")
     void nullRemoves() {
         expect("the table after the changes to=1 and to=null", tableAfter(1L, null)).toBe(new TreeMap<>(Map.of("be", 1L)),
-            "A row with the value null is not the same as no row: the word would still be in the table.");
+            "The table had be=1. A tombstone deletes its row, and a row with the value null is not the same as no row.");
         expect("the table after the change to=null", tableAfter((Long) null)).toBe(new TreeMap<>(Map.of("be", 1L)),
             "Compaction may have removed the older records of this word, so there may be no row to remove.");
+        var texts = new TreeMap<String, String>();
+        ChangelogTable.apply(texts, new ConsumerRecord<>(CHANGELOG.topic(), 0, 0, "to", ""));
+        expect("a table of texts after the change to=\"\"", texts).toBe(new TreeMap<>(Map.of("to", "")),
+            "Only null is a tombstone. An empty text is a value.");
     }
 
     @Test
@@ -131,8 +145,8 @@ class TableCheck {
     @Must("table-end")
     void readsAll() {
         changelog.endsAt(3).then(0, "to", 1L).then(1, "be", 1L).then(2, "to", 2L);
-        expect("the table", table()).toBe(new TreeMap<>(Map.of("to", 2L, "be", 1L)),
-            changelog.unlessIncomplete("Apply each record that poll() has returned, in its order."));
+        expect("the table", table()).ifSo(changelog.polls == 1, "you poll only once.")
+            .toBe(new TreeMap<>(Map.of("to", 2L, "be", 1L)), "Three polls return to=1, be=1 and to=2, and `end` is 3.");
     }
 
     @Test
@@ -140,8 +154,9 @@ class TableCheck {
     @Must("table-end")
     void readsToTheEnd() {
         changelog.endsAt(2).then(0, "to", 1L).thenNothing().thenNothing().then(1, "be", 1L);
-        expect("the table", table()).toBe(new TreeMap<>(Map.of("to", 1L, "be", 1L)),
-            "A poll may return nothing because the network is slow. Only the position tells whether the end is reached.");
+        expect("the table", table()).ifSo(changelog.polls == 2 && changelog.position == 1, "the loop ends at an empty poll.")
+            .toBe(new TreeMap<>(Map.of("to", 1L, "be", 1L)), "The polls return to=1, nothing, nothing, and be=1, because the "
+                + "network is slow. Only the position tells whether the end is reached.");
     }
 
     @Test
@@ -150,7 +165,7 @@ class TableCheck {
     void gaps() {
         changelog.endsAt(10).then(4, "to", 7L).then(9, "be", 3L);
         expect("the table", table()).toBe(new TreeMap<>(Map.of("to", 7L, "be", 3L)),
-            "Compare consumer.position(partition) with `end`.");
+            "The changelog has to=7 at offset 4 and be=3 at offset 9, and `end` is 10.");
     }
 
     @Test
@@ -158,7 +173,8 @@ class TableCheck {
     @Must("table-end")
     void lastOffsetWithoutRecord() {
         changelog.endsAt(3).then(0, "to", 1L).then(1, "be", 1L).thenMarker(2);
-        expect("the table", table()).toBe(new TreeMap<>(Map.of("to", 1L, "be", 1L)), "Compare consumer.position(partition) with `end`.");
+        expect("the table", table()).toBe(new TreeMap<>(Map.of("to", 1L, "be", 1L)),
+            "The changelog has to=1, be=1, and the marker of a transaction, so `end` is 3.");
     }
 
     @Test
@@ -173,23 +189,45 @@ class TableCheck {
     }
 
     @Test
+    @DisplayName("reading also ends if another program never stops adding records")
+    @Must("table-end")
+    void keepsGrowing() {
+        changelog.endsAt(1);
+        LongStream.range(0, 30).forEach(offset -> changelog.thenWhileItGrows(offset, "to"));
+        expect("the table", table()).toBe(new TreeMap<>(Map.of("to", 1L)), "Each record of this changelog is to=1.");
+    }
+
+    @Test
+    @DisplayName("a poll that fails does not lead to half a table")
+    @Must("table-end")
+    void pollFails() {
+        var failure = new TimeoutException("no response");
+        changelog.endsAt(2).then(0, "to", 1L).schedulePollTask(() -> changelog.setPollException(failure));
+        changelog.then(1, "be", 1L);
+        Failures.isPassedOn(failure, () -> expect("the table", table()).toBe(new TreeMap<>(Map.of("to", 1L, "be", 1L)),
+            "Between to=1 and be=1, one poll throws a TimeoutException. read may pass it on, but a table that it returns "
+                + "must be complete."));
+    }
+
+    @Test
     @DisplayName("an empty changelog needs no poll")
     @Review
     void empty() {
         expect("the table", table()).toBe(new TreeMap<>(), "There is no record.");
         expect("calls of poll()", changelog.polls).toBe(0,
-            "Here, poll() waits 100 ms for a record that does not come. Compare the position first, then poll.");
+            "Here, poll() waits 100 ms for a record that does not come. The position is at `end` from the start.");
     }
 
     @Test
     @DisplayName("reading does not give up, however slow the network is")
     @Must("table-end")
     void doesNotGiveUp() {
+        readsToTheEnd();
         FastClock.run(TableCalls.SlowNetwork.class);
     }
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(TableCalls.class, 60);
+        RandomCalls.compare(FastClock.withoutSleeps(TableCalls.class), 60);
     }
 }

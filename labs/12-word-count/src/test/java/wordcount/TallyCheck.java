@@ -8,6 +8,7 @@ import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -26,9 +27,11 @@ class TallyCheck {
     @DisplayName("the occurrences in a new line are added")
     @Must("once-new")
     void addsNew() {
-        expect("count after lines 0 and 1", tally(new Occurrences(2, "ship-1", 0), new Occurrences(1, "ship-1", 1)).count()).toBe(3L,
-            "Line 0 has the word twice and line 1 once. A sender that is not in the tally yet has no last number; its first line may "
-                + "be line 0.");
+        expect("count after line 1", tally(new Occurrences(2, "ship-1", 1)).count()).toBe(2L,
+            "The tally was empty, and line 1 has the word twice.");
+        expect("count after lines 0 and 1", tally(new Occurrences(2, "ship-1", 0), new Occurrences(1, "ship-1", 1)).count())
+            .ifSo(tally(new Occurrences(2, "ship-1", 0)).count() == 0, "line 0 of a new sender is taken for a repeated one.")
+            .toBe(3L, "Line 0 has the word twice and line 1 once. The first line of a sender can have the number 0.");
     }
 
     @Test
@@ -39,7 +42,7 @@ class TallyCheck {
         old.plus(new Occurrences(1, "ship-1", 4));
         expect("the old tally", old.toString()).toBe("7 ship-1:3",
             "Kafka Streams may still hold the old one, in its cache for example. If it is saved with the new number and the "
-                + "old count, the line is never counted. Copy the map, then change the copy.");
+                + "old count, the line is never counted.");
     }
 
     @Test
@@ -48,25 +51,40 @@ class TallyCheck {
     void ignoresAgain() {
         var line3 = new Occurrences(2, "ship-1", 3);
         var line5 = new Occurrences(1, "ship-1", 5);
-        expect("count after lines 3, 3", tally(line3, line3).count()).toBe(2L,
-            "The tally must contain the number of line 3 after it has counted it, and the same number is not a new line.");
+        expect("count after lines 3, 3", tally(line3, line3).count())
+            .ifSo(tally(line3, line3).count() == 4 && tally(line3, new Occurrences(1, "ship-1", 2)).count() == 2,
+                "only a smaller number counts as repeated. The same number is not a new line either.")
+            .toBe(2L, "Line 3 of ship-1 has the word twice, and arrives twice.");
         expect("count after lines 3, 5, 3, 5", tally(line3, line5, line3, line5).count()).toBe(3L,
-            "After a crash, lines are read again from an older one on. Line 3 is older than the last one that was counted.");
+            "Line 3 has the word twice, and line 5 once. After a crash, lines are read again from an older one on.");
         var later = new Occurrences(1, "ship-1", 3_000_000_000L);
         expect("count after lines 3, 3000000000, 3000000000", tally(line3, later, later).count()).toBe(3L,
-            "A number of a line can be larger than an int.");
+            "Line 3 has the word twice, and line 3000000000 once.");
     }
 
     @Test
     @DisplayName("a late line of another sender counts")
     @Must("once-late")
     void countsLate() {
-        expect("count after line 90 of ship-1 and line 4 of ship-2",
-            tally(new Occurrences(1, "ship-1", 90), new Occurrences(1, "ship-2", 4)).count()).toBe(2L,
-            "Each sender numbers its own lines. ship-2 was out of reach and sends now what it wrote before: this is late, not repeated.");
-        expect("count after line 4 of ship-2 arrives again, too",
-            tally(new Occurrences(1, "ship-2", 4), new Occurrences(1, "ship-1", 90), new Occurrences(1, "ship-2", 4)).count()).toBe(2L,
-            "The tally must keep the last number of every sender, not only that of the newest one.");
+        var early = new Occurrences(1, "ship-1", 90);
+        var late = new Occurrences(1, "ship-2", 4);
+        expect("count after line 90 of ship-1 and line 4 of ship-2", tally(early, late).count())
+            .ifSo(tally(early, late).count() == 1 && tally(early, new Occurrences(1, "ship-2", 91)).count() == 2,
+                "the number is compared with that of another sender.")
+            .toBe(2L, "Each line has the word once. Each sender numbers its own lines, so this is late, not repeated.");
+        expect("count after line 4 of ship-2, line 90 of ship-1, and line 4 of ship-2 again", tally(late, early, late).count())
+            .toBe(2L, "Each line has the word once, and the third one is repeated.");
+    }
+
+    @Test
+    @DisplayName("a tally remembers the number of each sender, however many there are")
+    @Must("once-new")
+    void remembersAll() {
+        var late = new Occurrences(1, "ship-2", 4);
+        var numbers = new HashMap<String, Long>();
+        IntStream.rangeClosed(3, 20_001).forEach(ship -> numbers.put("ship-" + ship, 7L));
+        expect("the senders in a tally", new Tally(19_999, numbers).plus(late).lastNumbers().size()).toBe(20_000,
+            "It had 19999 senders before a line of a new one. Each of them can still repeat its last line.");
     }
 
     @RandomCheck

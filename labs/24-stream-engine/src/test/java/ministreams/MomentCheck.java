@@ -58,7 +58,7 @@ class MomentCheck {
         }
         var counts = topics.texts(WordCount.OUTPUT);
         System.out.println("  your engine     " + counts.newest());
-        counts.toEndWith(COUNTS, "Smaller counts mean that state was lost; greater ones, that records were processed again.");
+        counts.toEndWith(COUNTS, "These are the words of all 200 lines. The first process had committed its 101 lines.");
     }
 
     private static void countWithKafkaStreams(String broker, BrokerTopics topics) {

@@ -16,7 +16,7 @@ public final class StoreCalls {
         store = new Store(changelog, topics);
     }
 
-    public void put(@OneOf({"a", "b", ""}) String key, @OneOf({"1", "null", "2", ""}) String value) {
+    public void put(@OneOf({"a", "A", ""}) String key, @OneOf({"1", "null", "0", ""}) String value) {
         store.put(key, value);
     }
 
@@ -30,6 +30,6 @@ public final class StoreCalls {
 
     @Override
     public String toString() {
-        return "a = " + store.get("a") + ", b = " + store.get("b") + ", the empty key = " + store.get("");
+        return "a = " + store.get("a") + ", A = " + store.get("A") + ", the empty key = " + store.get("");
     }
 }

@@ -28,10 +28,11 @@ class StoreCheck {
         store.put("rain", "1");
         store.put("storm", "2");
         store.put("rain", null);
-        expectRows("put changes the row in memory, too. The value null deletes it.");
-        topics.texts("changelog").ifNothing("Send each change to changelog.topic().").ifWrongKey("Use the key of the row.")
-            .toBe(List.of("storm = 1", "rain = 1", "storm = 2", "rain = null"),
-                "Each change is a record. Without a tombstone, a deleted row is back after the next restore.");
+        var calls = "The calls of put were storm = 1, rain = 1, storm = 2 and rain = null. ";
+        expectRows(calls + "The value null deletes a row.");
+        topics.texts("changelog").ifGot(List.of("storm = 1", "rain = 1", "storm = 2"),
+                "a deletion is not sent. Without a tombstone, the row is back after the next restore.")
+            .toBe(List.of("storm = 1", "rain = 1", "storm = 2", "rain = null"), calls + "Each change is a record.");
     }
 
     @Test
@@ -40,9 +41,10 @@ class StoreCheck {
     void namesPartition() {
         store.put("storm", "1");
         store.put("storm", null);
-        topics.texts("changelog").ifNothing("Send each change to changelog.topic().").toHaveKeys(Set.of("storm"), "One row.");
-        topics.sent("changelog").forEach(change -> expect("the partition of a change", change.partition()).toBe(2,
-            "Name the partition. If the producer chooses it by the key, another task may restore this row."));
+        topics.texts("changelog").toHaveKeys(Set.of("storm"), "The row of storm was set, and then deleted.");
+        topics.sent("changelog").forEach(change -> expect("the partition of a change", change.partition())
+            .ifGot(null, "the record names no partition, so the producer chooses one by the key.")
+            .toBe(2, "The store has partition 2. From another partition, another task would restore this row."));
     }
 
     @Test
@@ -55,14 +57,32 @@ class StoreCheck {
         topics.send(new ProducerRecord<>("changelog", 2, "rain", null));
         topics.send(new ProducerRecord<>("changelog", 0, "storm", "9"));
         store.restore(topics);
-        expectRows("The last record of a key in the store's partition counts, also if it is a tombstone.");
-        expect("records in the changelog", topics.sent("changelog").size()).toBe(5,
-            "Does restore call put? Then each restore writes the complete changelog again.");
+        expectRows("The store's partition has storm = 1, rain = 1, storm = 2 and rain = null. The last record of a key counts.");
+        expect("records in the changelog", topics.sent("changelog").size())
+            .ifGot(9, "restore calls put, so each restore writes the complete changelog again.")
+            .toBe(5, "There were five before the restore, which sends nothing.");
     }
 
-    private void expectRows(String advice) {
-        expect("the row of storm", store.get("storm")).toBe("2", advice);
-        expect("the row of rain", store.get("rain")).toBe(null, advice);
+    @Test
+    @DisplayName("restore does not return normally if the changelog cannot be read")
+    @Must("store-restore")
+    void passesFailuresOn() {
+        topics.send(new ProducerRecord<>("changelog", 2, "storm", "1"));
+        topics.expectTimeoutOf("what restore throws", () -> store.restore(topics),
+            "replay has thrown it after one record. If restore returns normally, the task continues with half a table.");
+    }
+
+    @Test
+    @DisplayName("put does not return normally if its change cannot be sent")
+    @Must("store-put")
+    void sendFails() {
+        topics.expectTimeoutOf("what put throws", () -> store.put("rain", "1"),
+            "delivery.send has thrown it. If put returns normally, the change is missing after the next restore.");
+    }
+
+    private void expectRows(String facts) {
+        expect("the row of storm", store.get("storm")).toBe("2", facts);
+        expect("the row of rain", store.get("rain")).toBe(null, facts);
     }
 
     @RandomCheck

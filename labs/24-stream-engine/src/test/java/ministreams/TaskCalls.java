@@ -16,20 +16,25 @@ public final class TaskCalls {
     private final MemoryTopics topics = new MemoryTopics();
     private final SubTopology part;
     private final int partition;
+    private final boolean takesNull;
     private Task task;
     private long nextOffset;
 
-    public TaskCalls(@OneOf({"", "split", "append", "drop-or", "split drop-or append", "append split", "split delete"})
-            String nodes, @UpTo(300) int partition) {
+    public TaskCalls(@OneOf({"", "split", "append", "drop-or", "split drop-or append", "append split", "split delete",
+            "delete delete"}) String nodes, @UpTo(300) int partition) {
         this.part = new SubTopology("input", Stream.of(nodes.split(" ")).filter(NODES::containsKey).map(NODES::get).toList(),
             nodes.contains("append") ? "changelog" : null, "output");
         this.partition = partition;
+        this.takesNull = !nodes.contains("split") && !nodes.contains("drop-or");
         restart();
     }
 
     /** Processes a record after a gap in the offsets, and returns what was sent. */
-    public String process(@From(0) long gap, @From(0) long timestampMs, @OneOf({"a", "b"}) String key,
-            @OneOf({"x", "or", "x or y", ""}) String value) {
+    public String process(@From(0) long gap, @From(0) long timestampMs, @OneOf({"a", "b", "null"}) String key,
+            @OneOf({"x", "or", "x or y", "", "x x", "null"}) String value) {
+        if (value == null && !takesNull) {
+            return "these nodes need a value";
+        }
         var before = topics.sent("output").size();
         task.process(MemoryTopics.input(partition, nextOffset + gap, timestampMs, key, value));
         nextOffset += gap + 1;

@@ -6,6 +6,7 @@ import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
+import brokerfromscratch.testkit.streams.Failures;
 import brokerfromscratch.testkit.streams.MemoryTopics;
 import brokerfromscratch.testkit.streams.StreamOutput;
 import java.util.List;
@@ -40,8 +41,8 @@ class TaskCheck {
         task.process(MemoryTopics.input(0, 1, 0, "c", "or"));
         task.process(MemoryTopics.input(0, 2, 0, "d", "fog"));
         output().toBe(List.of("storm = a", "storm = b", "rain = a", "rain = b", "fog = d"),
-            "The nodes split the value, drop \"or\", swap key and value, and split again. A node can return none or several "
-                + "records, and each of them goes to the next node. Only the results of the last node are sent.");
+            "The input is a b = storm or rain, c = or, and d = fog. Four nodes split the value, drop \"or\", swap key and "
+                + "value, and split again. Each result goes to the next node, and only those of the last node are sent.");
     }
 
     @Test
@@ -49,8 +50,7 @@ class TaskCheck {
     @Must("task-nodes")
     void copies() {
         task(0, null).process(MemoryTopics.input(0, 0, 0, null, "storm"));
-        output().ifNothing("If the list of nodes is empty, the record itself is the result.")
-            .toBe(List.of("null = storm"), "Key and value stay as they are.");
+        output().toBe(List.of("null = storm"), "The input is null = storm. Without nodes, the record itself is the result.");
     }
 
     @Test
@@ -60,10 +60,10 @@ class TaskCheck {
         task(2, null, SWAP).process(MemoryTopics.input(2, 0, 36_000_000, "a", "storm"));
         output().toBe(List.of("storm = a"), "The node swaps key and value.");
         var result = topics.sent("output").get(0);
-        expect("the partition of a result", result.partition()).toBe(null,
-            "Let the producer choose the partition by the key. Otherwise the same word reaches several tasks.");
+        expect("the partition of a result", result.partition()).ifGot(2, "you pass the partition of the task or its input.")
+            .toBe(null, "With null, the producer chooses the partition by the key, so the same word reaches only one task.");
         expect("its timestamp", result.timestamp()).toBe(36_000_000L,
-            "Without the timestamp of its input, a result gets the current time, and a late reading is in the wrong hour.");
+            "That is the timestamp of the input. With another one, a late reading is in the wrong hour.");
     }
 
     @Test
@@ -76,8 +76,9 @@ class TaskCheck {
         second.process(MemoryTopics.input(4, 0, 0, "k", "x"));
         first.process(MemoryTopics.input(1, 1, 0, "k", "b"));
         expect("partitions of the changes", topics.sent("changelog").stream().map(ProducerRecord::partition).toList())
-            .toBe(List.of(1, 4, 1), "The store uses the topic part.changelog(), and the partition number of its task.");
-        output().toBe(List.of("k = a", "k = x", "k = ab"), "The node appends to a row. A task keeps one store for all records.");
+            .toBe(List.of(1, 4, 1), "Tasks 1, 4 and 1 change a row. A store uses part.changelog(), and the number of its task.");
+        output().toBe(List.of("k = a", "k = x", "k = ab"),
+            "Task 1 gets k = a, task 4 gets k = x, and task 1 gets k = b. The node appends each value to the row of k.");
     }
 
     @Test
@@ -88,7 +89,10 @@ class TaskCheck {
         var task = task(3, "changelog", APPEND);
         topics.send(new ProducerRecord<>("changelog", 3, "k", "read after the constructor, "));
         task.process(MemoryTopics.input(3, 1, 0, "k", "b"));
-        output().toBe(List.of("k = ab"), "Partition 3 of the changelog had k = a. Restore the store once, in the constructor.");
+        output().ifGot(List.of("k = read after the constructor, b"), "the store is restored in process.")
+            .ifGot(List.of("k = b"), "the node gets a store that was not restored.")
+            .toBe(List.of("k = ab"), "Partition 3 of the changelog had k = a when task 3 was created, which restores its store "
+                + "then. The node appends b to this row.");
     }
 
     @Test
@@ -97,11 +101,29 @@ class TaskCheck {
     void knowsOffset() {
         var task = task(0, null, WITHOUT_OR);
         task.process(MemoryTopics.input(0, 5_000_000_000L, 0, "a", "storm"));
-        expect("offsetToCommit after offset 5000000000", task.offsetToCommit()).toBe(5_000_000_001L,
-            "A committed offset is that of the next record to read. It is a long, and a task can start at any offset.");
+        expect("offsetToCommit after offset 5000000000", task.offsetToCommit())
+            .ifGot(5_000_000_000L, "you return the offset of the last record.")
+            .toBe(5_000_000_001L, "A committed offset is that of the next record to read, and a task can start at any offset.");
         task.process(MemoryTopics.input(0, 5_000_000_007L, 0, "a", "or"));
         expect("offsetToCommit after offset 5000000007", task.offsetToCommit()).toBe(5_000_000_008L,
             "Offsets can have gaps, and a record that a node has dropped is processed, too.");
+    }
+
+    @Test
+    @DisplayName("an exception of a node or of the broker reaches the engine")
+    @Must("task-offset")
+    void passesFailuresOn() {
+        var input = MemoryTopics.input(0, 0, 0, "a", "storm");
+        var failure = new NumberFormatException("a node has failed");
+        var failing = task(0, null, (record, store) -> {
+            throw failure;
+        });
+        var copying = task(0, null);
+        var facts = " If process returns normally, the engine commits an offset after this record, and its results are lost.";
+        Failures.expectPassedOn("what process throws", failure, () -> failing.process(input), "A node has thrown it." + facts);
+        topics.expectTimeoutOf("what process throws", () -> copying.process(input), "delivery.send has thrown it." + facts);
+        topics.expectTimeoutOf("what the constructor throws", () -> task(0, "changelog", APPEND),
+            "Reading the changelog has failed with it. A task with an incomplete store would write wrong results.");
     }
 
     private Task task(int partition, String changelog, Node... nodes) {
@@ -109,8 +131,7 @@ class TaskCheck {
     }
 
     private StreamOutput output() {
-        return topics.texts("output").ifNothing("Send the results of the last node to part.sink().")
-            .ifWrongKey("A node can change the key. Each node gets the results of the one before, and so does the sink.");
+        return topics.texts("output");
     }
 
     @RandomCheck

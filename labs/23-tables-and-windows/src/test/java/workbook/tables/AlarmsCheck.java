@@ -10,6 +10,7 @@ import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.StreamDriver;
 import brokerfromscratch.testkit.streams.StreamOutput;
+import java.util.Collections;
 import java.util.List;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.Topology;
@@ -36,7 +37,18 @@ class AlarmsCheck {
         Voyage.send(driver, "c-1 10:00 -9", "c-2 10:00 14.5");
         row("c-2", "milk 4");
         alarmsAfter("c-2 10:20 13").toBe(List.of("c-1 = -9.0 is too warm for frozen fish", "c-2 = 14.5 is too warm for bananas",
-            "c-2 = 13.0 is too warm for milk"), "Each of these readings causes one alarm. A change of the table causes none.");
+            "c-2 = 13.0 is too warm for milk"), "The rows are c-1 = frozen fish -15 and c-2 = bananas 14. c-1 measures -9, "
+                + "and c-2 14.5. Then c-2 gets milk with the limit 4, and measures 13. A change of the table causes no alarm.");
+    }
+
+    @Test
+    @DisplayName("each reading above the limit causes an alarm, also a late one, and one that is only a little too warm")
+    @Must("alarm-warm")
+    void alarmsEachTime() {
+        row("c-1", "milk 4");
+        alarmsAfter("c-1 40:00 4.001", "c-1 40:20 4.001", "c-1 10:20 4.001")
+            .toBe(Collections.nCopies(3, "c-1 = 4.001 is too warm for milk"),
+                "The limit is 4. c-1 measures 4.001 twice, and then a third such reading arrives, which is 30 hours older.");
     }
 
     @Test
@@ -45,10 +57,12 @@ class AlarmsCheck {
     void isQuiet() {
         row("c-1", "fish -15");
         row("c-2", "bananas 14");
-        var alarms = alarmsAfter("c-1 10:00 -18", "c-2 10:00 13", "c-1 10:20 -15");
-        alarms.toBe(List.of(), alarms.lines().toString().contains("too warm")
-            ? "The limits are -15 for c-1 and 14 for c-2. The limit itself is allowed."
-            : "A join passes on each result of your function, even null. Remove these records with filter.");
+        row("c-3", "milk 4.3");
+        alarmsAfter("c-1 10:00 -18", "c-2 10:00 13", "c-1 10:20 -15", "c-3 10:00 4.3")
+            .ifGot(List.of("c-1 = null", "c-2 = null", "c-1 = null", "c-3 = null"),
+                "a join passes on each result of your function, even null. A filter removes these records.")
+            .toBe(List.of(), "The limits are -15 for c-1, 14 for c-2 and 4.3 for c-3. c-1 measures -18 and -15, c-2 measures 13, "
+                + "and c-3 measures 4.3. The limit itself is allowed.");
     }
 
     @Test
@@ -56,14 +70,19 @@ class AlarmsCheck {
     @Must("alarm-unknown")
     void alarmsIfUnknown() {
         row("c-1", "fish -15");
+        var warm = "c-1 = -9.0 is too warm for fish";
+        alarmsAfter("c-1 10:00 -9").toBe(List.of(warm), "c-1 has fish with the limit -15, and measures -9.");
         row("c-1", null);
+        var facts = "After one alarm, the row of c-1 is deleted. c-9 never had one. Then c-1 sends one reading, and c-9 two.";
         try {
-            alarmsAfter("c-1 10:00 -18", "c-9 10:00 -18")
-                .ifNothing("join drops a reading that has no row in the table. leftJoin keeps it.")
-                .toBe(List.of("c-1 = no limit is known", "c-9 = no limit is known"), "The value of this alarm is NO_LIMIT.");
+            alarmsAfter("c-1 10:20 -18", "c-9 10:00 -18", "c-9 10:20 -18")
+                .ifGot(List.of(warm), "a reading without a row is dropped. join does that, and leftJoin keeps it.")
+                .toBe(List.of(warm, "c-1 = no limit is known", "c-9 = no limit is known", "c-9 = no limit is known"), facts);
         } catch (NullPointerException e) {
-            throw new CheckFailure("a reading without a row", "an alarm", "NullPointerException",
-                "If the table has no row, leftJoin calls your function with null as the container.");
+            var failure = new CheckFailure("a reading without a row", "an alarm", "NullPointerException",
+                facts + " If the table has no row, leftJoin calls your function with null as the container.");
+            failure.initCause(e);
+            throw failure;
         }
     }
 
@@ -78,9 +97,10 @@ class AlarmsCheck {
         try (var second = new StreamDriver("fleet", program)) {
             var alarms = Voyage.send(second, "c-1 10:00 -9").texts(ReadingsApplication.ALARMS).lines();
             expect("the alarms for fish at -9, after the program has started again with an empty table", alarms)
-                .toSatisfy(!alarms.toString().contains("too warm"), "none about fish", CheckFailure.FITS + "you keep the limits "
-                    + "in a collection of your own. Kafka Streams restores only its stores, and gives you no row again that it "
-                    + "has restored. So after a real start, your collection is empty. Use a join.");
+                .ifGot(List.of("c-1 = -9.0 is too warm for fish"), "you keep the limits in a collection of your own. Kafka "
+                    + "Streams gives you no row again that it has restored, so after a real start, your collection is empty.")
+                .toSatisfy(!alarms.toString().contains("too warm"), "none about fish",
+                    "Only the first start has got the row c-1 = fish -15.");
         }
     }
 
@@ -89,8 +109,7 @@ class AlarmsCheck {
     }
 
     private StreamOutput alarmsAfter(String... readings) {
-        return Voyage.send(driver, readings).texts(ReadingsApplication.ALARMS)
-            .ifNothing("Too warm means a greater number: -9 is greater than -15.").ifWrongKey("The key remains the container.");
+        return Voyage.send(driver, readings).texts(ReadingsApplication.ALARMS);
     }
 
     static Topology topology() {

@@ -10,7 +10,10 @@ import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.StreamDriver;
 import brokerfromscratch.testkit.streams.StreamOutput;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.Topology;
 import org.junit.jupiter.api.DisplayName;
@@ -27,37 +30,60 @@ class AveragesCheck {
     @DisplayName("each container has its own average in each hour")
     @Must("average-hour")
     void averages() {
-        averagesOf(10, "c-1 10:00 -18", "c-2 10:05 4.5", "c-1 10:20 -17", "c-1 10:59:59.999 -10", "c-1 11:00 -20")
-            .toEndWith(Map.of("c-1" + TEN, -15.0, "c-2" + TEN, 4.5, "c-1" + ELEVEN, -20.0),
-                "Before 11:00, c-1 measured -18, -17 and -10. The value is hour.average(). An Hour never changes, "
-                    + "so your function must return the result of plus.");
+        expectAverages(10, List.of("c-1 10:00 -18", "c-2 10:05 4.5", "c-1 10:20 -17", "c-1 10:30 -16", "c-1 10:59:59.999 -9",
+            "c-1 11:00 -20"),
+            Map.of("c-1" + TEN, -15.0, "c-2" + TEN, 4.5, "c-1" + ELEVEN, -20.0), "An hour contains its start, but not its end.");
     }
 
     @Test
-    @DisplayName("a reading that is two hours late corrects its own hour, if the grace period is three hours")
+    @DisplayName("an older reading that was not counted before is counted, also with the same temperature")
+    @Must("average-once")
+    void acceptsOutOfOrder() {
+        averagesOf(topology(10), "c-1 10:40 -18", "c-1 10:00 -18", "c-1 10:20 -6")
+            .ifGot(Map.of("c-1" + TEN, -18.0), "a reading that is older than the last one is taken for a repeated one.")
+            .toEndWith(Map.of("c-1" + TEN, -14.0),
+                "c-1 sends -18 of 10:40, -18 of 10:00, and -6 of 10:20. They are out of order, but not repeated.");
+    }
+
+    @Test
+    @DisplayName("a late reading corrects its own hour during the grace period")
     @Must("average-late")
     void acceptsLate() {
-        averagesOf(180, "c-1 10:00 -18", "c-2 13:59 4", "c-1 10:40 -8")
-            .toEndWith(Map.of("c-1" + TEN, -13.0, "c-2" + ONE, 4.0),
-                "The reading of 10:40 arrived after one of 13:59. Its hour is open until 14:00. Do you use the parameter grace?");
+        expectAverages(180, List.of("c-1 10:00 -18", "c-2 13:59 4", "c-1 10:40 -8"),
+            Map.of("c-1" + TEN, -13.0, "c-2" + ONE, 4.0), "The hour of 10:00 is open until 14:00.");
+        expectAverages(3_001, List.of("c-1 10:00 -18", "c-2 61:00:59.999 4", "c-1 10:40 -8"),
+            Map.of("c-1" + TEN, -13.0, "c-2 2026-01-03T13:00:00Z", 4.0), "61:00 is 13:00 two days later, and the hour of 10:00 "
+                + "is open until 61:01.");
     }
 
     @Test
     @DisplayName("a reading is ignored when the grace period of its hour is over")
     @Must("average-late")
     void ignoresTooLate() {
-        averagesOf(10, "c-1 10:00 -18", "c-2 11:10 4", "c-1 10:40 -8")
-            .toEndWith(Map.of("c-1" + TEN, -18.0, "c-2" + ELEVEN, 4.0),
-                "Here the grace period is 10 minutes, so the reading of 11:10 closed the hour. Do you use the parameter grace?");
+        expectAverages(10, List.of("c-1 10:00 -18", "c-2 11:10 4", "c-1 10:40 -8"),
+            Map.of("c-1" + TEN, -18.0, "c-2" + ELEVEN, 4.0), "The reading of 11:10 closes the hour of 10:00.");
     }
 
     @Test
     @DisplayName("readings that arrive again are counted once")
     @Must("average-once")
     void ignoresRepeated() {
-        averagesOf(10, "c-1 10:00 -18", "c-1 10:20 -8", "c-1 10:00 -18", "c-1 10:00 -18")
-            .toEndWith(Map.of("c-1" + TEN, -13.0),
-                "The reading of 10:00 arrived again, after that of 10:20. Compare its time with all times of the hour.");
+        averagesOf(topology(10), "c-1 10:00 -18", "c-1 10:20 -8", "c-1 10:00 -18", "c-1 10:00 -18")
+            .ifGot(Map.of("c-1" + TEN, -15.5), "all four are counted. Hour.plus does not test whether a reading is repeated.")
+            .ifGot(Map.of("c-1" + TEN, -14.7), "a reading is compared only with the last one, and not with all of its hour.")
+            .toEndWith(Map.of("c-1" + TEN, -13.0), "c-1 sends -18 of 10:00, -8 of 10:20, and then twice more the first one.");
+        expectAverages(10, List.of("c-1 10:00 -18", "c-1 10:00 -2", "c-2 10:00 -18", "c-2 10:00:00.001 -8"),
+            Map.of("c-1" + TEN, -18.0, "c-2" + TEN, -13.0), "Two readings are the same exactly if container and time are.");
+    }
+
+    @Test
+    @DisplayName("an hour can have many readings, and the first one is still recognised")
+    @Must("average-once")
+    void hasManyReadings() {
+        var later = IntStream.rangeClosed(1, 59).mapToObj(minute -> "c-1 10:" + minute / 10 + minute % 10 + " 0");
+        averagesOf(topology(10), Stream.of(Stream.of("c-1 10:00 60"), later, Stream.of("c-1 10:00 60")).flatMap(part -> part)
+            .toArray(String[]::new)).toEndWith(Map.of("c-1" + TEN, 1.0),
+                "c-1 measures 60 degrees at 10:00, and 0 in each of the other 59 minutes. Then the first reading arrives again.");
     }
 
     @Test
@@ -65,18 +91,11 @@ class AveragesCheck {
     @Must("average-once")
     void keepsStateInStore() {
         var program = topology(10);
-        averagesOf(program, "c-1 10:00 -18");
-        averagesOf(program, "c-1 10:20 -8", "c-1 10:00 -18").toEndWith(Map.of("c-1" + TEN, -13.0),
-            "The program started again with an empty store, so the reading of 10:00 must count again. Do you keep times in a "
-                + "collection of your own? Only the store is restored after a failure, so use hour.times().");
-    }
-
-    @Test
-    @DisplayName("an older reading that was not counted before is counted, also with the same temperature")
-    @Must("average-once")
-    void acceptsOutOfOrder() {
-        averagesOf(10, "c-1 10:40 -18", "c-1 10:00 -18", "c-1 10:20 -9").toEndWith(Map.of("c-1" + TEN, -15.0),
-            "The readings arrived in the order 10:40, 10:00, 10:20. They are out of order, but not repeated.");
+        averagesOf(program, "c-1 10:20 -8", "c-1 10:00 -18").toEndWith(Map.of("c-1" + TEN, -13.0), "c-1 measures -8 and -18.");
+        averagesOf(program, "c-1 10:40 -4", "c-1 10:00 -18")
+            .ifGot(Map.of("c-1" + TEN, -4.0), "you keep times in a collection of your own. Only the store is restored.")
+            .toEndWith(Map.of("c-1" + TEN, -11.0), "After -8 at 10:20 and -18 at 10:00, the program has started again with an "
+                + "empty store. Then -4 at 10:40 and -18 at 10:00 arrive, and both are new for this store.");
     }
 
     @Test
@@ -84,9 +103,9 @@ class AveragesCheck {
     @Must("average-table")
     void returnsTable() {
         var table = HourlyAverages.addTo(ReadingsApplication.readings(new StreamsBuilder()), Duration.ZERO);
-        expect("the result of addTo", table).toSatisfy(table != null, "a KTable", "Return the result of aggregate.");
+        expect("the result of addTo", table).toSatisfy(table != null, "a KTable", "Step 2 continues with this table.");
         expect("the name of its store", table.queryableStoreName()).toBe(ReadingsApplication.HOURS,
-            "Give aggregate a Materialized with this name. A store without a name can lose its state when the program changes.");
+            "A Materialized gives a store its name. Without one, the store can lose its state when the program changes.");
     }
 
     @Test
@@ -104,15 +123,14 @@ class AveragesCheck {
             "The container is the key already, so groupByKey is enough. groupBy sends each reading through the broker again.");
     }
 
-    private static StreamOutput averagesOf(int graceMinutes, String... readings) {
-        return averagesOf(topology(graceMinutes), readings);
+    private static void expectAverages(int graceMinutes, List<String> readings, Map<String, Double> expected, String why) {
+        averagesOf(topology(graceMinutes), readings.toArray(String[]::new)).toEndWith(expected, "The grace period is "
+            + graceMinutes + " minutes. The readings arrive in this order: " + String.join(", ", readings) + ". " + why);
     }
 
     private static StreamOutput averagesOf(Topology program, String... readings) {
         try (var driver = new StreamDriver("fleet", program)) {
-            return Voyage.send(driver, readings).texts(ReadingsApplication.AVERAGES)
-                .ifNothing("Write each change of the table, without waiting for the end of the hour.")
-                .ifWrongKey("A window is one hour long, and Hour.key(...) makes the key from the container and its window.");
+            return Voyage.send(driver, readings).texts(ReadingsApplication.AVERAGES);
         }
     }
 

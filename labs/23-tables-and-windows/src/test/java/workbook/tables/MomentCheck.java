@@ -74,7 +74,7 @@ class MomentCheck {
             for (var topic : OUTPUTS) {
                 var lines = driver.texts(topic).lines();
                 ofDriver.get(topic).addAll(lines);
-                topics.texts(topic).toBe(ofDriver.get(topic), "The test driver wrote other records. Does your code use a clock?");
+                topics.texts(topic).toBe(ofDriver.get(topic), "Kafka's test driver has written these for the same input.");
                 if (!topic.equals(ReadingsApplication.AVERAGES)) {
                     lines.forEach(line -> System.out.printf("  %-15s %s%n", topic, line));
                 }

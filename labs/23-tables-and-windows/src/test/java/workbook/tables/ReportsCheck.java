@@ -8,10 +8,8 @@ import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.StreamDriver;
-import brokerfromscratch.testkit.streams.StreamOutput;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.Topology;
 import org.junit.jupiter.api.DisplayName;
@@ -26,26 +24,28 @@ class ReportsCheck {
     @DisplayName("nothing is reported while the hour accepts readings")
     @Must("report-wait")
     void waits() {
-        reportsOf(600, "c-1 10:00 -18", "c-1 10:20 -18", "c-1 10:40 -18", "c-1 20:59 -18").toBe(List.of(),
-            "The grace period is ten hours here, so the hour of 10:00 is open until 21:00. Wait until the window closes.");
+        expectReports(600, List.of("c-1 10:00 -18", "c-1 10:20 -18", "c-1 10:40 -18", "c-1 20:59 -18"), List.of(),
+            "The hour of 10:00 is open until 21:00.");
     }
 
     @Test
     @DisplayName("a closed hour has one report, with its last average")
     @Must("report-once")
     void reportsOnce() {
-        reportsOf(10, "c-1 10:00 -18", "c-1 10:20 -17", "c-1 11:05 -18", "c-1 10:40 -10", "c-1 11:10 -18", "c-1 11:20 -18")
-            .toBe(List.of("c-1" + TEN + " = -15.0"),
-                "The reading of 11:10 closed the hour of 10:00, which has three readings. The next hour is still open.");
+        expectReports(10,
+            List.of("c-1 10:00 -18", "c-1 10:20 -17", "c-1 11:05 -18", "c-1 10:40 -10", "c-1 11:10 -18", "c-1 11:20 -18"),
+            List.of("c-1" + TEN + " = -15.0"),
+            "The reading of 11:10 closes the hour of 10:00, which has three readings. The next hour is still open.");
     }
 
     @Test
     @DisplayName("an hour with fewer than three readings is reported as incomplete")
     @Must("report-missing")
     void reportsMissing() {
-        reportsOf(10, "c-1 10:00 -18", "c-1 10:40 -18", "c-2 10:00 4", "c-2 10:20 4", "c-2 10:30 8", "c-2 10:40 4", "c-2 11:10 4")
-            .toEndWith(Map.of("c-1" + TEN, "incomplete", "c-2" + TEN, 5.0),
-                "c-1 has two readings, and c-2 has four. Both get a report, because a missing reading can hide a warm one.");
+        expectReports(10, List.of("c-1 10:00 -18", "c-1 10:40 -18", "c-2 10:00 4", "c-2 10:20 4", "c-2 10:30 8", "c-2 10:40 4",
+            "c-3 10:00 0", "c-2 11:10 4"),
+            List.of("c-1" + TEN + " = incomplete", "c-2" + TEN + " = 5.0", "c-3" + TEN + " = incomplete"),
+            "In the hour of 10:00, c-1 has two readings, c-2 has four, and c-3 has one.");
     }
 
     @Test
@@ -56,20 +56,32 @@ class ReportsCheck {
     }
 
     @Test
+    @DisplayName("any number of hours can wait for their reports")
+    @Must("report-once")
+    void hasNoLimit() {
+        try (var driver = new StreamDriver("fleet", topology(10))) {
+            driver.expectNoLimits();
+        }
+    }
+
+    @Test
     @DisplayName("the buffer has a name")
     @Review
     void hasName() {
         try (var driver = new StreamDriver("fleet", topology(10))) {
             var stores = driver.stores();
             expect("the stores", stores).toSatisfy(!stores.toString().contains("-00000"), "names without numbers",
-                "The buffer of suppress is a store. If its number changes, reports that wait in it are lost. Use withName(...).");
+                "The buffer of suppress is a store. If its number changes, reports that wait in it are lost. "
+                    + "withName(...) names it.");
         }
     }
 
-    private static StreamOutput reportsOf(int graceMinutes, String... readings) {
+    private static void expectReports(int graceMinutes, List<String> readings, List<String> expected, String why) {
         try (var driver = new StreamDriver("fleet", topology(graceMinutes))) {
-            return Voyage.send(driver, readings).texts(ReadingsApplication.REPORTS)
-                .ifWrongKey("Use Hour.key(...), as in step 1.");
+            var reports = Voyage.send(driver, readings.toArray(String[]::new)).texts(ReadingsApplication.REPORTS).lines();
+            expect("records in " + ReadingsApplication.REPORTS, reports.stream().sorted().toList()).toBe(expected,
+                "The grace period is " + graceMinutes + " minutes. The readings arrive in this order: "
+                    + String.join(", ", readings) + ". " + why);
         }
     }
 

@@ -3,6 +3,7 @@ package workbook.tables;
 import static brokerfromscratch.testkit.shell.ReadingCommands.at;
 
 import brokerfromscratch.testkit.streams.StreamDriver;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,7 +19,9 @@ final class Voyage {
 
     static ProducerRecord<String, String> record(String reading) {
         var fields = reading.split(" ");
-        return new ProducerRecord<>(ReadingsApplication.READINGS, null, at(fields[1]).toEpochMilli(), fields[0], fields[2]);
+        var hours = Integer.parseInt(fields[1].substring(0, 2));            // from 24 on, they are those of later days
+        var time = at("00" + fields[1].substring(2)).plus(Duration.ofHours(hours));
+        return new ProducerRecord<>(ReadingsApplication.READINGS, null, time.toEpochMilli(), fields[0], fields[2]);
     }
 
     static StreamDriver send(StreamDriver driver, String... readings) {

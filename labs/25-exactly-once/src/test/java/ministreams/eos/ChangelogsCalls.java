@@ -1,5 +1,6 @@
 package ministreams.eos;
 
+import brokerfromscratch.testkit.random.From;
 import brokerfromscratch.testkit.random.OneOf;
 import brokerfromscratch.testkit.random.UpTo;
 import java.util.ArrayList;
@@ -19,13 +20,16 @@ public final class ChangelogsCalls {
         entries.add(TransactionalChangelog.MARKER);
     }
 
-    /** Unless {@code openRequests} is 0, one more transaction is open, and commits after so many requests. */
-    public List<String> replay(@UpTo(1_100) int openRequests) {
-        if (openRequests > 0) {
+    /** Appends the new transactions to a partition, and perhaps an open one that ends after so many requests. Replays it. */
+    public List<String> replay(@UpTo(1) int partition, @From(1) @UpTo(3) int offsetsInAPoll,
+            @OneOf({"none is open", "one commits", "one aborts"}) String open, @From(1) @UpTo(9) int requests) {
+        if (open.startsWith("one")) {
             entries.add("open " + ++values);
         }
         var appended = List.copyOf(entries);
         entries.clear();
-        return changelog.replay(openRequests, appended);
+        changelog.offsetsInAPoll = offsetsInAPoll;
+        changelog.openOneAborts = open.endsWith("aborts");
+        return changelog.replay(partition, requests, appended);
     }
 }

@@ -7,7 +7,9 @@ import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.forced.FastClock;
 import brokerfromscratch.testkit.random.RandomCalls;
+import brokerfromscratch.testkit.streams.Failures;
 import java.util.List;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -19,11 +21,13 @@ class ChangelogsCheck {
     private final TransactionalChangelog changelog = new TransactionalChangelog();
 
     @Test
-    @DisplayName("changes of an aborted transaction are left out")
+    @DisplayName("the committed changes are passed on, and no others")
     @Must("restore-committed")
     void skipsAborted() {
-        expect("the changes", replay("100", MARKER, "aborted 150", MARKER, "170", MARKER)).toBe(List.of("100", "170"),
-            "Read with the consumer that skips aborted records, until its position is at the end. A poll can be empty before.");
+        expect("the changes", replay("100", MARKER, "aborted 150", MARKER, "170", MARKER))
+            .ifGot(List.of("100", "aborted 150", "170"), "you read with the consumer that does not skip aborted records.")
+            .toBe(List.of("100", "170"), "The changelog has 100, commit, 150, abort, 170, commit. Each poll moves the position "
+                + "by one offset, so a poll can be empty before the end.");
     }
 
     @Test
@@ -31,33 +35,47 @@ class ChangelogsCheck {
     @Must("restore-all")
     void readsAll() {
         expect("the changes of an empty changelog", replay()).toBe(List.of(), "There is nothing to pass on.");
-        replay("100", MARKER);
-        expect("the changes in a second replay", replay("120", MARKER, MARKER)).toBe(List.of("100", "120"),
-            "A task that comes back has an empty store. Seek to the beginning each time, and read up to the end.");
+        expect("the changes after 100 was committed", replay("100", MARKER)).toBe(List.of("100"),
+            "The same object has replayed this partition before, when it was empty.");
+        expect("the changes in a second replay", replay("120", MARKER, MARKER))
+            .ifGot(List.of("120"), "the consumer continues where the first replay has ended.")
+            .toBe(List.of("100", "120"), "120 was committed after the first replay. A task that comes back has an empty store.");
+    }
+
+    @Test
+    @DisplayName("a poll that fails does not end the replay as if it were complete")
+    @Must("restore-all")
+    void pollFails() {
+        changelog.secondPollFailure = new TimeoutException("no response");
+        Failures.isPassedOn(changelog.secondPollFailure, () -> expect("the changes", replay("100", MARKER, "120", MARKER))
+            .toBe(List.of("100", "120"), "The second poll throws a TimeoutException. replay may pass it on, but if it returns "
+                + "normally, the task takes its store for complete."));
     }
 
     @Test
     @DisplayName("replay waits for a transaction whose marker has not arrived yet")
     @Must("restore-wait")
     void waitsForMarker() {
-        expect("the changes", replay("100", MARKER, "open 150")).toBe(List.of("100", "150"),
-            "With read_committed, endOffsets returns the last stable offset, which is before the open transaction. "
-                + "Which consumer knows the real end?");
+        expect("the changes", replay("100", MARKER, "open 150"))
+            .ifSo(!changelog.hasAskedUncommitted, "you ask only the consumer with read_committed for the end.")
+            .toBe(List.of("100", "150"), "The changelog has 100, commit, 150. The commit marker of 150 arrives after twelve "
+                + "requests. Until then, the last stable offset is 2, and the high watermark is 3.");
     }
 
     @Test
     @DisplayName("replay does not give up, however long the transaction stays open")
     @Must("restore-wait")
     void doesNotGiveUp() {
+        waitsForMarker();
         FastClock.run(TransactionalChangelog.SlowCommit.class);
     }
 
     private List<String> replay(String... entries) {
-        return changelog.replay(12, List.of(entries));
+        return changelog.replay(0, 12, List.of(entries));
     }
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(ChangelogsCalls.class, 20);
+        RandomCalls.compare(FastClock.withoutSleeps(ChangelogsCalls.class), 23);
     }
 }

@@ -7,6 +7,7 @@ import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
+import brokerfromscratch.testkit.streams.Failures;
 import brokerfromscratch.testkit.streams.MemoryTopics;
 import brokerfromscratch.testkit.streams.StreamOutput;
 import java.util.ArrayList;
@@ -14,6 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -24,6 +28,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ProducerFencedException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.DisplayName;
@@ -45,6 +51,10 @@ class ExactlyOnceCheck {
         new ExactlyOnce(producer, consumer);
         expect("initTransactions was called", producer.transactionInitialized()).toBe(true,
             "It must come before the engine reads anything, because it ends the open transaction of a killed process.");
+        var failing = new StrictProducer();
+        failing.initTransactionException = new TimeoutException("no response");
+        Failures.expectPassedOn("what the constructor throws", failing.initTransactionException,
+            () -> new ExactlyOnce(failing, consumer), "initTransactions has thrown it, so this producer cannot be used.");
     }
 
     @Test
@@ -63,23 +73,40 @@ class ExactlyOnceCheck {
             expect("committed transactions", producer.commitCount()).toBe((long) turn,
                 "One turn is one transaction. With two, a crash can come between them.");
         }
+        IntStream.range(0, 12_000).forEach(total -> delivery.send(new ProducerRecord<>("output", "dairy", "1")));
+        expect("committed transactions after three turns, and 12000 records of a fourth", producer.commitCount()).toBe(3L,
+            "The fourth turn is not committed yet.");
+        delivery.commit(offsets(4));
+        expect("committed records", producer.history().size()).toBe(12_006, "Three turns had two records, and one had 12000.");
     }
 
     @Test
-    @DisplayName("a commit that fails throws its exception")
+    @DisplayName("each exception of the producer is passed on")
     @Must("once-together")
     void passesFailureOn() {
-        var delivery = new ExactlyOnce(producer, consumer);
-        delivery.send(new ProducerRecord<>("output", "fishery", "1"));
-        producer.commitTransactionException = new TimeoutException("no response");
-        producer.abortTransactionException = new IllegalStateException("after a timeout, a commit cannot be aborted");
-        try {
-            delivery.commit(offsets(1));
-        } catch (KafkaException expected) {
-            return;
+        for (var failure : List.of(new TimeoutException("no response"), new ProducerFencedException("a newer producer exists"),
+                new CommitFailedException("an old generation"), new KafkaException(new RecordTooLargeException()))) {
+            expectPassedOn("commitTransaction", failure, failing -> {
+                failing.commitTransactionException = failure;
+                if (failure instanceof TimeoutException) {
+                    failing.abortTransactionException = new IllegalStateException("after a timeout, a commit cannot be aborted");
+                }
+            });
+            expectPassedOn("sendOffsetsToTransaction", failure, failing -> failing.sendOffsetsToTransactionException = failure);
+            expectPassedOn("send", failure, failing -> failing.sendException = failure);
         }
-        throw new CheckFailure("what commit throws", "TimeoutException", "nothing",
-            "Do not catch it. The stores contain this turn already, so the engine must not continue.");
+    }
+
+    private void expectPassedOn(String call, RuntimeException failure, Consumer<StrictProducer> breaks) {
+        var failing = new StrictProducer();
+        var delivery = new ExactlyOnce(failing, consumer);
+        breaks.accept(failing);
+        Failures.expectPassedOn("what a turn throws", failure, () -> {
+            delivery.send(new ProducerRecord<>("output", "fishery", "1"));
+            delivery.commit(offsets(1));
+        }, "The producer's " + call + " has thrown it. The stores contain this turn already, so the engine must not continue.");
+        expect("committed transactions after a failure of " + call, failing.commitCount()).toBe(0L,
+            "The turn is not complete, so no part of it may be committed.");
     }
 
     @Test
@@ -92,7 +119,7 @@ class ExactlyOnceCheck {
         delivery.commit(offsets(2));
         expect("offsets in the transactions", producer.consumerGroupOffsetsHistory())
             .toBe(List.of(Map.of("energy", offsets(1)), Map.of("energy", offsets(2))),
-                "Pass the offsets unchanged to sendOffsetsToTransaction. The second turn had no results, but it has offsets.");
+                "These are the offsets that two calls of commit have got. The second turn had no results.");
     }
 
     @Test
@@ -105,8 +132,10 @@ class ExactlyOnceCheck {
             delivery.send(new ProducerRecord<>("output", "fishery", "1"));
             delivery.commit(offsets(generation));
         }
-        expect("generations in two commits", producer.generations).toBe(List.of(4, 5),
-            "Call consumer.groupMetadata() for each commit. It changes with each rebalance.");
+        expect("generations in two commits", producer.generations.stream().distinct().toList())
+            .ifGot(List.of(4), "you keep the result of groupMetadata() from the first turn.")
+            .toBe(List.of(4, 5), "consumer.groupMetadata() had the generation -1 at first, 4 in the first turn, and 5 in the "
+                + "second. It changes with each rebalance.");
     }
 
     private static Map<TopicPartition, OffsetAndMetadata> offsets(int turn) {
@@ -116,12 +145,14 @@ class ExactlyOnceCheck {
     private StreamOutput committedOutput() {
         var topics = new MemoryTopics();
         producer.history().forEach(topics::send);
-        return topics.texts("output").ifNothing("A record is visible after producer.send and producer.commitTransaction.");
+        return topics.texts("output");
     }
 
     /** Explains the calls that a real producer rejects. */
     static final class StrictProducer extends MockProducer<String, String> {
         final List<Integer> generations = new ArrayList<>();
+        private int attempts;
+        private boolean hasBegun;                           // since the last offsets
 
         StrictProducer() {
             super(true, null, new StringSerializer(), new StringSerializer());
@@ -131,23 +162,34 @@ class ExactlyOnceCheck {
         public void beginTransaction() {
             expect("initTransactions was called", transactionInitialized()).toBe(true, "It comes before the first transaction.");
             expect("a transaction is open at beginTransaction", transactionInFlight()).toBe(false,
-                "send is called many times in a turn, but the turn has only one transaction.");
+                "A producer has one transaction at a time, from beginTransaction to commitTransaction.");
             super.beginTransaction();
+            hasBegun = true;
         }
 
         @Override
         public Future<RecordMetadata> send(ProducerRecord<String, String> record, Callback callback) {
             expect("a transaction is open at send", transactionInFlight()).toBe(true,
-                "Each turn needs its own beginTransaction, also the second one.");
+                "The producer sends only between beginTransaction and commitTransaction. It has committed " + commitCount()
+                    + " transactions so far.");
             return super.send(record, callback);
         }
 
         @Override
         public void sendOffsetsToTransaction(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata member) {
-            expect("a transaction is open at sendOffsetsToTransaction", transactionInFlight()).toBe(true,
-                "The offsets come before commitTransaction. If the nodes drop all records, commit is called without a send.");
+            expect("a transaction is open at sendOffsetsToTransaction", transactionInFlight())
+                .ifSo(!hasBegun, "this turn has begun none. If the nodes drop all records, commit is called without a send.")
+                .toBe(true, "The producer takes offsets only between beginTransaction and commitTransaction.");
+            hasBegun = false;
             generations.add(member.generationId());
             super.sendOffsetsToTransaction(offsets, member);
+        }
+
+        @Override
+        public void commitTransaction() {
+            expect("calls of commitTransaction", ++attempts).toSatisfy(attempts < commitCount() + 100, "one in each turn",
+                "Each of them has thrown an exception, which step 3 handles.");
+            super.commitTransaction();
         }
     }
 
@@ -174,6 +216,6 @@ class ExactlyOnceCheck {
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(ExactlyOnceCalls.class, 20);
+        RandomCalls.compare(ExactlyOnceCalls.class, 40);
     }
 }

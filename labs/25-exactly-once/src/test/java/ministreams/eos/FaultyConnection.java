@@ -14,11 +14,12 @@ public final class FaultyConnection extends Connection {
     /** The exit code of a process that has reached its point. */
     static final int KILLED = 137;
 
-    /** The points between the steps of a turn. Each is directly after a call of the producer. */
+    /** The points between the steps of a turn. Each is directly after a call of the producer, unless it says otherwise. */
     enum Point {
         AFTER_CHANGELOG("send", "between the changelog and the output"),
         AFTER_FLUSH("flush", "after the results, before the offsets"),
-        AFTER_OFFSETS("sendOffsetsToTransaction", "after results and offsets, before the commit"),
+        /** Directly before the call, because records and offsets can be sent in any order. */
+        AFTER_OFFSETS("commitTransaction", "after results and offsets, before the commit"),
         AFTER_COMMIT("commitTransaction", "directly after the commit");
 
         final String method;
@@ -72,17 +73,24 @@ public final class FaultyConnection extends Connection {
 
     private Object call(Producer<String, String> producer, Method method, Object[] arguments) throws Throwable {
         try {
+            if (point == Point.AFTER_OFFSETS) {
+                failAt(method, producer);
+            }
             var result = method.invoke(producer, arguments);
             hasChangedTotal |= arguments != null && arguments[0] instanceof ProducerRecord<?, ?> record
                 && record.topic().endsWith("-changelog");
-            if (hasChangedTotal && !hasHappened && method.getName().equals(point.method)) {
-                hasHappened = true;
-                producer.flush();               // the worst case: all records so far are in the logs
-                fault.run();
-            }
+            failAt(method, producer);
             return result;
         } catch (InvocationTargetException e) {
             throw e.getCause();
+        }
+    }
+
+    private void failAt(Method method, Producer<String, String> producer) {
+        if (hasChangedTotal && !hasHappened && method.getName().equals(point.method)) {
+            hasHappened = true;
+            producer.flush();               // the worst case: all records so far are in the logs
+            fault.run();
         }
     }
 }

@@ -59,7 +59,7 @@ final class Meters implements AutoCloseable {
     /** Fails unless the committed totals are right, and each reading has caused one record. Returns these records. */
     StreamOutput expectExactTotals() {
         var output = topics.texts(EnergyTotals.OUTPUT);
-        output.toEndWith(totals, "A greater total contains a reading twice. In a smaller one, a reading is missing.");
+        output.toEndWith(totals, "These are the sums of all readings that were sent.");
         expect("committed records in the output", output.lines().size()).toBe(sent, "Each reading changes one total, once.");
         return output;
     }

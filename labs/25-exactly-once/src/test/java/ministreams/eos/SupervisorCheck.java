@@ -5,12 +5,15 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.forced.FastClock;
 import brokerfromscratch.testkit.random.RandomCalls;
+import brokerfromscratch.testkit.streams.Failures;
 import brokerfromscratch.testkit.streams.MemoryTopics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import ministreams.Delivery;
 import ministreams.Engine;
 import ministreams.Topology;
@@ -36,7 +39,7 @@ class SupervisorCheck {
     final List<String> events = new ArrayList<>();
     private final Supervisor supervisor = new Supervisor(this::newEngine);
     boolean hasInput = true;
-    private KafkaException commitFailure;
+    private RuntimeException commitFailure;
     KafkaException startFailure;
 
     @Test
@@ -45,10 +48,13 @@ class SupervisorCheck {
     void replacesEngine() {
         turn(null);
         turn(null);
-        expect("what turn throws", turn(new CommitFailedException("rebalance"))).toBe(null, "One failure is no reason to stop.");
+        expect("what turn throws", turn(new CommitFailedException("rebalance"))).toBe(null,
+            "The third turn has failed, and one failure is no reason to stop.");
         turn(null);
-        expect("what has happened", events).toBe(List.of("new", "commit", "commit", "failure", "close", "new", "commit"),
-            "After a failure, the stores and positions of an engine contain a turn that may not be committed. Close it.");
+        expect("what has happened", events)
+            .ifGot(List.of("new", "commit", "commit", "failure", "commit"), "the engine is not closed, so it is used again.")
+            .toBe(List.of("new", "commit", "commit", "failure", "close", "new", "commit"), "The third of four turns fails. After "
+                + "that, the stores and positions of the engine contain a turn that may not be committed.");
     }
 
     @Test
@@ -63,13 +69,25 @@ class SupervisorCheck {
     }
 
     @Test
+    @DisplayName("an engine is not used again after any other exception, and the program ends")
+    @Must("again-new")
+    void doesNotHideBugs() {
+        commitFailure = new NumberFormatException("a bug in the program");
+        Failures.expectPassedOn("what five turns throw", commitFailure, () -> IntStream.range(0, 5).forEach(turn -> {
+            supervisor.turn();
+            expect("what has happened", events).toSatisfy(events.get(events.size() - 1).equals("close"), "close, or an exception",
+                "The turn has failed with a NumberFormatException. The engine is past records that it has not committed.");
+        }), "Each turn of the engine throws it. It is no KafkaException, and a new engine does not help.");
+    }
+
+    @Test
     @DisplayName("a fenced instance stops")
     @Must("again-fenced")
     void stopsIfFenced() {
         var fenced = new ProducerFencedException("a newer producer exists");
         for (var failure : List.of(fenced, new KafkaException(fenced), new FencedInstanceIdException("a newer member exists"))) {
-            expect("what turn throws", turn(failure)).toBe(failure,
-                "A new engine would fence the newer process, which would do the same, and so on. Ask isFenced(e).");
+            expect("what turn throws", new SupervisorCheck().turn(failure)).toBe(failure,
+                "isFenced is true for this exception. A new engine would fence the newer process, which would do the same.");
         }
     }
 
@@ -77,13 +95,34 @@ class SupervisorCheck {
     @DisplayName("the fifth failure is thrown, even if there were empty turns in between")
     @Must("again-limit")
     void givesUp() {
+        expect("the failure that is thrown, if each turn fails", new SupervisorCheck().failUntilThrown(false)).toBe("number 5",
+            "Each commit throws a RecordTooLargeException, and MAX_FAILURES is 5.");
+        expect("the failure that is thrown, if an empty turn comes before each", failUntilThrown(true))
+            .ifGot("none of 20", "an empty turn sets the count back.")
+            .toBe("number 5", "An empty turn is no progress: each new engine has some while it joins the group.");
+        FastClock.run(SlowFailures.class);
+    }
+
+    private String failUntilThrown(boolean withEmptyTurns) {
         var failure = new RecordTooLargeException("the same record again");
-        for (int number = 1; number <= 5; number++) {
-            hasInput = false;
-            turn(null);
-            hasInput = true;
-            expect("what failure " + number + " throws", turn(failure)).toBe(number == 5 ? failure : null,
-                "Stop at the fifth failure. An empty turn is no progress: each new engine has some while it joins the group.");
+        for (int number = 1; number <= 20; number++) {
+            if (withEmptyTurns) {
+                hasInput = false;
+                turn(null);
+                hasInput = true;
+            }
+            if (turn(failure) != null) {
+                return "number " + number;
+            }
+        }
+        return "none of 20";
+    }
+
+    static final class SlowFailures implements Runnable {
+        @Override
+        public void run() {
+            expect("the failure that is thrown, if each turn takes ten minutes", new SupervisorCheck().failUntilThrown(false))
+                .toBe("number 5", "Only a turn that has processed records sets the count back.");
         }
     }
 
@@ -93,7 +132,7 @@ class SupervisorCheck {
     void forgetsFailures() {
         for (int number = 1; number <= 12; number++) {
             expect("what failure " + number + " throws", turn(new TimeoutException("no response"))).toBe(null,
-                "Records were processed in between. A program that runs for a year has more than five failures.");
+                "After each fourth failure, a turn processes one record, so there are never five in a row.");
             if (number % 4 == 0) {
                 turn(null);
             }
@@ -147,6 +186,6 @@ class SupervisorCheck {
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(SupervisorCalls.class, 60);
+        RandomCalls.compare(FastClock.withoutSleeps(SupervisorCalls.class), 80);
     }
 }

@@ -15,6 +15,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.streams.KeyValue;
@@ -22,6 +23,7 @@ import org.apache.kafka.streams.KeyValue;
 /** Takes the place of the broker for tasks and stores of lab 24: a list of the records that were sent. */
 public final class MemoryTopics implements Delivery, Changelogs {
     private final List<ProducerRecord<String, String>> sent = new ArrayList<>();
+    private RuntimeException failure;                   // null while the broker responds
 
     /** Returns a record as a consumer would. */
     public static ConsumerRecord<String, String> input(int partition, long offset, long timestampMs, String key, String value) {
@@ -29,8 +31,17 @@ public final class MemoryTopics implements Delivery, Changelogs {
                 new RecordHeaders(), Optional.empty());
     }
 
+    /** Lets each later send and replay time out, and fails unless {@code call} passes that on. */
+    public void expectTimeoutOf(String what, Runnable call, String facts) {
+        failure = new TimeoutException("no response from the broker");
+        Failures.expectPassedOn(what, failure, call, facts);
+    }
+
     @Override
     public void send(ProducerRecord<String, String> record) {
+        if (failure != null) {
+            throw failure;
+        }
         sent.add(record);
     }
 
@@ -46,6 +57,9 @@ public final class MemoryTopics implements Delivery, Changelogs {
                 "This sub-topology has no changelog, so its task has no store to restore.");
         sent(changelog.topic()).stream().filter(record -> Objects.equals(record.partition(), changelog.partition()))
                 .forEach(record -> change.accept(record.key(), record.value()));
+        if (failure != null) {
+            throw failure;
+        }
     }
 
     public List<ProducerRecord<String, String>> sent(String topic) {

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.KeyValue;
@@ -27,16 +28,21 @@ import org.apache.kafka.streams.TopologyDescription;
 import org.apache.kafka.streams.TopologyTestDriver;
 import org.apache.kafka.streams.errors.StreamsException;
 import org.apache.kafka.streams.errors.TopologyException;
+import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.internals.InternalTopologyBuilder;
+import org.apache.kafka.streams.processor.internals.ProcessorNode;
+import org.apache.kafka.streams.processor.internals.ProcessorTopology;
+import org.apache.kafka.streams.state.internals.MemoryLRUCache;
 import org.apache.kafka.streams.state.internals.TimeOrderedKeyValueBuffer;
+import org.apache.kafka.streams.state.internals.WrappedStateStore;
 import wordcount.WordCountApplication;
 
 /** Runs a topology of Kafka Streams without a broker, on Kafka's own driver for tests. Each topic has one partition. */
 public final class StreamDriver implements AutoCloseable {
     private static final Pattern CAST = Pattern.compile("class (\\S+) cannot be cast to class (\\S+)");
     private static final Pattern NOT_TEXT = Pattern.compile("[\\x00-\\x08\\ufffd]");
-    private static final String WINDOWED_KEY = "After windowedBy, the key is a Windowed: the old key and its window. "
-            + "toStream((key, value) -> ...) can turn it into a String.";
+    private static final String WINDOWED_KEY = "the key is still the Windowed that windowedBy has made: the old key and its "
+            + "window. toStream((key, value) -> ...) can turn it into a String.";
 
     private final Map<String, List<KeyValue<byte[], byte[]>>> written = new HashMap<>();
     private final List<TopologyDescription.Node> nodes;
@@ -65,43 +71,47 @@ public final class StreamDriver implements AutoCloseable {
             driver.createInputTopic(topic, new StringSerializer(), new StringSerializer()).pipeInput(key, value, timestamp);
             return this;
         } catch (IllegalArgumentException e) {
-            throw new CheckFailure("the source topic", topic, "another one, or none",
-                    "Nothing arrived, because no step reads " + topic + ". Begin with builder.stream(...) for this topic.");
+            throw new CheckFailure("steps that read " + topic, "one", "none", "The input of the program is in this topic.");
         } catch (StreamsException e) {
             Throwable cause = e;
             while (cause.getCause() != null) {
                 cause = cause.getCause();
             }
             if (cause instanceof ClassCastException) {
-                throw wrongType(String.valueOf(cause.getMessage()));
+                expectRightType(cause);
             }
             throw cause instanceof RuntimeException own ? own : e;          // its stack trace has the learner's line
         }
     }
 
-    private static CheckFailure wrongType(String message) {
-        var cast = CAST.matcher(message);
-        var isKnown = cast.find();
-        var found = isKnown ? cast.group(1) : message;
-        var advice = found.contains("List") ? "A record has a list as its value. Use flatMapValues: it makes one record of each."
-                : found.endsWith("Windowed") ? WINDOWED_KEY
-                : "The settings name serdes for strings. After a step that changes a type, name the new one: for a store with "
-                        + "withValueSerde(...), for groupBy with Grouped.with(...), for a topic with Produced.with(...). "
-                        + "If the topic needs text, call mapValues first.";
-        return new CheckFailure("a key or value for a topic or a store", isKnown ? cast.group(2) : "the type of its serde", found,
-                "Wrong type. " + advice);
+    /** Fails if the cast is that of a serializer, or of a step that gets a list. Other casts are the program's own. */
+    private static void expectRightType(Throwable failure) {
+        var cast = CAST.matcher(String.valueOf(failure.getMessage()));
+        if (cast.find()) {
+            var found = cast.group(1);
+            var isInSerializer = failure.getStackTrace().length > 0
+                    && failure.getStackTrace()[0].getClassName().endsWith("Serializer");
+            expect("the type of a key or value for a topic or a store", found)
+                    .ifSo(found.contains("List"), "a value is a list. flatMapValues makes a record of each element.")
+                    .ifSo(found.endsWith("Windowed"), WINDOWED_KEY)
+                    .toSatisfy(!isInSerializer && !found.contains("List") && !found.endsWith("Windowed"), cast.group(2),
+                            "Each key and value needs a serde for its type, and the settings name serdes for strings. A store "
+                                    + "gets another one with withValueSerde(...), groupBy with Grouped.with(...), and a topic "
+                                    + "with Produced.with(...).");
+        }
     }
 
     /** Returns all records so far of a topic whose values must be text. */
     public StreamOutput texts(String topic) {
-        return output(topic, value -> text("a value in " + topic, value, "Turn the value into a String with mapValues."));
+        return output(topic, value -> text("a value in " + topic, value, false));
     }
 
     /** Returns all records so far of a topic whose values must be Longs. */
     public StreamOutput longs(String topic) {
         return output(topic, value -> {
-            expect("bytes of a value in " + topic, value.length).toBe(Long.BYTES,
-                    "Wrong type. A Long has 8 bytes. Is the number turned into a text on its way?");
+            expect("bytes of a value in " + topic, value.length)
+                    .ifSo(new String(value, StandardCharsets.UTF_8).matches("\\d+"), "the number is written as text.")
+                    .toBe(Long.BYTES, "The values of this topic are Longs, and a Long has 8 bytes.");
             return String.valueOf(ByteBuffer.wrap(value).getLong());
         });
     }
@@ -116,17 +126,19 @@ public final class StreamDriver implements AutoCloseable {
                 && (sink.topic() == null || sink.topic().equals(topic))).toList();       // null: chosen for each record
         if (sinks.isEmpty()) {
             throw new CheckFailure("steps that write to " + topic, "one", "none",
-                    "Nothing is written to the output topic. End the chain with to(...) for this topic.");
+                    "The results belong in this topic. A chain writes to the topic that its last call, to(...), names.");
         }
         var records = bytes(topic).stream().map(record -> KeyValue.pair(
-                record.key == null ? null : text("a key in " + topic, record.key, WINDOWED_KEY),
+                record.key == null ? null : text("a key in " + topic, record.key, true),
                 record.value == null ? null : values.apply(record.value))).toList();
         return new StreamOutput(topic, records, sinks.stream().anyMatch(this::holdsBack));
     }
 
-    private static String text(String what, byte[] bytes, String advice) {
+    private static String text(String what, byte[] bytes, boolean isKey) {
         var text = new String(bytes, StandardCharsets.UTF_8);
-        expect(what, text).toSatisfy(!NOT_TEXT.matcher(text).find(), "a String", "Wrong type. " + advice);
+        var endsWithTime = bytes.length > Long.BYTES && ByteBuffer.wrap(bytes).getShort(bytes.length - Long.BYTES) == 0;
+        expect(what, text).ifSo(isKey && endsWithTime, WINDOWED_KEY)
+                .toSatisfy(!NOT_TEXT.matcher(text).find(), "a String", "The readers of this topic expect text.");
         return text;
     }
 
@@ -152,15 +164,39 @@ public final class StreamDriver implements AutoCloseable {
 
     /** Fails unless each store of a program has a changelog. Kafka's description of a topology does not tell that. */
     public static void expectChangelogs(Topology program) {
+        var builder = (InternalTopologyBuilder) field(Topology.class, program, "internalTopologyBuilder");
+        var without = builder.stateStores().entrySet().stream().filter(store -> !store.getValue().loggingEnabled())
+                .map(Map.Entry::getKey).sorted().toList();
+        expect("the stores without a changelog", without).toBe(List.of(), "The next instance restores a store from its "
+                + "changelog, and without one, it begins empty. A store has one unless withLoggingDisabled() is called.");
+    }
+
+    /** Fails if a store, or the buffer of a {@code suppress}, has a maximum size. Filling it would take too long. */
+    public void expectNoLimits() {
+        var limited = new TreeSet<String>();
+        driver.getAllStateStores().forEach((name, store) -> limited.addAll(forgetsRows(store) ? Set.of(name) : Set.of()));
+        for (var node : ((ProcessorTopology) field(TopologyTestDriver.class, driver, "processorTopology")).processors()) {
+            var step = field(ProcessorNode.class, node, "processor");
+            if (step != null && step.getClass().getSimpleName().equals("KTableSuppressProcessor") && Stream.of("maxRecords",
+                    "maxBytes").anyMatch(limit -> (long) field(step.getClass(), step, limit) < Long.MAX_VALUE)) {
+                limited.addAll(node.stateStores);
+            }
+        }
+        expect("the stores with a maximum size", limited).toSatisfy(limited.isEmpty(), "none",
+                "Any number of keys can arrive. A full lruMap forgets rows, and a full buffer emits early or stops the program.");
+    }
+
+    private static boolean forgetsRows(StateStore store) {
+        return store instanceof WrappedStateStore<?, ?, ?> outer ? forgetsRows(outer.wrapped()) : store instanceof MemoryLRUCache;
+    }
+
+    private static Object field(Class<?> type, Object object, String name) {
         try {
-            var field = Topology.class.getDeclaredField("internalTopologyBuilder");
+            var field = type.getDeclaredField(name);
             field.setAccessible(true);
-            var without = ((InternalTopologyBuilder) field.get(program)).stateStores().entrySet().stream()
-                .filter(store -> !store.getValue().loggingEnabled()).map(Map.Entry::getKey).sorted().toList();
-            expect("the stores without a changelog", without).toBe(List.of(), CheckFailure.FITS + "withLoggingDisabled(). "
-                + "The next instance restores a store from its changelog, and without one, it begins empty.");
+            return field.get(object);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("broken invariant: a topology of this version of Kafka has a builder", e);
+            throw new IllegalStateException("broken invariant: in this version of Kafka, " + type + " has a field " + name, e);
         }
     }
 

@@ -2,25 +2,24 @@ package brokerfromscratch.testkit.streams;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
+import brokerfromscratch.testkit.check.Expect;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import org.apache.kafka.streams.KeyValue;
 
 /**
- * The records that a program has written to a topic. A comparison that fails names the cause: nothing arrived, held back by
- * {@code suppress}, or a wrong key. The check's own explanation is for the differences that remain. A wrong type is reported
- * before, by {@link StreamDriver}.
+ * The records that a program has written to a topic. A comparison takes the facts that make the expected records right, and names
+ * a cause only if the records fit it. A wrong type is reported before, by {@link StreamDriver}.
  */
 public final class StreamOutput {
     private final String topic;
     private final List<KeyValue<String, String>> records;
     private final boolean heldBack;
-    private String ifNothing = "Does a step drop all records?";
-    private String ifWrongKey = "Look at the last step that sets the key.";
+    private String cause;                   // null: no cause fits
 
     StreamOutput(String topic, List<KeyValue<String, String>> records, boolean heldBack) {
         this.topic = topic;
@@ -28,16 +27,20 @@ public final class StreamOutput {
         this.heldBack = heldBack;
     }
 
-    /** Sets the advice for an empty topic. */
-    public StreamOutput ifNothing(String advice) {
-        ifNothing = advice;
+    /** Names a cause if the records fit it. The first cause that fits is shown. */
+    public StreamOutput ifSo(Predicate<StreamOutput> fits, String cause) {
+        this.cause = this.cause == null && fits.test(this) ? cause : this.cause;
         return this;
     }
 
-    /** Sets the advice for other keys in place of the expected ones. */
-    public StreamOutput ifWrongKey(String advice) {
-        ifWrongKey = advice;
-        return this;
+    /** Names the cause for exactly these {@link #lines}. */
+    public StreamOutput ifGot(List<String> wrong, String cause) {
+        return ifSo(output -> lines().equals(wrong), cause);
+    }
+
+    /** Names the cause for exactly these newest values. */
+    public StreamOutput ifGot(Map<String, ?> wrong, String cause) {
+        return ifSo(output -> newest().equals(texts(wrong)), cause);
     }
 
     /** Returns all records as {@code key = value}, in their order. */
@@ -53,33 +56,28 @@ public final class StreamOutput {
     }
 
     /** Fails unless the topic has exactly these keys. */
-    public void toHaveKeys(Set<String> expected, String otherwise) {
-        expect("keys in " + topic, newest().keySet()).toBe(new TreeSet<>(expected), reason(expected, otherwise));
+    public void toHaveKeys(Set<String> expected, String facts) {
+        withCauses("keys in " + topic, newest().keySet()).toBe(new TreeSet<>(expected), facts);
     }
 
     /** Fails unless these are the newest values, compared as text. */
-    public void toEndWith(Map<String, ?> expected, String otherwise) {
-        var texts = new TreeMap<String, String>();
-        expected.forEach((key, value) -> texts.put(key, String.valueOf(value)));
-        expect("the newest values in " + topic, newest()).toBe(texts, reason(texts.keySet(), otherwise));
+    public void toEndWith(Map<String, ?> expected, String facts) {
+        withCauses("the newest values in " + topic, newest()).toBe(texts(expected), facts);
     }
 
     /** Fails unless the topic has exactly these {@link #lines}. */
-    public void toBe(List<String> expected, String otherwise) {
-        var keys = expected.stream().map(line -> line.split(" = ")[0]).collect(Collectors.toSet());
-        expect("records in " + topic, lines()).toBe(expected, reason(keys, otherwise));
+    public void toBe(List<String> expected, String facts) {
+        withCauses("records in " + topic, lines()).toBe(expected, facts);
     }
 
-    private String reason(Set<String> expectedKeys, String otherwise) {
-        var keys = newest().keySet();
-        if (keys.containsAll(expectedKeys)) {
-            return otherwise;
-        } else if (!expectedKeys.containsAll(keys)) {
-            return "Wrong key. " + ifWrongKey;
-        } else if (heldBack) {
-            return "Held back by suppress. A result that is expected now is still in its buffer. It leaves only when a record "
-                    + "with a later timestamp arrives, not when time passes.";
-        }
-        return keys.isEmpty() ? "Nothing arrived. " + ifNothing : otherwise;
+    private <T> Expect<T> withCauses(String what, T got) {
+        return expect(what, got).ifSo(heldBack && records.isEmpty(), "the results are held back by suppress. They leave its "
+                + "buffer only when a record with a later timestamp arrives, not when time passes.").ifSo(cause != null, cause);
+    }
+
+    private static Map<String, String> texts(Map<String, ?> values) {
+        var texts = new TreeMap<String, String>();
+        values.forEach((key, value) -> texts.put(key, String.valueOf(value)));
+        return texts;
     }
 }
