@@ -64,22 +64,22 @@ public final class Bytes {
     /**
      * Fails unless both arrays have the same bytes.
      *
-     * @param what      a short name for the bytes, for example "the log file"
-     * @param suspicion the mistake that most likely causes wrong bytes
+     * @param what  a short name for the bytes, for example "the log file"
+     * @param facts the input, and why the expected bytes are right; this is always shown, so it names no cause
      */
-    public static void expect(String what, byte[] actual, byte[] expected, Layout layout, String suspicion) {
+    public static void expect(String what, byte[] actual, byte[] expected, Layout layout, String facts) {
         var wrong = Arrays.mismatch(expected, actual);
         if (wrong >= 0) {
             var want = new Bytes(expected, layout);
             var came = new Bytes(actual, layout);
             throw new CheckFailure(what + ": " + summary(want, came, wrong), want.around(wrong, false), came.around(wrong, true),
-                suspicion);
+                facts);
         }
     }
 
     /** Compares the bytes between position and limit of two buffers. The buffers do not change. */
-    public static void expect(String what, ByteBuffer actual, ByteBuffer expected, Layout layout, String suspicion) {
-        expect(what, copy(actual), copy(expected), layout, suspicion);
+    public static void expect(String what, ByteBuffer actual, ByteBuffer expected, Layout layout, String facts) {
+        expect(what, copy(actual), copy(expected), layout, facts);
     }
 
     private static byte[] copy(ByteBuffer buffer) {
