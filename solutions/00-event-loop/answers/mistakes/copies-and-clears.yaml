@@ -10,7 +10,6 @@ with: |-
           events.clear();
           all.forEach(Runnable::run);
 caughtBy: MailboxCheck.failure
-message: "Somebody has submitted them, so they must run"
-got: "[]"
+message: "all events of a turn leave the queue together"
 breaks: "In order. Events run in the order in which they were submitted, and timers in the order of their deadlines. None is lost."
 evidence: null

@@ -5,7 +5,6 @@ replace: "return byDeadline != 0 ? byDeadline : Long.compare(one.number(), other
 with: "return byDeadline;"
 caughtBy: TimersCheck.sameTime
 message: "compare may return 0 only for the same timer"
-got: "[a]"
 breaks: "In order. Events run in the order in which they were submitted, and timers in the order of their deadlines. None is lost."
 evidence: |
   Timer b never runs. It has the same deadline as timer a, and was lost when it was scheduled.

@@ -4,7 +4,6 @@ file: Timers.java
 replace: " && timers.first().number() < end) {"
 with: ") {"
 caughtBy: TimersCheck.nextTurn
-message: "This turn never ends"
-got: "more than 500; the last one is again"
+message: "runDue looks only at the deadline"
 breaks: "Each turn ends. What is added in a turn runs in the next turn."
 evidence: null

@@ -13,6 +13,5 @@ with: |-
           }
 caughtBy: TimersCheck.cancelled
 message: "cancel cannot find it any more"
-got: "[a, cancelled by a, c]"
 breaks: "In order. Events run in the order in which they were submitted, and timers in the order of their deadlines. None is lost."
 evidence: null

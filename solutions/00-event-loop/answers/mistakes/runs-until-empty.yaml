@@ -4,8 +4,7 @@ file: Mailbox.java
 replace: "for (int left = events.size(); left > 0; left--) {"
 with: "while (!events.isEmpty()) {"
 caughtBy: MailboxCheck.nextTurn
-message: "so it belongs to the next turn"
-got: "[a, b, from a]"
+message: "continues until the queue is empty"
 breaks: "Each turn ends. What is added in a turn runs in the next turn."
 evidence: |
   The request is ready at 610 ms, but waits until the job has ended at 700 ms, and the loop has taken only a few turns. All parts of the job ran in one turn, although each was submitted during that turn.

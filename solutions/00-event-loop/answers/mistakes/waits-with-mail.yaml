@@ -4,7 +4,6 @@ file: EventLoop.java
 replace: "mailbox.isEmpty() && !stopping ? timers.nanosToNext() : 0"
 with: "stopping ? 0 : timers.nanosToNext()"
 caughtBy: TurnCheck.eventsWait
-message: "which would have to wait for 50 ms"
-got: "[50000000, 50000000]"
+message: "does not depend on the mailbox"
 breaks: "Awake when needed. The loop waits only if there is nothing to do, and each new event wakes it."
 evidence: null

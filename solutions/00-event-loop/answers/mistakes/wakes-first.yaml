@@ -8,7 +8,6 @@ with: |
   wakeup.run();
           events.add(event);
 caughtBy: MailboxCheck.wakes
-message: "finds no event, and waits again"
-got: "true"
+message: "wakeup runs before the event is added"
 breaks: "Awake when needed. The loop waits only if there is nothing to do, and each new event wakes it."
 evidence: null

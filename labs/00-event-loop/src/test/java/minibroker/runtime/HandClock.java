@@ -15,7 +15,11 @@ final class HandClock implements Clock {
     }
 
     void passMs(long ms) {
-        nanos += TimeUnit.MILLISECONDS.toNanos(ms);
+        passNanos(TimeUnit.MILLISECONDS.toNanos(ms));
+    }
+
+    void passNanos(long more) {
+        nanos += more;
     }
 
     /** Somebody sets the time of day back, so code that measures with it fails. */

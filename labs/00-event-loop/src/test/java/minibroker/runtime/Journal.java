@@ -19,7 +19,7 @@ final class Journal {
         names.add(name);
         if (names.size() > MOST) {
             throw new CheckFailure("the events that ran in one turn", "a few", "more than " + MOST + "; the last one is " + name,
-                "This turn never ends. Something that was added in this turn must wait for the next one.");
+                "Each turn must end, or the broker never looks at the network again.");
         }
     }
 

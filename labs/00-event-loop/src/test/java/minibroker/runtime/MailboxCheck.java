@@ -5,12 +5,14 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.forced.FastClock;
 import brokerfromscratch.testkit.forced.TwoThreads;
 import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
@@ -21,14 +23,10 @@ import org.junit.jupiter.api.Test;
 class MailboxCheck {
     private static final int THREADS = 3;
     private static final int EVENTS = 2_000;
+    private static final int BURST = 70_000;
 
-    private final List<Boolean> emptyAtWakeup = new ArrayList<>();
-    private final Mailbox mailbox = new Mailbox(this::wakeup);
+    private final Mailbox mailbox = new Mailbox(() -> {});
     private final Journal journal = new Journal();
-
-    private void wakeup() {
-        emptyAtWakeup.add(mailbox.isEmpty());
-    }
 
     private void submit(String name) {
         mailbox.submit(journal.event(name));
@@ -41,15 +39,17 @@ class MailboxCheck {
         expect("isEmpty() of a new mailbox", mailbox.isEmpty()).toBe(true, "No event waits.");
         List.of("a", "b", "c", "d").forEach(this::submit);
         expect("the events that ran in submit", journal.ran()).toBe(List.of(),
-            "Any thread may call submit, but only the loop's thread may run events. So submit only stores them.");
+            "Any thread may call submit, but only the loop's thread may run events.");
         expect("isEmpty() after four events were submitted", mailbox.isEmpty()).toBe(false, "They wait for runEvents.");
         mailbox.runEvents();
-        expect("the events that ran in runEvents", journal.ran()).toBe(List.of("a", "b", "c", "d"),
-            "All of them were there when runEvents was called. If you count with events.size(): it gets smaller with each event "
-                + "that you remove.");
+        expect("the events that ran in runEvents", journal.ran())
+            .ifGot(List.of("a", "b"),
+                "the loop compares its counter with size(), which gets smaller with each event that is removed.")
+            .toBe(List.of("a", "b", "c", "d"), "All of them were there when runEvents was called.");
         mailbox.runEvents();
-        expect("the events that ran in the next turn", journal.ran()).toBe(List.of(),
-            "Nobody has submitted anything since then. Remove an event from the queue when you run it.");
+        expect("the events that ran in the next turn", journal.ran())
+            .ifGot(List.of("a", "b", "c", "d"), "the events stay in the queue after they have run.")
+            .toBe(List.of(), "Nobody has submitted anything since then.");
     }
 
     @Test
@@ -62,15 +62,54 @@ class MailboxCheck {
             });
             submit("b");
             submit("c");
-            expect("what runEvents has thrown", thrownBy(mailbox::runEvents)).toBe(failure,
-                "The event has changed only half of what it wanted to change. If you catch its exception, the broker continues "
-                    + "with that, and nobody knows. Let it out.");
+            expect("what runEvents has thrown", thrownBy(mailbox::runEvents))
+                .ifGot(null, "runEvents catches it. Let it out.")
+                .toBe(failure, "The first event throws this. It has made only half of its changes, so the broker must not "
+                    + "continue as if nothing had happened.");
             expect("the events after it that ran in the same turn", journal.ran()).toBe(List.of(),
                 "The exception ends the turn.");
-            expect("what the next turn has thrown", thrownBy(mailbox::runEvents)).toBe(null,
-                "The event that failed ran again. Remove an event before you run it.");
-            expect("the events that ran in the next turn", journal.ran()).toBe(List.of("b", "c"),
-                "Somebody has submitted them, so they must run. Remove one event, run it, and only then remove the next one.");
+            var isEmpty = mailbox.isEmpty();
+            expect("what the next turn has thrown", thrownBy(mailbox::runEvents))
+                .ifGot(failure, "an event is removed only after it has run, so this one ran again.")
+                .toBe(null, "The event that failed has had its turn, and the other two throw nothing.");
+            expect("the events that ran in the next turn", journal.ran())
+                .ifSo(isEmpty, "all events of a turn leave the queue together, so the exception drops those that have not run. "
+                    + "Remove one event, run it, and only then remove the next one.")
+                .toBe(List.of("b", "c"), "Somebody has submitted them, so they must run.");
+            expect("isEmpty() between these two turns", isEmpty).toBe(false, "The two events after the failed one were waiting.");
+        }
+    }
+
+    @Test
+    @DisplayName("a turn runs all events that wait, however many they are")
+    @Must("order")
+    void burst() {
+        var ran = new int[1];
+        for (int i = 0; i < BURST; i++) {
+            mailbox.submit(() -> ran[0]++);
+        }
+        mailbox.runEvents();
+        expect("how many of " + BURST + " events ran in one turn", ran[0])
+            .toBe(BURST, "All of them were there when runEvents was called.");
+    }
+
+    @Test
+    @DisplayName("a turn runs all events that wait, however long they take")
+    @Must("order")
+    void slow() {
+        FastClock.run(SlowEvents.class);
+    }
+
+    /** Runs a turn while the system's clock jumps. */
+    static final class SlowEvents implements Runnable {
+        @Override
+        public void run() {
+            var box = new Mailbox(() -> {});
+            var ran = new int[1];
+            IntStream.range(0, EVENTS).forEach(i -> box.submit(() -> ran[0]++));
+            box.runEvents();
+            expect("how many of " + EVENTS + " events ran in one turn", ran[0])
+                .toBe(EVENTS, "In this check, the system's clock jumps by ten minutes each time it is read.");
         }
     }
 
@@ -84,10 +123,11 @@ class MailboxCheck {
         });
         submit("b");
         mailbox.runEvents();
-        expect("the events that ran in the first turn", journal.ran()).toBe(List.of("a", "b"),
-            "\"from a\" was submitted after the turn had begun, so it belongs to the next turn.");
+        expect("the events that ran in the first turn", journal.ran())
+            .ifGot(List.of("a", "b", "from a"), "runEvents continues until the queue is empty.")
+            .toBe(List.of("a", "b"), "\"from a\" was submitted after the turn had begun, so it belongs to the next turn.");
         expect("isEmpty() after the first turn", mailbox.isEmpty()).toBe(false,
-            "\"from a\" is missing. Do not clear the queue: it can have new events.");
+            "\"from a\" waits for the next turn.");
         mailbox.runEvents();
         expect("the events that ran in the second turn", journal.ran()).toBe(List.of("from a"), "It has waited for this turn.");
     }
@@ -112,14 +152,34 @@ class MailboxCheck {
     @DisplayName("each submit wakes the loop, and the loop finds the event")
     @Must("wake")
     void wakes() throws Exception {
-        inAnotherThread(() -> submit("a"));
-        expect("the number of calls of wakeup", emptyAtWakeup.size()).toBe(1,
-            "The loop may be waiting for the network, and does not look into the mailbox before it wakes up.");
-        expect("isEmpty() when the loop woke up", emptyAtWakeup.get(0)).toBe(false,
-            "The loop wakes up, finds no event, and waits again. Then your event is added, and nobody looks. Change the order.");
-        inAnotherThread(() -> submit("b"));
-        expect("the number of calls of wakeup after the second submit", emptyAtWakeup.size()).toBe(2,
-            "The loop may have looked into the mailbox just before this event was added. Wake it each time.");
+        var box = new AtomicReference<Mailbox>();
+        var looks = new ArrayList<FutureTask<Boolean>>();
+        box.set(new Mailbox(() -> looks.add(lookInto(box.get()))));
+        for (var which : List.of("the first submit", "the second submit", "a submit after a turn")) {
+            looks.clear();
+            inAnotherThread(() -> box.get().submit(() -> {}));
+            expect("the calls of wakeup in " + which, looks.size())
+                .toSatisfy(!looks.isEmpty(), "at least 1",
+                    "The loop may be waiting for the network, and does not look into the mailbox before it wakes up.");
+            var emptyAtWakeup = looks.get(looks.size() - 1).get();
+            expect("isEmpty() when the loop woke up in " + which, emptyAtWakeup)
+                .ifSo(!box.get().isEmpty(), "wakeup runs before the event is added. Change the order.")
+                .toBe(false, "A loop that wakes up, finds no event, and waits again, does not look a second time.");
+            if (which.contains("second")) {
+                box.get().runEvents();
+            }
+        }
+    }
+
+    /** Calls isEmpty in another thread, as a loop that wakes up. Returns when that thread has looked, or waits for a lock. */
+    private static FutureTask<Boolean> lookInto(Mailbox box) {
+        var look = new FutureTask<>(box::isEmpty);
+        var loop = new Thread(look);
+        loop.start();
+        while (loop.getState() == Thread.State.RUNNABLE) {
+            Thread.yield();
+        }
+        return look;
     }
 
     @Test
@@ -148,8 +208,7 @@ class MailboxCheck {
         var all = IntStream.range(0, EVENTS).boxed().toList();
         for (var numbers : received) {
             expect("the events of one thread that ran", numbers.size()).toBe(EVENTS,
-                "Another thread can submit an event between any two of your statements. Which collection of "
-                    + "java.util.concurrent allows that?");
+                "Each of three threads has submitted so many, while the loop was running turns.");
             expect("their order", numbers.equals(all) ? "as submitted" : "changed").toBe("as submitted",
                 "The events of a thread run in the order in which it has submitted them.");
         }
@@ -167,7 +226,8 @@ class MailboxCheck {
         });
         mailbox.runEvents();
         expect("submit, called by another thread while an event runs", returned[0] ? "returns" : "waits for the event")
-            .toBe("returns", "An event can take long. Do not hold a lock while you run it.");
+            .ifGot("waits for the event", "runEvents holds a lock while it runs an event, and submit needs this lock.")
+            .toBe("returns", "An event can take long, and other threads must not wait for it.");
     }
 
     /** The limit is much longer than a slow computer needs, and is only reached if the thread hangs. */

@@ -1,5 +1,6 @@
 package minibroker.runtime;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,8 @@ final class ScriptedTransport implements Transport {
     final List<Long> waits = new ArrayList<>();
     /** What each poll returns. */
     long waitedNanos;
+    /** What each poll throws, or null. */
+    IOException failure;
 
     private Runnable frames = () -> {};
 
@@ -19,7 +22,10 @@ final class ScriptedTransport implements Transport {
     }
 
     @Override
-    public long poll(long timeoutNanos) {
+    public long poll(long timeoutNanos) throws IOException {
+        if (failure != null) {
+            throw failure;
+        }
         waits.add(timeoutNanos);
         frames.run();
         return waitedNanos;

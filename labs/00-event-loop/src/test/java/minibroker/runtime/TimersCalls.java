@@ -35,6 +35,11 @@ public final class TimersCalls {
         }
     }
 
+    /** The clock does not move in whole milliseconds. */
+    public void passNanos(@UpTo(2_000_000) int nanos) {
+        clock.passNanos(nanos);
+    }
+
     /** Lets some time pass first. */
     public String runDue(@UpTo(LONG_MS) long afterMs) {
         clock.passMs(afterMs);

@@ -37,12 +37,15 @@ class TimersCheck {
         schedule(20, "20 ms");
         clock.passMs(9);
         expect("the timers that ran after 9 ms", runDue()).toBe(List.of(), "The first one is due after 10 ms.");
-        clock.passMs(1);
+        clock.passNanos(999_999);
+        expect("the timers that ran one nanosecond before 10 ms", runDue()).toBe(List.of(), "The first one is due after 10 ms.");
+        clock.passNanos(1);
         expect("the timers that ran after 10 ms", runDue()).toBe(List.of("10 ms"),
             "A timer is due when its deadline is not later than clock.nanos().");
         clock.passMs(90);
-        expect("the timers that ran after 100 ms", runDue()).toBe(List.of("20 ms", "30 ms"),
-            "Both are due, and the earlier one runs first. The timer of 10 ms has run already: remove each timer from the set.");
+        expect("the timers that ran after 100 ms", runDue())
+            .ifGot(List.of("10 ms", "20 ms", "30 ms"), "timers stay in the set after they have run.")
+            .toBe(List.of("20 ms", "30 ms"), "Both are due, and the earlier one runs first. The timer of 10 ms has run already.");
     }
 
     @Test
@@ -51,8 +54,27 @@ class TimersCheck {
     void sameTime() {
         List.of("a", "b", "c").forEach(name -> schedule(10, name));
         clock.passMs(10);
-        expect("the timers that ran", runDue()).toBe(List.of("a", "b", "c"),
-            "A TreeSet keeps only one of two timers that compare calls equal. So compare may return 0 only for the same timer.");
+        expect("the timers that ran", runDue())
+            .ifGot(List.of("a"), "compare returns 0 for the same deadline. A TreeSet keeps only one of two timers that are "
+                + "equal, so compare may return 0 only for the same timer.")
+            .toBe(List.of("a", "b", "c"), "All three have the same deadline.");
+    }
+
+    @Test
+    @DisplayName("a turn runs all timers that are due, however many and however slow they are")
+    @Must("due")
+    void burst() {
+        var ran = new int[1];
+        for (int i = 0; i < 12_000; i++) {
+            timers.schedule(i % 100, () -> {
+                ran[0]++;
+                clock.passMs(10);
+            });
+        }
+        clock.passMs(100);
+        timers.runDue();
+        expect("how many of 12000 timers ran in one turn", ran[0])
+            .toBe(12_000, "All of them were due when runDue was called. Each one takes 10 ms.");
     }
 
     @Test
@@ -65,27 +87,38 @@ class TimersCheck {
         });
         schedule(10, "b");
         clock.passMs(10);
-        expect("what runDue has thrown", MailboxCheck.thrownBy(timers::runDue)).toBe(failure,
-            "The event has changed only half of what it wanted to change. Do not continue as if nothing had happened.");
-        expect("the timers that ran in the next turn", runDue()).toBe(List.of("b"),
-            "\"b\" must run, and the timer that failed must not run again. Remove a timer before you run it, and not all of "
-                + "them at the beginning.");
+        expect("what runDue has thrown", MailboxCheck.thrownBy(timers::runDue))
+            .ifGot(null, "runDue catches it. Let it out.")
+            .toBe(failure, "The first timer throws this. It has made only half of its changes, so the broker must not continue "
+                + "as if nothing had happened.");
+        var isEmpty = timers.nanosToNext() == Long.MAX_VALUE;
+        expect("what runDue has thrown in the next turn", MailboxCheck.thrownBy(timers::runDue))
+            .ifGot(failure, "a timer is removed only after it has run, so this one ran again.")
+            .toBe(null, "Each timer runs once, also one that fails.");
+        expect("the timers that ran in these two turns", journal.ran())
+            .ifSo(isEmpty, "all due timers leave the set together, so the exception drops those that have not run.")
+            .toBe(List.of("b"), "\"b\" is due directly after the timer that failed.");
     }
 
     @Test
     @DisplayName("a timer that is scheduled while timers run waits for the next turn")
     @Must("next-turn")
     void nextTurn() {
+        var runs = new int[1];
         var again = new Runnable[1];
         again[0] = () -> {
             journal.add("again");
-            timers.schedule(0, again[0]);
+            if (runs[0]++ < 2) {
+                timers.schedule(0, again[0]);
+            }
         };
         timers.schedule(0, again[0]);
         schedule(0, "b");
-        expect("the timers that ran in the first turn", runDue()).toBe(List.of("again", "b"),
-            "\"again\" schedules itself without a delay. If the new timer ran in this turn, the turn would never end, and no "
-                + "request would be answered. Its number shows that it is new.");
+        expect("the timers that ran in the first turn", runDue())
+            .ifGot(List.of("again", "b", "again", "again"),
+                "runDue looks only at the deadline. The number of a timer shows that it is new.")
+            .toBe(List.of("again", "b"), "\"again\" schedules itself without a delay. If such timers ran in the same turn, a "
+                + "turn could go on for ever, and no request would be answered.");
         expect("the timers that ran in the second turn", runDue()).toBe(List.of("again"), "It was due immediately.");
     }
 
@@ -102,9 +135,10 @@ class TimersCheck {
         schedule(10, "c");
         schedule(5, "cancelled early").cancel();
         clock.passMs(10);
-        expect("the timers that ran", runDue()).toBe(List.of("a", "c"),
-            "\"a\" cancels the timer after it. If you first collect all timers that are due, cancel cannot find it any more. "
-                + "Remove one timer, run it, and then look again.");
+        expect("the timers that ran", runDue())
+            .ifGot(List.of("a", "cancelled by a", "c"), "the due timers are collected first, so cancel cannot find it any more. "
+                + "Remove one timer, run it, and then look again.")
+            .toBe(List.of("a", "c"), "\"a\" cancels the timer after it, which is due at the same time.");
     }
 
     @RandomCheck

@@ -13,7 +13,7 @@ public final class TurnCalls {
     private final EventLoop loop = new EventLoop(clock, transport);
     private final List<String> ran = new ArrayList<>();
 
-    public void submit(@OneOf({"does nothing", "submits", "schedules", "takes 2 ms", "stops"}) String event) {
+    public void submit(@OneOf({"does nothing", "submits", "schedules", "takes 2.5 ms", "stops"}) String event) {
         loop.submit(event("event", event));
     }
 
@@ -39,7 +39,7 @@ public final class TurnCalls {
             switch (action) {
                 case "submits" -> submit("does nothing");
                 case "schedules" -> schedule(1, "does nothing");
-                case "takes 2 ms" -> clock.passMs(2);
+                case "takes 2.5 ms" -> clock.passNanos(2_500_000);
                 case "stops" -> loop.stop();
                 default -> { }
             }
