@@ -4,8 +4,7 @@ file: BatchValidator.java
 replace: "return frame.isWhole() ? content(header, crcOf(buffer, position, header.sizeInBytes())) : frame;"
 with: "return content(header, crcOf(buffer, position, header.sizeInBytes()));"
 caughtBy: BatchCheck.torn
-message: "before you knew that it is there"
-got: "java.lang.IllegalArgumentException..."
+message: "the CRC is computed before `frame`"
 breaks: "No length is trusted. A length is used only if so many bytes are there."
 evidence: |
   A batch whose end is missing is torn. But the code throws an exception, because it has used the length in the header to read bytes that are not there.

@@ -4,7 +4,6 @@ file: Varint.java
 replace: "i < mostBytes"
 with: "i < MOST_BYTES_OF_A_LONG"
 caughtBy: VarintCheck.tooLong
-message: "they decide how far you read"
-got: "a number"
+message: "readInt has the limit of a long"
 breaks: "No length is trusted. A length is used only if so many bytes are there."
 evidence: null

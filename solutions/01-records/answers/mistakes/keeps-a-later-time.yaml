@@ -10,6 +10,5 @@ with: |-
                   Math.max(timestampMs, buffer.getLong(position + BatchFormat.MAX_TIMESTAMP)));
 caughtBy: StampCheck.time
 message: "also if it was later before"
-got: "at 27 00 00 00 00 00 00 23 28 baseTimestamp 9000 at 35 00 00 00 00 00 00 23 28 maxTimestamp 9000 ..."
 breaks: "Same bytes. A value has the same bytes as in Kafka, and is read as it was written. Null is not empty."
 evidence: null

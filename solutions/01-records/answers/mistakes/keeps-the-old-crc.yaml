@@ -10,7 +10,6 @@ with: |-
           buffer.putLong(position + BatchFormat.MAX_TIMESTAMP, timestampMs);
 caughtBy: StampCheck.crc
 message: "Compute it again after the last change"
-got: "61445535"
 breaks: "The CRC fits. If the broker changes a field that the CRC covers, it computes the CRC again."
 evidence: |
   The attributes and maxTimestamp have changed, and the CRC covers both. But the CRC is the same as before, so a consumer would reject this batch.

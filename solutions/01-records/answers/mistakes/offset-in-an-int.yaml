@@ -5,6 +5,5 @@ replace: "var offset = batch.baseOffset() + Varint.readInt(frame);"
 with: "var offset = (int) batch.baseOffset() + Varint.readInt(frame);"
 caughtBy: RecordCheck.fieldsInOrder
 message: "an int is too small after two thousand million records"
-got: "-1294967296"
 breaks: "Same bytes. A value has the same bytes as in Kafka, and is read as it was written. Null is not empty."
 evidence: null

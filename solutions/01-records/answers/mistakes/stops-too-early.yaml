@@ -5,6 +5,5 @@ replace: "(bits & ~LOWEST_7_BITS) != 0"
 with: "bits > LOWEST_7_BITS"
 caughtBy: VarintCheck.writes
 message: "Java takes it for a negative number"
-got: "fe"
 breaks: "Same bytes. A value has the same bytes as in Kafka, and is read as it was written. Null is not empty."
 evidence: null

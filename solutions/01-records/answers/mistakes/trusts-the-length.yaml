@@ -5,6 +5,5 @@ replace: "if (length < 0 || length > from.remaining()) {"
 with: "if (length < 0 || from.position() + length > from.capacity()) {"
 caughtBy: RecordCheck.wrongLengths
 message: "the sum can be too large for an int"
-got: "java.lang.IndexOutOfBoundsException..."
 breaks: "No length is trusted. A length is used only if so many bytes are there."
 evidence: null

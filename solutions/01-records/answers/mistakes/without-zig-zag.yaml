@@ -4,8 +4,7 @@ file: Varint.java
 replace: "var bits = (number << 1) ^ (number >> 63);               // zig-zag"
 with: "var bits = number;"
 caughtBy: VarintCheck.writes
-message: "Zig-zag comes first"
-got: "ff ff ff ff ff ff ff ff ff 01"
+message: "without zig-zag"
 breaks: "Same bytes. A value has the same bytes as in Kafka, and is read as it was written. Null is not empty."
 evidence: |
   Kafka writes 1, -1 and 300 as 02, 01 and d8 04. Here, -1 takes ten bytes, because the numbers are written without zig-zag.

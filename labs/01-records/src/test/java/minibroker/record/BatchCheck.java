@@ -10,13 +10,11 @@ import static minibroker.record.Readings.copy;
 import static minibroker.record.Readings.first;
 import static minibroker.record.Readings.second;
 
-import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
 import java.nio.ByteBuffer;
-import java.util.Map;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
@@ -29,12 +27,12 @@ class BatchCheck {
     private final ByteBuffer batch = first();
     private final int size = batch.limit();
 
-    private static BatchValidator.Verdict inspect(String what, ByteBuffer buffer, int position, int limit) {
+    /** Returns the verdict, or the exception. */
+    private static Object inspect(ByteBuffer buffer, int position, int limit) {
         try {
             return BatchValidator.inspect(buffer, position, limit).verdict();
         } catch (RuntimeException e) {
-            throw new CheckFailure("inspect of " + what, "a verdict", e.toString(), "You have used something before you knew "
-                + "that it is there: 61 bytes for the header, or all the bytes that batchLength promises for the CRC.");
+            return e;
         }
     }
 
@@ -43,50 +41,51 @@ class BatchCheck {
     @Must("crc")
     void crc() {
         var stored = BatchHeader.read(batch, 0).crc();
-        var computed = BatchValidator.crcOf(batch, 0, size);
-        expect("crcOf a batch", hex(computed)).toBe(hex(stored), misconception(computed));
+        expect("crcOf a batch", hex(BatchValidator.crcOf(batch, 0, size)))
+            .ifGot(checksum(new CRC32(), 21, size),
+                "this is the result of the class CRC32, which zip files use. Kafka uses CRC32C.")
+            .ifGot(checksum(new CRC32C(), 0, size),
+                "this is the CRC of the whole batch. The broker must be able to change the first fields.")
+            .ifGot(checksum(new CRC32C(), 17, size), "this CRC includes the field in which it is stored.")
+            .ifGot(checksum(new CRC32C(), 61, size), "this is the CRC of the records, without the fields of the header.")
+            .ifGot(checksum(new CRC32C(), 21, size - 12),
+                "this CRC ends 12 bytes too early. `sizeInBytes` is the size of the whole batch.")
+            .toBe(hex(stored),
+                "Kafka's producer has computed this CRC-32C of the bytes from the attributes, at 21, to the end of the batch.");
         var buffer = at(11, batch).position(4).limit(120);
         expect("crcOf the same batch at position 11 of a larger buffer", hex(BatchValidator.crcOf(buffer, 11,
             size))).toBe(hex(stored),
             "It begins at position + BatchFormat.ATTRIBUTES, and ends at position + sizeInBytes.");
-        expect("position and limit of the buffer after crcOf", buffer.position() + ", " + buffer.limit()).toBe("4, 120",
-            "Others use this buffer, too, and `update` moves its position. Work with `buffer.duplicate()`.");
+        expect("position and limit of the buffer after crcOf", buffer.position() + ", " + buffer.limit())
+            .ifSo(buffer.position() == 11 + size, "`update` has moved the position. Give it a slice or a duplicate.")
+            .toBe("4, 120", "Others use this buffer, too.");
+    }
+
+    @Test
+    @DisplayName("two threads can compute CRCs at the same time")
+    @Must("crc")
+    void twoThreads() {
+        TwoCallers.check(TwoCallers.OfValidator.class, "BatchValidator");
     }
 
     private static String hex(int crc) {
         return "%08x".formatted(crc);
     }
 
-    /** Looks for a plausible mistake that leads to this number. */
-    private String misconception(int computed) {
-        var cause = Map.of(
-            checksum(new CRC32(), 21, size), "This is the result of the class CRC32, which zip files use. Kafka uses CRC32C.",
-            checksum(new CRC32C(), 0, size), "This is the CRC of the whole batch. The broker must be able to change the first "
-                + "fields, so the CRC begins at the attributes.",
-            checksum(new CRC32C(), 17, size), "This CRC includes the field in which it is stored. It begins after it, at the "
-                + "attributes.",
-            checksum(new CRC32C(), 61, size), "This is the CRC of the records. Most fields of the header belong to it, too: it "
-                + "begins at the attributes.",
-            checksum(new CRC32C(), 21, size - 12), "This CRC ends 12 bytes too early. `sizeInBytes` is the size of the whole "
-                + "batch.")
-            .get(computed);
-        return cause != null ? CheckFailure.FITS + cause
-            : "Use java.util.zip.CRC32C for the bytes from position + 21 to position + sizeInBytes.";
-    }
-
-    private int checksum(Checksum checksum, int from, int to) {
+    private String checksum(Checksum checksum, int from, int to) {
         checksum.update(bytes(batch), from, to - from);
-        return (int) checksum.getValue();
+        return hex((int) checksum.getValue());
     }
 
     @Test
     @DisplayName("a valid batch is whole, also with another one after it")
     @Must("whole")
     void whole() {
+        expect("inspect of a batch", inspect(batch, 0, size)).toBe(WHOLE, "Kafka's producer has made it.");
         var two = ByteBuffer.allocate(size + second().limit()).put(first()).put(second());
-        expect("inspect of the first of two batches", inspect("it", two, 0, two.capacity())).toBe(WHOLE,
+        expect("inspect of the first of two batches", inspect(two, 0, two.capacity())).toBe(WHOLE,
             "More bytes are there than the batch needs. That is normal: the next batch begins there.");
-        expect("inspect of the second one", inspect("it", two, size, two.capacity())).toBe(WHOLE,
+        expect("inspect of the second one", inspect(two, size, two.capacity())).toBe(WHOLE,
             "`limit - position` bytes are there.");
     }
 
@@ -96,14 +95,17 @@ class BatchCheck {
     void torn() {
         for (int length = 0; length < size; length++) {
             var beginning = copy(batch.duplicate().limit(length));
-            expect("inspect of the first %d of %d bytes".formatted(length, size), inspect("them", beginning, 0,
-                length)).toBe(TORN,
-                "The rest may still arrive, or a crash has cut it off. Nobody has changed these bytes, so the batch is not "
-                    + "corrupt.");
+            var found = inspect(beginning, 0, length);
+            var readsTooMuch = found instanceof IndexOutOfBoundsException || found instanceof IllegalArgumentException;
+            expect("inspect of the first %d of %d bytes".formatted(length, size), found)
+                .ifSo(readsTooMuch && length < BatchFormat.HEADER_BYTES,
+                    "the header is read, although its 61 bytes are not there.")
+                .ifSo(readsTooMuch, "the CRC is computed before `frame` has said that the batch is complete.")
+                .toBe(TORN, "The rest may still arrive, or a crash has cut it off. Nobody has changed these bytes.");
         }
         var endless = copy(batch).putInt(BatchFormat.BATCH_LENGTH, Integer.MAX_VALUE);
-        expect("inspect of a batch whose batchLength is 2,147,483,647", inspect("it", endless, 0, size)).toBe(TORN,
-            "It promises more bytes than are there. Ask `frame` before you use the length.");
+        expect("inspect of a batch whose batchLength is 2,147,483,647", inspect(endless, 0, size)).toBe(TORN,
+            "It promises more bytes than are there.");
     }
 
     @Test
@@ -112,8 +114,8 @@ class BatchCheck {
     void changedBit() {
         for (int at = BatchFormat.ATTRIBUTES; at < size; at++) {
             var changed = copy(batch).put(at, (byte) (batch.get(at) ^ 0b1000));
-            expect("inspect after one bit of byte %d has changed".formatted(at), inspect("it", changed, 0, size)).toBe(CORRUPT,
-                "The CRC of the bytes is another one than the CRC in the header. `content` compares them.");
+            expect("inspect after one bit of byte %d has changed".formatted(at), inspect(changed, 0, size)).toBe(CORRUPT,
+                "The CRC of the bytes is another one than the CRC in the header.");
         }
     }
 
@@ -123,13 +125,14 @@ class BatchCheck {
     void wrongFromTheStart() {
         var wrong = copy(batch).putInt(BatchFormat.RECORD_COUNT, -3);
         BatchStamp.crc(wrong, 0, size);
-        expect("inspect of a batch with -3 records and the right CRC", inspect("it", wrong, 0, size)).toBe(CORRUPT,
-            "A CRC shows that nothing has changed since it was computed. It does not show that the fields make sense; `content` "
-                + "looks at them, too.");
+        expect("inspect of a batch with -3 records and the right CRC", inspect(wrong, 0, size))
+            .ifGot(WHOLE, "only the CRC is compared. `content` also looks at the fields.")
+            .toBe(CORRUPT,
+                "A CRC shows that nothing has changed since it was computed. It does not show that the fields make sense.");
     }
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(BatchCalls.class);
+        RandomCalls.compare(BatchCalls.class, 200);
     }
 }

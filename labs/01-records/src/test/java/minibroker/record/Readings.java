@@ -18,6 +18,8 @@ import org.apache.kafka.common.utils.internals.ByteUtils;
  * that they check.
  */
 final class Readings {
+    private static final byte[] HEADER = bytes(batch(5, reading(1_000, "", "")).limit(BatchFormat.HEADER_BYTES));
+
     private Readings() {}
 
     /** Three readings in a batch of 106 bytes. */
@@ -78,7 +80,7 @@ final class Readings {
         for (var record : records) {
             size += record.remaining();
         }
-        var batch = ByteBuffer.allocate(size).put(batch(5, reading(1_000, "", "")).limit(BatchFormat.HEADER_BYTES));
+        var batch = ByteBuffer.allocate(size).put(HEADER);
         for (var record : records) {
             batch.put(record.duplicate());
         }
@@ -118,6 +120,15 @@ final class Readings {
             buffer.put(position + i, bytes.get(bytes.position() + i));
         }
         return buffer;
+    }
+
+    /** Returns an empty buffer of a kind that the broker has: "heap", "slice" (a part of a larger array), or "direct". */
+    static ByteBuffer allocate(String kind, int capacity) {
+        return switch (kind) {
+            case "slice" -> ByteBuffer.allocate(capacity + 9).slice(7, capacity);
+            case "direct" -> ByteBuffer.allocateDirect(capacity);
+            default -> ByteBuffer.allocate(capacity);
+        };
     }
 
     static ByteBuffer bytes(String textOrNull) {

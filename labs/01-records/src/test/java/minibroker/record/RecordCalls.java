@@ -28,7 +28,7 @@ public final class RecordCalls {
 
     /** Reads a record with these texts. Each of its headers has the same value as the record. */
     public String texts(String key, String value, @UpTo(2) int headers) {
-        var fields = ByteBuffer.allocate(70_000).put(new byte[3]);
+        var fields = ByteBuffer.allocate(100 + 3 * (key + " " + value).length()).put(new byte[3]);
         put(key, fields);
         put(value, fields);
         ByteUtils.writeVarint(headers, fields);
@@ -42,6 +42,16 @@ public final class RecordCalls {
     /** Reads a record with a key of two bytes and a value of two bytes, whose lengths may be wrong. */
     public String lengths(int keyLength, int valueLength) throws MalformedBatchException {
         return read(Readings.fields(keyLength, "c1", valueLength, "18", 0));
+    }
+
+    /** The same for the key and the value of a header. */
+    public String headerLengths(int keyLength, int valueLength) throws MalformedBatchException {
+        return read(Readings.fields(-1, -1, 1, keyLength, "id", valueLength, "18"));
+    }
+
+    /** Reads a record of six bytes, whose own length may be wrong. */
+    public long recordLength(int length) throws MalformedBatchException {
+        return new RecordReader(Readings.batchOf(1, Readings.framed(length, Readings.fields(-1, -1, 0))), 0).next().offset();
     }
 
     /** Reads a record with a null key and a null value, and with more bytes after its last field. */

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Test;
 @Step(2)
 @DisplayName("Read a record")
 class RecordCheck {
+    private static final String MALFORMED = "MalformedBatchException";
+
     private static List<Record> read(ByteBuffer batch) {
         var records = new ArrayList<Record>();
         BatchRecords.of(batch, 0).forEach(records::add);
@@ -40,20 +42,30 @@ class RecordCheck {
             throw new CheckFailure("the records of " + what, expected.size() + " records", e.toString(), "This batch is valid.");
         }
         expect("the number of records in " + what, found.size()).toBe(expected.size(),
-            "Each call of readFields returns one record.");
+            "The header of the batch has this count.");
         for (int i = 0; i < expected.size(); i++) {
             var of = " of record " + i + " in " + what;
-            expect("the offset" + of, found.get(i).offset()).toBe(expected.get(i).offset(),
-                "It is baseOffset + offsetDelta. An offset is a long: an int is too small after two thousand million records.");
+            expect("the offset" + of, found.get(i).offset())
+                .ifGot((long) (int) expected.get(i).offset(),
+                    "the offset is computed as an int, but an int is too small after two thousand million records.")
+                .toBe(expected.get(i).offset(), "It is baseOffset + offsetDelta.");
             expect("the timestamp" + of, found.get(i).timestampMs()).toBe(expected.get(i).timestampMs(),
-                "It is baseTimestamp + timestampDelta, a long.");
-            expect("the key" + of, shown(found.get(i).key())).toBe(shown(expected.get(i).key()),
-                "The key begins directly after its length. The length -1 means null, and 0 means empty.");
-            expect("the value" + of, shown(found.get(i).value())).toBe(shown(expected.get(i).value()),
-                "The value begins after the last byte of the key. Has `take` moved the position?");
+                "It is baseTimestamp + timestampDelta.");
+            expect("the key" + of, shown(found.get(i).key()))
+                .ifSo(isEmpty(expected.get(i).key()) && found.get(i).key() == null, "the length 0 is taken for null.")
+                .toBe(shown(expected.get(i).key()),
+                    "The key begins directly after its length. The length -1 means null, and 0 means empty.");
+            expect("the value" + of, shown(found.get(i).value()))
+                .ifSo(isEmpty(expected.get(i).value()) && found.get(i).value() == null, "the length 0 is taken for null.")
+                .toBe(shown(expected.get(i).value()),
+                    "The value begins directly after its length. The length -1 means null, and 0 means empty.");
             expect("the headers" + of, found.get(i).headers()).toBe(expected.get(i).headers(),
-                "readHeaders(frame) reads them; it is called last.");
+                "They are the last field of a record.");
         }
+    }
+
+    private static boolean isEmpty(ByteBuffer bytes) {
+        return bytes != null && !bytes.hasRemaining();
     }
 
     static String shown(ByteBuffer bytes) {
@@ -64,13 +76,37 @@ class RecordCheck {
     @DisplayName("a record has the fields that its producer has written")
     @Must("fields")
     void fieldsInOrder() {
+        var simple = numbered(7, reading(1_000, "c-1", "-18.1"), reading(1_001, "c-2", "-17.9"));
+        expectRecords("a batch at offset 7", batch(7, CompressionType.NONE, simple), simple);
         var large = 3_000_000_000L;
-        var records = numbered(large, reading(1_893_456_000_000L, "c-1", "-18.1"), reading(0, "container-2", "-17.9, door open"),
-            reading(1_000, "c-1", "x".repeat(300), new RecordHeader("ship", bytes("Aurora"))));
+        var now = 1_893_456_000_000L;
+        var records = numbered(large, reading(now, "c-1", "-18.1"), reading(now - 900, "container-2", "-17.9, door open"),
+            reading(now + 70_000, "c-1", "x".repeat(300), new RecordHeader("ship", bytes("Aurora"))));
         expectRecords("a batch at offset " + large, batch(large, CompressionType.NONE, records), records);
-        var withGaps = List.of(records.get(0), new Record(large + 90, 1, bytes("c"), bytes("v"), List.of()));
+        var withGaps = List.of(records.get(0), new Record(large + 90, now + 1, bytes("c"), bytes("v"), List.of()));
         expectRecords("a batch from which compaction has removed records", batch(large, CompressionType.NONE, withGaps),
             withGaps);
+    }
+
+    @Test
+    @DisplayName("the records of a batch can be years apart")
+    @Must("fields")
+    void farApart() {
+        var day = 86_400_000L;
+        for (long delta : List.of(24 * day, -24 * day, 25 * day, 3_650 * day, -3_650 * day)) {
+            var batch = batch(7, reading(10_000 * day, "c-1", "-18.1"), reading(10_000 * day + delta, "c-1", "-18.0"));
+            expect("the timestamp of a record whose timestampDelta is " + delta, read(batch).get(1).timestampMs())
+                .ifSo(delta == 25 * day, "timestampDelta is read or kept as an int, which is just large enough for 24 days.")
+                .toBe(10_000 * day + delta, "It is baseTimestamp + timestampDelta.");
+        }
+    }
+
+    @Test
+    @DisplayName("a value can have megabytes")
+    @Must("fields")
+    void largeValue() {
+        var record = read(batch(7, reading(1_000, "c-1", "x".repeat(2_200_000)))).get(0);
+        expect("the bytes in the value", record.value().remaining()).toBe(2_200_000, "Only the frame limits a length.");
     }
 
     @Test
@@ -89,14 +125,14 @@ class RecordCheck {
         for (int length : List.of(9, 20, 1_000, Integer.MAX_VALUE)) {
             var key = fields(length, "c-1", 3, "-18");
             expectMalformed("a key of %,d bytes, where 8 bytes of the record are left".formatted(length), batchOf(2,
-                framed(key.remaining(), key), next));
+                framed(key.remaining(), key), next), length);
             var value = fields(3, "c-1", length, "-18", 0);
             expectMalformed("a value of %,d bytes, where 4 bytes of the record are left".formatted(length), batchOf(2,
-                framed(value.remaining(), value), next));
+                framed(value.remaining(), value), next), length);
         }
         for (int length : List.of(-2, -100, Integer.MIN_VALUE)) {
             var key = fields(length, 5, "-18.1", 0);
-            expectMalformed("a key of %,d bytes".formatted(length), batchOf(1, framed(key.remaining(), key)));
+            expectMalformed("a key of %,d bytes".formatted(length), batchOf(1, framed(key.remaining(), key)), length);
         }
     }
 
@@ -105,25 +141,33 @@ class RecordCheck {
     @Must("rest")
     void bytesLeft() {
         var fields = fields(3, "c-1", 5, "-18.1", 0, "xyz");
-        expectMalformed("a record with three bytes after its last field", batchOf(1, framed(fields.remaining(), fields)));
+        expect("reading a record with three bytes after its last field", outcome(batchOf(1, framed(fields.remaining(), fields))))
+            .toBe(MALFORMED, "The length of the record includes these bytes, but no field has them.");
     }
 
-    private static void expectMalformed(String what, ByteBuffer batch) {
-        String found;
+    /** The largest length comes after smaller ones, which were rejected. */
+    private static void expectMalformed(String what, ByteBuffer batch, int length) {
+        var found = outcome(batch);
+        expect("reading " + what, found)
+            .ifSo(found.contains("OutOfMemoryError"), "memory is reserved before the length is compared with what is left.")
+            .ifSo(length == Integer.MAX_VALUE,
+                "the length is added to something, and the sum can be too large for an int. Compare it with remaining().")
+            .ifSo(length < 0 && found.startsWith("records: [null="), "each negative length is taken for null.")
+            .toBe(MALFORMED, "A length is -1 for null, or else from 0 to the number of bytes that are left in the record.");
+    }
+
+    private static String outcome(ByteBuffer batch) {
         try {
-            found = "records: " + read(batch).stream().map(record -> shown(record.key()) + "=" + shown(record.value())).toList();
+            return "records: " + read(batch).stream().map(record -> shown(record.key()) + "=" + shown(record.value())).toList();
         } catch (MalformedBatchException e) {
-            return;
+            return MALFORMED;
         } catch (RuntimeException | OutOfMemoryError e) {
-            found = e.toString();
+            return e.toString();
         }
-        throw new CheckFailure("reading " + what, "MalformedBatchException", found,
-            "Compare each length with `remaining()` of the frame before you use it, and look at the frame again at the end. Do "
-                + "not add to a length that somebody else has sent: the sum can be too large for an int.");
     }
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(RecordCalls.class, 80);
+        RandomCalls.compare(RecordCalls.class, 60);
     }
 }

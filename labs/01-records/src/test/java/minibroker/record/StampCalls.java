@@ -2,7 +2,6 @@ package minibroker.record;
 
 import brokerfromscratch.testkit.random.From;
 import brokerfromscratch.testkit.random.UpTo;
-import java.nio.ByteBuffer;
 
 /** The random calls of step 4. */
 public final class StampCalls {
@@ -10,7 +9,7 @@ public final class StampCalls {
 
     /** Returns the header after the call. The attributes have the codec, and the bits for time, transaction and control. */
     public String logAppendTime(@UpTo(300) int position, @UpTo(127) short attributes, @From(0) long timestampMs) {
-        var buffer = ByteBuffer.allocate(position + BATCH.length + 5).put(position, BATCH);
+        var buffer = Readings.allocate("slice", position + BATCH.length + 5).put(position, BATCH);
         buffer.putShort(position + BatchFormat.ATTRIBUTES, attributes);
         BatchStamp.logAppendTime(buffer, position, BATCH.length, timestampMs);
         var header = BatchHeader.read(buffer, position);

@@ -45,8 +45,8 @@ class StampCheck {
             BatchStamp.logAppendTime(batch, 0, batch.limit(), NOW);
             var withoutCrc = copy(batch).putInt(BatchFormat.CRC, expected.getInt(BatchFormat.CRC));
             Bytes.expect("a batch with the codec " + codec + ", apart from its CRC", withoutCrc, expected, Bytes.Layout.BATCHES,
-                "Set one bit of the attributes, and keep the others: three of them name the codec. maxTimestamp becomes the "
-                    + "broker's time, also if it was later before.");
+                "One bit of the attributes is set, and the others stay: three of them name the codec. maxTimestamp becomes the "
+                    + "broker's time, 5000, also if it was later before.");
         }
     }
 
@@ -56,10 +56,15 @@ class StampCheck {
     void crc() {
         var batch = readings(CompressionType.NONE);
         var expected = asKafkaDoes(batch);
+        var before = crcIn(batch);
         BatchStamp.logAppendTime(batch, 0, batch.limit(), NOW);
-        expect("the CRC in the header",
-            "%08x".formatted(batch.getInt(BatchFormat.CRC))).toBe("%08x".formatted(expected.getInt(BatchFormat.CRC)),
-            "Consumers reject a batch with a wrong CRC. Compute it again after the last change.");
+        expect("the CRC in the header", crcIn(batch))
+            .ifGot(before, "this is the CRC of the old bytes. Compute it again after the last change.")
+            .toBe(crcIn(expected), "Consumers reject a batch with a wrong CRC.");
+    }
+
+    private static String crcIn(ByteBuffer batch) {
+        return "%08x".formatted(batch.getInt(BatchFormat.CRC));
     }
 
     @Test
@@ -70,11 +75,12 @@ class StampCheck {
         var buffer = at(11, batch);
         BatchStamp.logAppendTime(buffer, 11, batch.limit(), NOW);
         Bytes.expect("a buffer with a batch at position 11", copy(buffer), copy(at(11, asKafkaDoes(batch))), Bytes.Layout.PLAIN,
-            "The batch begins at `position`. Add it to each index.");
+            "Each field of the batch is 11 bytes later than BatchFormat says. The bytes before and after the batch belong to "
+                + "others.");
     }
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(StampCalls.class);
+        RandomCalls.compare(StampCalls.class, 100);
     }
 }

@@ -1,6 +1,7 @@
 package minibroker.record;
 
 import brokerfromscratch.testkit.random.From;
+import brokerfromscratch.testkit.random.OneOf;
 import brokerfromscratch.testkit.random.UpTo;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -8,16 +9,22 @@ import org.apache.kafka.common.utils.internals.ByteUtils;
 
 /** The random calls of step 1. */
 public final class VarintCalls {
-    /** Returns the bytes that were written. */
-    public String writeInt(int number) {
-        var buffer = ByteBuffer.allocate(30).position(3);
+    private final String kind;
+
+    public VarintCalls(@OneOf({"heap", "slice", "direct"}) String kindOfBuffer) {
+        kind = kindOfBuffer;
+    }
+
+    /** Returns the bytes that were written, into a buffer that has room for them and for so many more. */
+    public String writeInt(int number, @UpTo(9) int spareBytes) {
+        var buffer = roomFor(number, spareBytes);
         Varint.writeInt(buffer, number);
         return Readings.hex(buffer.flip().position(3));
     }
 
-    /** Returns the bytes that were written. */
-    public String writeLong(long number) {
-        var buffer = ByteBuffer.allocate(30).position(3);
+    /** The same for a long. */
+    public String writeLong(long number, @UpTo(9) int spareBytes) {
+        var buffer = roomFor(number, spareBytes);
         Varint.writeLong(buffer, number);
         return Readings.hex(buffer.flip().position(3));
     }
@@ -40,8 +47,12 @@ public final class VarintCalls {
         return asInt ? Varint.readInt(buffer) : Varint.readLong(buffer);
     }
 
-    private static ByteBuffer bytesOf(long number, int bytesAfter) {
-        var buffer = ByteBuffer.allocate(20).position(3);
+    private ByteBuffer roomFor(long number, int spareBytes) {
+        return Readings.allocate(kind, 3 + ByteUtils.sizeOfVarlong(number) + spareBytes).position(3);
+    }
+
+    private ByteBuffer bytesOf(long number, int bytesAfter) {
+        var buffer = Readings.allocate(kind, 20).position(3);
         ByteUtils.writeVarlong(number, buffer);
         return buffer.limit(Math.max(3, buffer.position() + bytesAfter)).position(3);
     }

@@ -4,7 +4,6 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 import static minibroker.record.Readings.hex;
 import static minibroker.record.Readings.ofHex;
 
-import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -14,6 +13,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -22,26 +22,24 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Write small numbers in one byte")
 class VarintCheck {
     private static final String ZIG_ZAG = "Zig-zag comes first: 0, -1, 1, -2, 2 become 0, 1, 2, 3, 4.";
-    private static final String SIGN = "After zig-zag, the highest bit of a large number is 1, so Java takes it for a negative "
-        + "number. Then `bits > 127` is false too early, and `>>` fills up with ones. Use `&` and `>>>`.";
+    private static final String SIGN = "After zig-zag, the highest of the 64 bits is 1, so this number has ten bytes.";
+    private static final String ENDLESS = "more than 27 bytes";
     private static final String POSITION = "The next field begins directly after the number.";
 
-    private record Example(long number, String hex, String suspicion) {}
+    private record Example(long number, String hex, String facts) {}
 
     private static final List<Example> EXAMPLES = List.of(
         new Example(0, "00", "0 has one byte."),
-        new Example(-1, "01", ZIG_ZAG),
         new Example(1, "02", ZIG_ZAG),
+        new Example(-1, "01", ZIG_ZAG),
         new Example(-2, "03", ZIG_ZAG),
         new Example(63, "7e", "63 becomes 126, which has 7 bits. So one byte is enough, and no other byte follows."),
         new Example(64, "80 01", "64 becomes 128, which has 8 bits. The first byte has the lowest 7 of them, and its highest "
             + "bit is 1, because another byte follows."),
         new Example(300, "d8 04", "300 becomes 600. The byte with the lowest 7 bits comes first."),
-        new Example(49_152, "80 80 06", "The lowest 14 bits are 0, but higher ones are not. Continue as long as any higher bit "
-            + "is 1."),
-        new Example(Integer.MIN_VALUE, "ff ff ff ff 0f", "Do the zig-zag with a long: an int loses its highest bit when you "
-            + "shift it to the left."),
-        new Example(1L << 31, "80 80 80 80 10", "This number does not fit into an int. Use longs everywhere."),
+        new Example(49_152, "80 80 06", "49152 becomes 98304. Its lowest 14 bits are 0, but higher ones are not."),
+        new Example(Integer.MIN_VALUE, "ff ff ff ff 0f", "The smallest int becomes 4294967295, which has 32 bits."),
+        new Example(1L << 31, "80 80 80 80 10", "This number becomes 4294967296, which has 33 bits."),
         new Example(Long.MAX_VALUE, "fe ff ff ff ff ff ff ff ff 01", SIGN),
         new Example(Long.MIN_VALUE, "ff ff ff ff ff ff ff ff ff 01", SIGN));
 
@@ -50,7 +48,13 @@ class VarintCheck {
     @Must("write")
     void writes() {
         for (var example : EXAMPLES) {
-            expect("the bytes of " + example.number, written(example.number)).toBe(example.hex, example.suspicion);
+            expect("the bytes of " + example.number, written(example.number))
+                .ifSo(example.number == 1 && written(1).equals("01"), "the number is written as it is, without zig-zag.")
+                .ifSo(example.number == Long.MAX_VALUE && written(Long.MAX_VALUE).length() == 2, "the bits are compared with "
+                    + "127. Their highest one is 1, so Java takes it for a negative number. Test the other bits with `&`.")
+                .ifSo(example.hex.startsWith("f") && written(example.number).equals(ENDLESS),
+                    "`>>` fills up with ones if the highest bit is 1, so the bits never become 0. `>>>` fills up with zeros.")
+                .toBe(example.hex, example.facts);
         }
     }
 
@@ -63,7 +67,7 @@ class VarintCheck {
             var number = random.nextLong() >> random.nextInt(64);
             var kafkas = ByteBuffer.allocate(10);
             ByteUtils.writeVarlong(number, kafkas);
-            expect("the bytes of " + number, written(number)).toBe(hex(kafkas.flip()), SIGN);
+            expect("the bytes of " + number, written(number)).toBe(hex(kafkas.flip()), "Kafka writes these.");
         }
     }
 
@@ -76,7 +80,7 @@ class VarintCheck {
                 Varint.writeLong(buffer, number);
             }
         } catch (BufferOverflowException e) {
-            throw new CheckFailure("the bytes of " + number, "at most 10", "more than 27", SIGN);
+            return ENDLESS;
         }
         return buffer.position() == 3 ? "none" : hex(buffer.flip().position(3));
     }
@@ -100,39 +104,49 @@ class VarintCheck {
     private static void expectNumber(String what, Example example, Read read) {
         var bytes = ofHex(example.hex);
         var buffer = ByteBuffer.allocate(40).position(5).put(bytes.duplicate()).put((byte) 1).position(5);
-        try {
-            expect(what, read.from(buffer)).toBe(example.number, "The first byte has the lowest 7 bits. Make each byte a long "
-                + "before you shift it: `(long) (b & 0x7f) << 7 * i`. At the end, undo the zig-zag.");
-        } catch (BufferUnderflowException | IllegalArgumentException e) {
-            throw new CheckFailure(what, String.valueOf(example.number), e.toString(),
-                "The last byte is the first one whose highest bit is 0. A byte has a sign in Java, so look at the bit: `(b & "
-                    + "0x80) == 0`.");
-        }
+        var found = outcome(() -> read.from(buffer));
+        expect(what, found)
+            .ifSo(example.number == 1 && found.equals("2"), "the zig-zag is not undone.")
+            .ifGot(String.valueOf(withIntShifts(bytes)),
+                "a byte is shifted as an int, which has only 32 bits. Make it a long first.")
+            .toBe(String.valueOf(example.number), example.facts);
         expect("the bytes that " + what + " has read", buffer.position() - 5).toBe(bytes.remaining(), POSITION);
+    }
+
+    /** Reads a number with a common mistake. */
+    private static long withIntShifts(ByteBuffer bytes) {
+        long bits = 0;
+        for (int i = 0; i < bytes.limit(); i++) {
+            bits |= (bytes.get(i) & 0x7f) << 7 * i;
+        }
+        return (bits >>> 1) ^ -(bits & 1);
+    }
+
+    /** Returns the number, or the kind of exception. */
+    private static String outcome(LongSupplier read) {
+        try {
+            return String.valueOf(read.getAsLong());
+        } catch (BufferUnderflowException e) {
+            return "BufferUnderflowException";
+        } catch (IllegalArgumentException e) {
+            return "IllegalArgumentException";
+        }
     }
 
     @Test
     @DisplayName("a number that never ends is rejected after 5 bytes, or after 10")
     @Must("long")
     void tooLong() {
-        for (var hex : List.of("80 81 82 83 84 85 86 87 88 89 01 00", "80 80 80 80 80 00", "ff ff ff ff ff")) {
-            expectRejected("readInt of " + hex, () -> Varint.readInt(ofHex(hex)));
+        var facts = "An int has at most 5 bytes, and a long at most 10. The bytes come from somebody else, who must not decide "
+            + "how far the broker reads.";
+        var eleven = "80 81 82 83 84 85 86 87 88 89 00";
+        expect("readLong of " + eleven, outcome(() -> Varint.readLong(ofHex(eleven)))).toBe("IllegalArgumentException", facts);
+        expect("readInt of " + eleven, outcome(() -> Varint.readInt(ofHex(eleven)))).toBe("IllegalArgumentException", facts);
+        var takesTen = outcome(() -> Varint.readInt(ofHex("80 ".repeat(9) + "00"))).equals("0");
+        for (var hex : List.of("80 80 80 80 80 00", "ff ff ff ff ff 01")) {
+            expect("readInt of " + hex, outcome(() -> Varint.readInt(ofHex(hex))))
+                .ifSo(takesTen, "readInt has the limit of a long.").toBe("IllegalArgumentException", facts);
         }
-        expectRejected("readLong of 11 bytes", () -> Varint.readLong(ofHex("80 81 82 83 84 85 86 87 88 89 00")));
-    }
-
-    private static void expectRejected(String what, Runnable read) {
-        String result;
-        try {
-            read.run();
-            result = "a number";
-        } catch (BufferUnderflowException e) {
-            result = e.toString();
-        } catch (IllegalArgumentException e) {
-            return;
-        }
-        throw new CheckFailure(what, "IllegalArgumentException", result, "The bytes come from somebody else. If you read on as "
-            + "long as the highest bit is 1, they decide how far you read. An int has at most 5 bytes.");
     }
 
     @Test
@@ -140,22 +154,20 @@ class VarintCheck {
     @Must("short")
     void incomplete() {
         for (var hex : List.of("80", "d8 84", "ff ff ff ff")) {
-            String result;
-            try {
-                result = String.valueOf(Varint.readInt(ofHex(hex)));
-            } catch (BufferUnderflowException e) {
-                continue;
-            } catch (IllegalArgumentException e) {
-                result = e.toString();
-            }
-            throw new CheckFailure("readInt of " + hex + ", where the buffer ends", "BufferUnderflowException", result,
-                "The highest bit of the last byte says that another one follows. `buffer.get()` throws this exception when "
-                    + "nothing is left; let it out.");
+            expect("readInt of " + hex + ", where the buffer ends", outcome(() -> Varint.readInt(ofHex(hex))))
+                .toBe("BufferUnderflowException", "The highest bit of the last byte says that another one follows.");
         }
+    }
+
+    @Test
+    @DisplayName("two threads can write and read numbers at the same time")
+    @Must("read")
+    void twoThreads() {
+        TwoCallers.check(TwoCallers.OfVarint.class, "Varint");
     }
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(VarintCalls.class, 100);
+        RandomCalls.compare(VarintCalls.class, 80);
     }
 }
