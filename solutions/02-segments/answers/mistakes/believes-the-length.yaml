@@ -5,7 +5,6 @@ replace: "BatchValidator.frame(candidate, left)"
 with: "BatchValidator.frame(candidate, Integer.MAX_VALUE)"
 caughtBy: ScanCheck.tornBatch
 message: "BatchValidator.frame compares the two"
-got: "[0@0, 2@111]"
 breaks: "Complete. The log contains complete batches."
 evidence: |
   The broker does not start again after a crash. Its log says that a file ends before some position: it tried to compute the CRC of

@@ -12,7 +12,6 @@ with: |
               }
           }
 caughtBy: RecoverCheck.nothingAfterAGap
-message: "so stop there, even if the other three are sound"
-got: "5"
+message: "the loop skips a bad batch"
 breaks: "Nothing is missing in between. Recovery keeps the batches from the start to the first bad one."
 evidence: null

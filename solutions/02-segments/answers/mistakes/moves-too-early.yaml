@@ -14,6 +14,5 @@ with: |-
           }
 caughtBy: ScanCheck.staysWhereItWas
 message: "Use a local variable until you know"
-got: "2"
 breaks: "Complete. The log contains complete batches."
 evidence: null

@@ -4,8 +4,7 @@ file: SegmentIndexes.java
 replace: "offsets.add(header.lastOffset(), position);"
 with: "offsets.add(header.lastOffset(), position + header.sizeInBytes());"
 caughtBy: IndexCheck.sparse
-message: "Compare this batch's position"
-got: "at 0 00 00 00 07 relativeOffset 7 at 4 00 00 01 bc position 444 ^ at 8 the end"
+message: "the position after its batch"
 breaks: "The index only says where to start. It never points after the batch that you are looking for."
 evidence: |
   Kafka's DumpLogSegments reports for the .index file that the positions do not belong to the offsets. The broker's log says again and

@@ -6,7 +6,6 @@ with: |-
   low = 0;
           while (high - low > 1) {
 caughtBy: FindCheck.floor
-message: "If all keys are greater, the answer is -1"
-got: "0"
+message: "the key of entry 0 is never too large"
 breaks: "The index only says where to start. It may lack entries."
 evidence: null

@@ -10,6 +10,5 @@ with: |-
               return false;
           }
 caughtBy: ScanCheck.diskError
-message: "recovery deletes batches that are complete"
-got: "false"
+message: "catches the exception of headerAt"
 breaks: "Complete. The log contains complete batches."

@@ -19,7 +19,7 @@ public final class AppendCalls {
     public void append(@From(1) @UpTo(3) int records, @UpTo(300) int roomBytes) throws IOException {
         var batch = Readings.batch(batches.nextOffset(), records);
         disk.capacityBytes(batches.size() + roomBytes);
-        batches.append(batch.duplicate());
+        batches.append(ByteBuffer.allocate(batch.limit() + 9).position(5).put(batch.duplicate()).flip().position(5));
         batches.takeIn(Readings.header(batch), batches.size());
     }
 

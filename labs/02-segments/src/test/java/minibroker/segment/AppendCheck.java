@@ -38,8 +38,9 @@ class AppendCheck {
         var position = batches.size();
         var bytes = batch.duplicate();
         batches.append(bytes);
-        expect("bytes left in the buffer after append", bytes.remaining()).toBe(0,
-            "The caller expects that all bytes of the buffer were read. Write the buffer itself, not a copy.");
+        expect("bytes left in the buffer after append", bytes.remaining())
+            .ifGot(batch.remaining(), "a copy or a duplicate is written, and not the buffer itself.")
+            .toBe(0, "The caller expects that all bytes of the buffer were read.");
         batches.takeIn(header(batch), position);
     }
 
@@ -61,8 +62,11 @@ class AppendCheck {
         batches = new BatchFile(logWith(disk, together(first, torn)), 0);
         batches.takeIn(header(first), 0);
         append(second);
-        Bytes.expect("the log file", content(disk, LOG), bytes(together(first, second)), Bytes.Layout.BATCHES,
-            "The new batch was written after 40 bytes of an old, incomplete one. A scan stops at those, so nobody can find it.");
+        var facts = "The file had a complete batch, and 40 bytes of an incomplete one. A scan stops at such bytes.";
+        expect("the length of the file", batches.file().size())
+            .ifGot(first.limit() + 40L + second.limit(), "the new batch was written after the incomplete one.")
+            .toBe((long) first.limit() + second.limit(), facts);
+        Bytes.expect("the log file", content(disk, LOG), bytes(together(first, second)), Bytes.Layout.BATCHES, facts);
     }
 
     @Test
@@ -71,17 +75,35 @@ class AppendCheck {
     void refused() throws IOException {
         append(first);
         disk.capacityBytes(first.limit() + 25);
-        var thrown = false;
-        try {
-            batches.append(second.duplicate());
-        } catch (IOException e) {
-            thrown = true;
-        }
+        var thrown = WatchedReads.thrownBy(() -> batches.append(second.duplicate())) != null;
         expect("append threw the IOException", thrown).toBe(true,
             "A producer waits for its acknowledgement. If the exception is lost here, it gets one for a batch that does not exist.");
-        expect("the length of the file", batches.file().size()).toBe((long) first.limit(),
-            "The disk has written 25 bytes of the batch before it was full. Remove them: the file must end with a complete batch.");
+        expect("the length of the file", batches.file().size())
+            .ifGot(first.limit() + 25L, "these bytes are not removed after the write has failed.")
+            .toBe((long) first.limit(),
+                "The disk has written 25 bytes of the batch before it was full. The file must end with a complete batch.");
         expect("size()", batches.size()).toBe(first.limit(), "Nothing was appended, so the size stays the same.");
+    }
+
+    @Test
+    @DisplayName("if the disk cannot remove bytes either, the caller gets the first exception, and nothing more is written")
+    @Must("append-refused")
+    void failsTwice() throws IOException {
+        var watched = new WatchedReads();
+        batches = new BatchFile(watched.watched(logWith(disk, first)), 0);
+        batches.takeIn(header(first), 0);
+        disk.capacityBytes(first.limit() + 25);
+        watched.failToTruncate();
+        var thrown = WatchedReads.thrownBy(() -> batches.append(second.duplicate()));
+        expect("what append has thrown", thrown)
+            .ifSo(thrown != null && String.valueOf(thrown.getMessage()).contains("truncate"),
+                "the exception of cutTail() takes the place of the first one. addSuppressed keeps both.")
+            .toBe(watched.firstFailure(), "The disk was full, and then it could not remove the 25 bytes that it had written. The "
+                + "caller gets the same exception that file.append has thrown.");
+        disk.capacityBytes(Integer.MAX_VALUE);
+        var again = WatchedReads.thrownBy(() -> batches.append(second.duplicate()));
+        expect("the next append, while these bytes still cannot be removed", again == null ? "no exception" : "IOException")
+            .toBe("IOException", "Nobody could find a batch that is written after them.");
     }
 
     @RandomCheck

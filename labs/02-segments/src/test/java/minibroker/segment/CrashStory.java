@@ -91,8 +91,9 @@ final class CrashStory implements SeededStory<CrashStory.Action> {
             expect("batches after the power loss", kept).toSatisfy(isBeginning(kept), written + " or a beginning of it",
                 "The batches after recovery must be the first ones that were written, without a gap.");
             expect("batches after the power loss", kept.size()).toSatisfy(kept.size() >= forced, "at least the " + forced
-                + " that were forced", "A batch that was forced has been lost.");
-            expect("sizeBytes()", segment.sizeBytes()).toBe(segment.file().size(), "There are bytes after the last batch.");
+                + " that were forced", "A batch that was forced survives a power loss.");
+            expect("sizeBytes()", segment.sizeBytes())
+                .toBe(segment.file().size(), "This is the size of the file. After recovery, it has only complete batches.");
             written.subList(kept.size(), written.size()).clear();
             segment.force();
             forced = written.size();

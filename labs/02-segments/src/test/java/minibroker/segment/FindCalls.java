@@ -13,7 +13,7 @@ public final class FindCalls {
     private final Segment segment;
     private final long baseOffset;
 
-    public FindCalls(@From(0) long baseOffset, @UpTo(400) int indexIntervalBytes) throws IOException {
+    public FindCalls(@From(0) long baseOffset, @UpTo(20_000) int indexIntervalBytes) throws IOException {
         this.baseOffset = baseOffset;
         disk.createDirectory(Readings.DIRECTORY);
         segment = Segment.create(disk, Readings.DIRECTORY, baseOffset, new Segment.Limits(indexIntervalBytes, 100_000));
@@ -25,6 +25,14 @@ public final class FindCalls {
         var batch = Readings.batch(segment.nextOffset() + gap, records);
         segment.append(batch.duplicate(), List.of(Readings.header(batch)));
         index.add(segment.nextOffset() - 1, (int) segment.sizeBytes());
+    }
+
+    /** Removes the last batch, as a follower does whose leader does not have it. */
+    public void removeLast() throws IOException {
+        if (!segment.isEmpty()) {
+            index.truncateTo(segment.nextOffset() - 1);
+            segment.truncateTo(segment.nextOffset() - 1);
+        }
     }
 
     public int floor(@From(-1) long afterBaseOffset) {

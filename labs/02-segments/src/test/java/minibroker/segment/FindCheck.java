@@ -43,17 +43,33 @@ class FindCheck {
     @Must("find-floor")
     void floor() throws IOException {
         var index = indexOf(5, 9, 30, 31, 70);
-        var wanted = List.of(4, 5, 6, 29, 30, 31, 69, 70, 1_000);
-        var entries = List.of(-1, 0, 0, 1, 2, 3, 3, 4, 4);
+        var wanted = List.of(5, 6, 29, 30, 31, 69, 70, 1_000);
+        var entries = List.of(0, 0, 1, 2, 3, 3, 4, 4);
         for (int i = 0; i < wanted.size(); i++) {
-            expect("floor(" + wanted.get(i) + ") of the keys 5, 9, 30, 31, 70", index.floor(wanted.get(i))).toBe(entries.get(i),
-                "floor(6) is entry 0, for example, because its key 5 is the last one that is not greater than 6. If all keys are"
-                    + " greater, the answer is -1.");
+            expect("floor(" + wanted.get(i) + ") of the keys 5, 9, 30, 31, 70", index.floor(wanted.get(i)))
+                .toBe(entries.get(i),
+                    "Entries are counted from 0. This is the last one whose key is not greater than " + wanted.get(i) + ".");
         }
+        expect("floor(4) of the keys 5, 9, 30, 31, 70", index.floor(4))
+            .ifGot(0, "the search assumes that the key of entry 0 is never too large.")
+            .toBe(-1, "If all keys are greater, the answer is -1.");
         expect("floor(2147483650) of the keys 2147483600, 2147483640, 2147483660",
             indexOf(2_147_483_600L, 2_147_483_640L, 2_147_483_660L).floor(2_147_483_650L)).toBe(1,
-            "A key does not fit into an int. In the index of timestamps, none does.");
+            "Entry 1 has the last key that is not greater. Keys are longs.");
         expect("floor(7) of an empty index", indexOf().floor(7)).toBe(-1, "There is no entry, so the answer is -1.");
+    }
+
+    @Test
+    @DisplayName("floor also searches the index of timestamps")
+    @Must("find-floor")
+    void timestamps() {
+        var index = new TimeIndex(disk, Readings.TIME_INDEX, 0, 8_000);
+        for (int i = 0; i < 3; i++) {
+            index.add(1_000 * (i + 1), i);
+        }
+        expect("floor(2500) of the timestamps 1000, 2000, 3000, which are at the offsets 0, 1, 2", index.floor(2_500))
+            .ifSo(index.floor(1) == 1, "floor compares with offset(entry), and not with key(entry).")
+            .toBe(1, "In this index, the key of an entry is its timestamp.");
     }
 
     @Test
@@ -64,9 +80,13 @@ class FindCheck {
         for (int key = 0; key < 1_000; key++) {
             counted.add(key);
         }
-        expect("floor(700) of 1,000 entries 0, 1, 2 …", counted.floor(700)).toBe(700, "The entry that has exactly this key.");
-        expect("calls of key(entry)", counted.calls).toSatisfy(counted.calls <= 30, "at most 30",
-            "The keys are sorted. One look at the entry in the middle excludes half of them, so ten looks are enough.");
+        for (int key : new int[] {700, 0, 1, 333, 998, 999}) {
+            counted.calls = 0;
+            expect("floor(" + key + ") of 1,000 entries 0, 1, 2 …", counted.floor(key))
+                .toBe(key, "The entry that has exactly this key.");
+            expect("calls of key(entry) in floor(" + key + ")", counted.calls).toSatisfy(counted.calls <= 45, "at most 45",
+                "The keys are sorted. One look at the entry in the middle excludes half of them, so ten looks are enough.");
+        }
     }
 
     /** Counts how often an entry is read. */
@@ -132,7 +152,7 @@ class FindCheck {
         segment.close();
         expect("positionOf(3000000013) of a segment that starts at offset 3000000000",
             Segment.open(disk, DIRECTORY, base, SPARSE).positionOf(base + 13)).toBe(6L * batch(0, 2).limit(),
-            "Keep offsets and keys as long.");
+            "Each batch has two offsets, so it is in the seventh one.");
     }
 
     @Test
@@ -147,6 +167,18 @@ class FindCheck {
         expect("positionOf(10), if the offsets 3 to 49 no longer exist", positionOrError(segment, 10)).toBe("" + position,
             "Compaction (lab 11) removes records. The first batch whose last offset is at least 10 is the right one, even if 10 is"
                 + " not in it.");
+    }
+
+    @Test
+    @DisplayName("an offset is found however far it is from an entry of the index")
+    @Must("find-batch")
+    void longWalk() throws IOException {
+        var segment = Segment.create(disk, DIRECTORY, 0, new Segment.Limits(1_000_000, 10_000));
+        for (int i = 0; i < 1_500; i++) {
+            append(segment, 2L * i, 2);
+        }
+        expect("positionOf(2997) of 1,500 batches with two offsets each", positionOrError(segment, 2_997))
+            .toBe("" + 1_498 * batch(0, 2).limit(), "The index of this segment has no entry yet.");
     }
 
     private static String positionOrError(Segment segment, long offset) {
@@ -173,7 +205,8 @@ class FindCheck {
         segment.positionOf(3_001);
         var read = reads.bytesSinceLastAsked();
         expect("bytes read from the log to find offset 3001 of 4000", read).toSatisfy(read <= 20_000,
-            "at most 20,000 of " + segment.sizeBytes(), "`scan` already starts at the right place. Do not start a new one at 0.");
+            "at most 20,000 of " + segment.sizeBytes(),
+                "The index has an entry a few hundred bytes before this offset, and `scan` starts there.");
     }
 
     @Test
@@ -193,7 +226,8 @@ class FindCheck {
             message = e.getMessage();
         }
         expect("the message of the IOException", message).toSatisfy(message != null && message.contains("damaged"),
-            "one that says what is damaged", "The scan has ended without finding the offset: throw noBatchFor(offset, scan).");
+            "one that says what is damaged", "The segment should have the offset 7, but its file has only batches with smaller "
+                + "ones. noBatchFor describes that.");
     }
 
     private static void append(Segment segment, long baseOffset, int readings) throws IOException {

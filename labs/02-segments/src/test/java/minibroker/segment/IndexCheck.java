@@ -2,7 +2,6 @@ package minibroker.segment;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 import static minibroker.segment.Readings.DIRECTORY;
-import static minibroker.segment.Readings.INDEX;
 import static minibroker.segment.Readings.TIME_INDEX;
 import static minibroker.segment.Readings.batch;
 import static minibroker.segment.Readings.content;
@@ -15,6 +14,8 @@ import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.IntStream;
 import minibroker.simulator.SimDisk;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -50,12 +51,14 @@ class IndexCheck {
     void sparse() throws IOException {
         var indexes = indexes(2 * batchBytes, 800);
         add(indexes, 10, 20, 30, 40, 50, 60, 70);
-        indexes.write();
-        Bytes.expect("the .index file", content(disk, INDEX),
-            ByteBuffer.allocate(16).putInt(7).putInt(3 * batchBytes).putInt(13).putInt(6 * batchBytes).array(),
-            Bytes.Layout.OFFSET_INDEX,
-            "Compare this batch's position with offsets.lastPosition(), which is 0 without an entry. Exactly the interval is not"
-                + " more than the interval. The entry has the batch's last offset, not its first.");
+        var entries = IntStream.range(0, indexes.offsets.count())
+            .mapToObj(entry -> indexes.offsets.offset(entry) + "@" + indexes.offsets.position(entry)).toList();
+        expect("offset@position of the entries", entries)
+            .ifGot(List.of("6@333", "12@666"), "an entry gets the first offset of its batch, and not the last one.")
+            .ifGot(List.of("7@444"), "an entry gets the position after its batch, and not the one at which it starts.")
+            .ifGot(List.of("5@222", "9@444", "13@666"), "exactly the interval counts as more than the interval.")
+            .toBe(List.of("7@333", "13@666"),
+                "Seven batches have 111 bytes and two offsets each, and the interval is 222 bytes.");
     }
 
     @Test
@@ -77,8 +80,10 @@ class IndexCheck {
     void ties() throws IOException {
         var indexes = indexes(4_096, 800);
         add(indexes, 500, 500, 500);
-        expect("offsetOfMaxTimestamp()", indexes.offsetOfMaxTimestamp()).toBe(1L,
-            "Replace the largest timestamp only by a larger one.");
+        expect("offsetOfMaxTimestamp()", indexes.offsetOfMaxTimestamp())
+            .ifSo(indexes.offsetOfMaxTimestamp() == 5 && indexes.maxTimestamp() == 501,
+                "the largest timestamp is also replaced by an equal one.")
+            .toBe(1L, "Three batches have the same timestamps, and the first one ends with offset 1.");
     }
 
     @Test
@@ -88,7 +93,7 @@ class IndexCheck {
         var indexes = indexes(4_096, 800);
         add(indexes, 100, 900, 300);
         expect("maxTimestamp()", indexes.maxTimestamp()).toBe(901L,
-            "Look at the timestamp of each batch, whether it gets an entry or not.");
+            "Three batches have the largest timestamps 101, 901 and 301. None of them gets an entry.");
         expect("offsetOfMaxTimestamp()", indexes.offsetOfMaxTimestamp()).toBe(3L, "The last offset of the batch that has it.");
     }
 
@@ -99,12 +104,12 @@ class IndexCheck {
         var indexes = indexes(10, 36);
         add(indexes, 1, 2, 3, 4, 5, 6, 7, 8);
         expect("maxTimestamp()", indexes.maxTimestamp()).toBe(9L,
-            "The index is full, but the timestamp of the batch still counts. Remember it before you call isFull().");
+            "The index is full, but the timestamp of the last batch still counts.");
         expect("isFull()", indexes.isFull()).toBe(true, "In this check, the index has space for a few entries only.");
         expect("entries in the time index", indexes.times.count()).toBe(2,
-            "Call isFull() before you add an entry to one of them: both get one, or none. One place in the time index stays free.");
+            "isFull() is true after two entries, because one place in the time index stays free.");
         expect("entries in the offset index", indexes.offsets.count()).toBe(2,
-            "Call isFull() before you add an entry to one of them: both get one, or none.");
+            "isFull() is true after two entries. Both indexes get an entry, or none.");
     }
 
     @RandomCheck

@@ -8,9 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import minibroker.record.BatchBuilder;
-import minibroker.record.BatchFormat;
 import minibroker.record.BatchHeader;
-import minibroker.record.BatchStamp;
 import minibroker.runtime.Storage;
 import minibroker.runtime.StorageFile;
 
@@ -96,7 +94,7 @@ final class Readings {
         while (next(scan)) {
             if (visited.size() == 1_000) {
                 throw new CheckFailure("the scan of a few batches", "it ends", "1,000 batches so far: " + visited.subList(0, 5) + " …",
-                    "next() does not move on: nextPosition must grow by the size of the batch.");
+                    "Each call of next() moves on by one batch, and the file has only a few.");
             }
             visited.add(scan.header().baseOffset() + "@" + scan.position());
         }
@@ -107,8 +105,9 @@ final class Readings {
         try {
             return scan.next();
         } catch (IOException e) {
-            throw new CheckFailure("next()", "true or false", e.toString(), "It has read a header of which only a part is there. Check "
-                + "that 61 bytes are left before you read. Do not catch the exception: it can also mean that the disk is broken.");
+            throw new CheckFailure("next()", "true or false", e.toString(), "The disk can read all bytes of this file.\n"
+                + CheckFailure.FITS + "a header is read where fewer than 61 bytes are left. Compare before you read. Do not "
+                + "catch the exception: it can also mean that the disk is broken.");
         }
     }
 }

@@ -26,7 +26,7 @@ public final class RecoverCalls {
     }
 
     /** Adds a batch of 85 bytes in which one bit has changed. */
-    public void damagedBatch(@From(16) @UpTo(84) int changedByte) {
+    public void damagedBatch(@UpTo(84) int changedByte) {
         var batch = Readings.batch(nextOffset++, 1);
         parts.add(batch.put(changedByte, (byte) (batch.get(changedByte) ^ 1)));
     }

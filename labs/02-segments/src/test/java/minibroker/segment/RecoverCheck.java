@@ -13,6 +13,7 @@ import static minibroker.segment.Readings.logWith;
 import static minibroker.segment.Readings.together;
 
 import brokerfromscratch.testkit.check.Bytes;
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -52,17 +53,17 @@ class RecoverCheck {
     }
 
     /** Checks {@code forEachSound} alone, because {@code recover} may still be open. */
-    private void isSound(ByteBuffer log, int batches, String suspicion) throws IOException {
+    private Expect<Long> expectSoundEnd(ByteBuffer log) throws IOException {
         logWith(disk, log).release();
         new SegmentIndexes(disk, DIRECTORY, 0, SPARSE).clear();
-        expect("the batches that forEachSound visits", (int) Segment.open(disk, DIRECTORY, 0, SPARSE).soundEnd() / 2)
-            .toBe(batches, suspicion);
+        return expect("the offset after the last batch that forEachSound visits",
+            Segment.open(disk, DIRECTORY, 0, SPARSE).soundEnd());
     }
 
     /** Checks that only the first {@code count} of the five batches are left in the file. */
-    private void keeps(int count, String suspicion) throws IOException {
+    private void keeps(int count, String facts) throws IOException {
         var expected = bytes(together(Arrays.copyOf(five, count)));
-        Bytes.expect("the log file", content(disk, LOG), expected, Bytes.Layout.BATCHES, suspicion);
+        Bytes.expect("the log file", content(disk, LOG), expected, Bytes.Layout.BATCHES, facts);
     }
 
     @Test
@@ -70,11 +71,18 @@ class RecoverCheck {
     @Must("cut-torn")
     void torn() throws IOException {
         recover(together(five));
-        keeps(5, "All five batches are complete, so nothing may be removed. But cutTail() removes everything after the last batch"
-            + " that you have added: do you call takeIn for each of them?");
+        expect("bytes in the log file", content(disk, LOG).length)
+            .ifSo(visited.size() == 5 && segment.isEmpty(),
+                "the batches are not added with takeIn. cutTail() removes everything after the last batch that was added.")
+            .toBe(5 * batchBytes, "All five batches are complete, so nothing may be removed.");
         for (int present : new int[] {20, 61, batchBytes - 1}) {
             var removed = recover(together(five[0], five[1], five[2].duplicate().limit(present)));
-            keeps(2, "Of the third batch, only " + present + " bytes were written. Remove these bytes and nothing else.");
+            var facts = "Two batches are complete. Of the third one, only " + present + " bytes were written.";
+            expect("bytes in the log file", content(disk, LOG).length)
+                .ifSo(segment.sizeBytes() == 2L * batchBytes && segment.file().size() == 2L * batchBytes + present,
+                    "the segment knows where its batches end, but the rest is not removed from the file.")
+                .toBe(2 * batchBytes, facts);
+            keeps(2, facts);
             expect("the result of recover", removed).toBe((long) present, "It returns how many bytes were removed.");
         }
     }
@@ -84,24 +92,34 @@ class RecoverCheck {
     @Must("cut-crc")
     void changedBit() throws IOException {
         var log = together(five);
-        var at = 4 * batchBytes + BatchFormat.HEADER_BYTES + 3;
-        log.put(at, (byte) (log.get(at) ^ 1));
-        var suspicion = "The last batch is complete, but one bit of it has changed. Only its CRC shows that: ask isSound.";
-        isSound(log, 4, suspicion);
+        expectSoundEnd(log).toBe(10L, "The file has five batches with two offsets each, and nothing is wrong with them.");
+        damage(log, 4);
+        var facts = "The last of five batches, at offset 8, is complete, but one bit of it has changed. Only its CRC shows that.";
+        expectSoundEnd(log)
+            .ifGot(10L, "the CRC of the bytes in the file is not compared with the CRC in the header.").toBe(8L, facts);
         recover(log);
-        keeps(4, suspicion);
+        keeps(4, facts);
+        var large = together(five[0], batch(2, 5_000));
+        large.put(large.limit() - 2, (byte) 99);
+        expectSoundEnd(large).toBe(2L, "The second batch, at offset 2, has 5,000 readings, and the last one has changed.");
+    }
+
+    private void damage(ByteBuffer log, int batch) {
+        var at = batch * batchBytes + BatchFormat.HEADER_BYTES + 3;
+        log.put(at, (byte) (log.get(at) ^ 1));
     }
 
     @Test
     @DisplayName("nothing after the first bad batch is kept")
     @Must("cut-rest")
     void nothingAfterAGap() throws IOException {
-        var log = together(five).put(batchBytes + BatchFormat.HEADER_BYTES + 3, (byte) 99);
-        var suspicion = "The second batch is damaged. A consumer that continues after it would not notice that readings are"
-            + " missing, so stop there, even if the other three are sound.";
-        isSound(log, 1, suspicion);
+        var log = together(five);
+        List.of(1, 3, 4).forEach(batch -> damage(log, batch));
+        var facts = "The batches at the offsets 0 and 4 are sound, and those at 2, 6 and 8 are damaged. A consumer that "
+            + "continues after a damaged one would not notice that readings are missing.";
+        expectSoundEnd(log).ifGot(6L, "the loop skips a bad batch, and continues with the next one.").toBe(2L, facts);
         recover(log);
-        keeps(1, suspicion);
+        keeps(1, facts);
     }
 
     @Test
@@ -110,10 +128,12 @@ class RecoverCheck {
     void canBeUsed() throws IOException {
         recover(together(five[0], five[1], five[2].duplicate().limit(33)));
         expect("nextOffset()", segment.nextOffset()).toBe(4L,
-            "The segment does not know the batches that it has kept. Call takeIn(header, position) for each of them.");
-        expect("maxTimestamp()", segment.maxTimestamp()).toBe(1_003L,
-            "The segment knows its batches, but its index is empty. Call the segment's own takeIn: it adds a batch to both.");
-        expect("needsRecovery()", segment.needsRecovery()).toBe(false, "Set the field when everything is done.");
+            "The two complete batches have the offsets 0 to 3.");
+        expect("maxTimestamp()", segment.maxTimestamp())
+            .ifGot(-1L,
+                "`batches.takeIn` is called, which does not fill the index. The segment's own takeIn adds a batch to both.")
+            .toBe(1_003L, "This is the time of the last reading in these two batches.");
+        expect("needsRecovery()", segment.needsRecovery()).toBe(false, "The file has only complete batches now.");
         var again = batch(4, 1);
         var position = segment.append(again.duplicate(), List.of(header(again)));
         expect("the position of the next batch", position).toBe(2 * batchBytes, "It starts directly after the last complete one.");
@@ -127,27 +147,44 @@ class RecoverCheck {
         recover(together(five[0], five[1], five[2], five[3].duplicate().limit(70)));
         expect("base offsets that the visitor has seen", visited).toBe(List.of(0L, 2L, 4L),
             "Later layers build their own state from these calls, for example what is known about producers (lab 20).");
-        expect("batches that were visited too early", visitedTooEarly).toBe(List.of(),
-            "Call takeIn first, then the visitor: it may ask the segment about this batch.");
+        expect("batches that were visited too early", visitedTooEarly)
+            .ifGot(List.of(0L, 2L, 4L), "the visitor is called before takeIn.")
+            .toBe(List.of(), "The visitor may ask the segment about the batch that it gets.");
     }
 
     @Test
     @DisplayName("a disk error removes nothing")
     @Must("cut-torn")
     void diskError() throws IOException {
-        recover(together(five));
+        var log = together(five[0], batch(2, 5_000), batch(5_002, 1));
+        for (int badByte : new int[] {0, ChunkReader.FAR_BYTES, log.limit() - 1}) {
+            var reads = opened(log);
+            reads.failFrom(badByte);
+            expectFailure("the disk cannot read byte " + badByte, log, (header, position) -> {});
+        }
+        opened(log);
+        expectFailure("the visitor throws an IOException", log, (header, position) -> {
+            throw new IOException("the visitor has failed");
+        });
+        var torn = log.duplicate().limit(log.limit() - 1);
+        opened(torn).failToTruncate();
+        expectFailure("the disk cannot remove an incomplete batch", torn, (header, position) -> {});
+    }
+
+    private WatchedReads opened(ByteBuffer log) throws IOException {
+        logWith(disk, log).release();
+        new SegmentIndexes(disk, DIRECTORY, 0, SPARSE).clear();
         var reads = new WatchedReads();
         segment = Segment.open(reads.of(disk), DIRECTORY, 0, SPARSE);
-        reads.failFrom(2L * batchBytes);
-        var thrown = false;
-        try {
-            segment.recover((header, position) -> {});
-        } catch (IOException e) {
-            thrown = true;
-        }
-        expect("recover threw the IOException", thrown).toBe(true, "It was caught somewhere. Do not catch it: the caller must know.");
-        expect("bytes in the log file", content(disk, LOG).length).toBe(5 * batchBytes,
-            "The batches are complete. The disk could not read them now, but perhaps it can later.");
+        return reads;
+    }
+
+    private void expectFailure(String when, ByteBuffer log, HeaderVisitor visitor) throws IOException {
+        var thrown = WatchedReads.thrownBy(() -> segment.recover(visitor));
+        expect("recover if " + when, thrown == null ? "no exception" : "IOException")
+            .toBe("IOException", "The caller must know that the segment was not recovered.");
+        expect("bytes in the log file after recover, if " + when, content(disk, LOG).length)
+            .toBe(log.limit(), "An exception does not show that a batch is damaged. The next attempt can succeed.");
     }
 
     @Test

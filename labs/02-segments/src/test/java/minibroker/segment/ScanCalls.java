@@ -1,11 +1,11 @@
 package minibroker.segment;
 
+import brokerfromscratch.testkit.random.From;
 import brokerfromscratch.testkit.random.UpTo;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.TreeMap;
 import minibroker.record.BatchFormat;
-import minibroker.simulator.SimDisk;
 
 /** The random calls of step 1. One object is one scan. */
 public final class ScanCalls {
@@ -13,24 +13,26 @@ public final class ScanCalls {
     private boolean hasBatch;
 
     /**
-     * Writes three batches, each with a header and so many more bytes.
+     * Begins with three batches, each with a header and so many more bytes. The second one is shorter if the file would
+     * have more than the largest int.
      *
      * @param skipped  the scan begins after so many of them
      * @param endEarly the scan ends so many bytes before the end of the file
      */
-    public ScanCalls(@UpTo(300) int first, @UpTo(70_000) int second, @UpTo(300) int third, @UpTo(3) int skipped,
-            @UpTo(400) int endEarly) throws IOException {
-        ByteBuffer[] batches = {batch(0, first), batch(1, second), batch(2, third)};
-        var log = Readings.together(batches);
-        var from = Arrays.stream(batches).limit(skipped).mapToInt(ByteBuffer::limit).sum();
-        var end = Math.max(from, log.limit() - endEarly);
-        scan = new HeaderScan(new ChunkReader(Readings.logWith(new SimDisk(1), log), end - from, 0), from, end);
-    }
-
-    private static ByteBuffer batch(long offset, int bytes) {
-        var size = BatchFormat.HEADER_BYTES + bytes;
-        return ByteBuffer.allocate(size).put(Readings.batch(offset, 1).limit(BatchFormat.HEADER_BYTES))
-            .putInt(BatchFormat.BATCH_LENGTH, size - BatchFormat.UNCOUNTED_BYTES).clear();
+    public ScanCalls(@UpTo(300) int first, @From(0) int second, @UpTo(300) int third, @UpTo(3) int skipped,
+            @UpTo(400) int endEarly) {
+        int[] more = {first, Math.min(second, Integer.MAX_VALUE - 3 * BatchFormat.HEADER_BYTES - first - third), third};
+        var starts = new int[more.length + 1];
+        var headers = new TreeMap<Long, ByteBuffer>();
+        for (int i = 0; i < more.length; i++) {
+            var size = BatchFormat.HEADER_BYTES + more[i];
+            headers.put((long) starts[i], Readings.batch(i, 1).limit(BatchFormat.HEADER_BYTES)
+                .putInt(BatchFormat.BATCH_LENGTH, size - BatchFormat.UNCOUNTED_BYTES));
+            starts[i + 1] = starts[i] + size;
+        }
+        var from = starts[skipped];
+        var end = Math.max(from, starts[more.length] - endEarly);
+        scan = new HeaderScan(new ChunkReader(WatchedReads.fileWith(headers, starts[more.length]), end - from, 0), from, end);
     }
 
     public boolean next() throws IOException {

@@ -13,6 +13,7 @@ import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import minibroker.record.BatchFormat;
 import minibroker.simulator.SimDisk;
@@ -53,7 +54,7 @@ class ScanCheck {
     @Must("scan-end")
     void endsAtTheEnd() throws IOException {
         expect("offset@position of the batches", scan(scanOf(three[0]))).toBe(List.of("0@0"),
-            "After the last batch, 0 bytes are left, but a header has 61. Compare before you read.");
+            "After the last batch, 0 bytes are left, but a header has 61.");
     }
 
     @Test
@@ -62,9 +63,11 @@ class ScanCheck {
     void tornBatch() throws IOException {
         for (int present : new int[] {BatchFormat.HEADER_BYTES - 1, batchBytes - 1}) {
             var log = together(three[0], three[1].duplicate().limit(present));
-            expect("offset@position of the batches", scan(scanOf(log))).toBe(List.of("0@0"),
-                ("Only %d of the %d bytes of the second batch are in the file. BatchValidator.frame compares the two, if you pass"
-                    + " the number of bytes from the start of this batch to the end.").formatted(present, batchBytes));
+            expect("offset@position of the batches", scan(scanOf(log)))
+                .ifGot(List.of("0@0", "2@" + batchBytes), "the length in the header is not compared with the bytes from the "
+                    + "start of this batch to the end. BatchValidator.frame compares the two.")
+                .toBe(List.of("0@0"),
+                    "Only " + present + " of the " + batchBytes + " bytes of the second batch are in the file.");
         }
     }
 
@@ -74,9 +77,11 @@ class ScanCheck {
     void staysWhereItWas() throws IOException {
         var scan = scanOf(together(three[0], three[1].duplicate().limit(batchBytes - 1)));
         scan.next();
-        scan.next();
-        expect("header().baseOffset() after next() has returned false", scan.header().baseOffset()).toBe(0L,
-            "The field was set before it was clear that the batch is complete. Use a local variable until you know.");
+        var moved = scan.next();
+        expect("header().baseOffset() after next() has returned false", scan.header().baseOffset())
+            .ifSo(!moved && scan.header().baseOffset() == 2,
+                "the field is set before it is clear that the batch is complete. Use a local variable until you know.")
+            .toBe(0L, "The first batch has the offset 0. The second one has the offset 2, and its last byte is missing.");
         expect("position()", scan.position()).toBe(0, "It still belongs to the last complete batch.");
         expect("nextPosition()", scan.nextPosition()).toBe(batchBytes,
             "The callers compare it with the end, to see whether the scan got that far.");
@@ -88,7 +93,7 @@ class ScanCheck {
     void skipsRecords() throws IOException {
         var large = batch(0, 5_000);
         expect("offset@position of the batches", scan(scanOf(together(large, batch(5_000, 1)))))
-            .toBe(List.of("0@0", "5000@" + large.limit()), "The first batch has %d bytes. file.headerAt(position) can jump there."
+            .toBe(List.of("0@0", "5000@" + large.limit()), "The first batch has %d bytes."
                 .formatted(large.limit()));
     }
 
@@ -102,6 +107,25 @@ class ScanCheck {
     }
 
     @Test
+    @DisplayName("the scan also ends in the largest possible file")
+    @Must("scan-end")
+    void largestFile() {
+        var calls = new ScanCalls(0, Integer.MAX_VALUE, 0, 0, 0);
+        List<Object> results = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            try {
+                results.add(calls.next());
+            } catch (IOException | IndexOutOfBoundsException e) {
+                results.add(e);
+            }
+        }
+        expect("four calls of next() in a file with three batches and 2,147,483,647 bytes", results)
+            .ifSo(results.subList(0, 3).equals(List.of(true, true, true)), "something is added to a position, and the sum is too "
+                + "large for an int. Subtract the position from the end instead.")
+            .toBe(List.of(true, true, true, false), "No bytes are left after the third batch.");
+    }
+
+    @Test
     @DisplayName("bytes that are not a header end the scan")
     @Must("scan-torn")
     void nonsense() throws IOException {
@@ -110,7 +134,7 @@ class ScanCheck {
         var overflow = batch(2, 2).putInt(BatchFormat.BATCH_LENGTH, Integer.MAX_VALUE);
         for (var bad : List.of(ByteBuffer.allocate(200), otherMagic, backwards, overflow)) {
             expect("offset@position of the batches", scan(scanOf(together(three[0], bad)))).toBe(List.of("0@0"),
-                "Zeros, another magic number, or an impossible length follow the first batch. BatchValidator.frame checks all three.");
+                "Zeros, the magic number 1, or an impossible length follow the first batch. None of these is a header.");
         }
     }
 
@@ -121,14 +145,11 @@ class ScanCheck {
         var file = logWith(disk, together(three));
         var scan = new HeaderScan(new ChunkReader(file, 3 * batchBytes, ChunkReader.FAR_BYTES), 0, 3 * batchBytes);
         file.truncate(30);
-        var thrown = false;
-        try {
-            scan.next();
-        } catch (IOException e) {
-            thrown = true;
-        }
-        expect("next() threw the IOException", thrown).toBe(true,
-            "If next() returns false here, recovery deletes batches that are complete, because the disk could not be read once.");
+        var thrown = WatchedReads.thrownBy(scan::next) != null;
+        expect("next() threw the IOException", thrown)
+            .ifGot(false, "next() catches the exception of headerAt.")
+            .toBe(true,
+                "The disk cannot read the first header. If that counts as the end, recovery deletes batches that are complete.");
     }
 
     @RandomCheck
