@@ -17,7 +17,6 @@ with: |-
           return segments.size() - 1;
 caughtBy: SegmentListCheck.finds
 message: "the consumer never gets the records in between"
-got: "1"
 breaks: "One log. Each segment begins where the one before it ends, so a consumer that reads on misses nothing."
 evidence: |
   history begins at offset 25 and ends at 30, but a consumer gets only three records. The first two are in the file 24, and the consumer gets the records of the next file instead. (The

@@ -56,7 +56,7 @@ final class RollRule {
         if (active.firstBatchTimestamp() == -1) {
             return isOld(active, nowMs);
         }
-        return batches.maxTimestamp() > active.firstBatchTimestamp() + maxAgeMs();
+        return maxAgeMs() < batches.maxTimestamp() - active.firstBatchTimestamp();
     }
 
     /** Returns true if the segment is too old according to the broker's clock, for times without appends or timestamps. */

@@ -31,12 +31,12 @@ public final class RetentionCalls {
     }
 
     /** Asks by age. All records are committed. */
-    public int expiredByAge(@From(-1) long retentionMs, @From(0) long nowMs) {
+    public int expiredByAge(@From(-1) @UpTo(Long.MAX_VALUE) long retentionMs, @From(0) long nowMs) {
         return expired(retentionMs, -1, 0, nowMs);
     }
 
     /** Asks by size. All records are committed. */
-    public int expiredBySize(@From(-1) long retentionBytes) {
+    public int expiredBySize(@From(-1) @UpTo(Long.MAX_VALUE) long retentionBytes) {
         return expired(-1, retentionBytes, 0, 0);
     }
 
@@ -50,7 +50,7 @@ public final class RetentionCalls {
         var list = new SegmentList(segments);
         var offsets = new LogOffsets(start, start, Math.max(start, end - uncommitted), end);
         var count = Retention.expired(list, settings, offsets, nowMs);
-        expect("the segments in the list after expired", list.size()).toBe(segments.size(), "It may only count them.");
+        expect("the segments in the list after expired", list.size()).toBe(segments.size(), "expired changes nothing.");
         return count;
     }
 }

@@ -15,8 +15,8 @@ public final class RollRuleCalls {
     private final LogSettings settings;
 
     /** Begins with an empty segment. Its limit is the size of the batch in {@link #isDue}, and some more bytes. */
-    public RollRuleCalls(@From(0) long baseOffset, @UpTo(Integer.MAX_VALUE - 100) int moreBytes, @From(1) long segmentMs)
-            throws IOException {
+    public RollRuleCalls(@From(0) long baseOffset, @UpTo(Integer.MAX_VALUE - 100) int moreBytes,
+            @From(1) @UpTo(Long.MAX_VALUE) long segmentMs) throws IOException {
         var size = Readings.batch(0, 0).limit();
         settings = Readings.settings("internal.segment.bytes", size + moreBytes, "segment.ms", segmentMs);
         active = new Readings().segment(settings, baseOffset);

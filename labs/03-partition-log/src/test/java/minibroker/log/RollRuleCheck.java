@@ -56,12 +56,14 @@ class RollRuleCheck {
     @Must("larger")
     void size() throws IOException {
         var both = FIRST.limit() + NEXT.limit();
+        given(settings(), FIRST);
+        expect("isDue for a small and young segment", isDue(NEXT, 0)).toBe(false, "No limit is near.");
         given(settings("internal.segment.bytes", both), FIRST);
         expect("isDue if the segment has exactly segment.bytes after the append", isDue(NEXT, 0)).toBe(false,
             "It may be as large as that.");
         given(settings("internal.segment.bytes", both - 1), FIRST);
         expect("isDue if the segment has one byte more than segment.bytes after the append", isDue(NEXT, 0))
-            .toBe(true, "Compare segment.bytes with the size after the append, not before it.");
+            .toBe(true, "The size after the append counts, and not the size before it.");
     }
 
     @Test
@@ -72,27 +74,47 @@ class RollRuleCheck {
         expect("isDue for a batch that is three billion offsets after the first one", isDue(batch(START + 3_000_000_000L, DAY),
             0))
             .toBe(true, "The index stores offsets as ints, relative to the base offset. This one does not fit, so nobody could "
-                + "find the batch. hasRoomFor knows.");
+                + "find the batch.");
+        expect("isDue for a batch of two records, if only the first offset fits into the index",
+            isDue(batch(START + Integer.MAX_VALUE, DAY, DAY), 0)).toBe(true, "The index stores the last offset of a batch.");
         given(settings("segment.index.bytes", 12, "index.interval.bytes", 0), FIRST, NEXT, batch(START + 4, DAY));
-        expect("isDue if the index is full", isDue(batch(START + 5, DAY), 0)).toBe(true, "hasRoomFor knows that, too.");
+        expect("isDue if the index is full", isDue(batch(START + 5, DAY), 0)).toBe(true, "hasRoomFor returns false then.");
     }
 
     @Test
     @DisplayName("the age of a segment comes from the timestamps of its records")
     @Must("age")
     void age() throws IOException {
+        var today = env.clock().wallMs();
+        given(settings("segment.ms", 7 * DAY), batch(START, today));
+        expect("isDue for a reading of today, in a segment of today", isDue(batch(START + 1, today), 0))
+            .toBe(false, "segment.ms is 7 days.");
+        expect("isDue for the same reading, if it arrives a year later", isDue(batch(START + 1, today), 365 * DAY))
+            .ifGot(true, "the broker's clock decides. Compare the timestamps of the records.")
+            .toBe(false, "A ship sends the readings of last year. Each batch must not get a file of its own.");
         given(settings("segment.ms", 7 * DAY), FIRST, batch(START + 2, 3 * DAY));
-        expect("isDue for a reading that is one day younger, and arrives a year later", isDue(batch(START + 3, 4 * DAY),
-            365 * DAY)).toBe(false,
-            "A ship sends the readings of last year. By the broker's clock, each of them is too old, so each batch would get a "
-                + "file of its own. Compare the timestamps of the records.");
-        expect("isDue for a reading that is 7 days younger than the first batch", isDue(batch(START + 3, 8 * DAY + 5),
-            0)).toBe(false,
-            "The segment is exactly as old as maxAgeMs(). Older than that means `>`.");
-        expect("isDue for a reading that is one ms younger", isDue(batch(START + 3, 8 * DAY + 6), 0)).toBe(true,
-            "Subtract firstBatchTimestamp() of the segment from maxTimestamp() of the new batches.");
-        expect("isDue for a reading that is older than all others", isDue(batch(START + 3, 0), 0)).toBe(false,
-            "A late reading makes no segment older.");
+        expect("isDue for a reading that is 7 days younger than the first batch", isDue(batch(START + 3, 8 * DAY + 5), 0))
+            .toBe(false, "The segment is exactly as old as maxAgeMs(), and not older.");
+        expect("isDue for a reading that is one ms younger", isDue(batch(START + 3, 8 * DAY + 6), 0))
+            .toBe(true, "That is more than maxAgeMs() after firstBatchTimestamp(). The segment also has a batch that is two days "
+                + "younger.");
+        expect("isDue for a reading that is 8 days older than the first batch", isDueAfter(9 * DAY, DAY, "segment.ms", 7 * DAY))
+            .toBe(false, "segment.ms is 7 days, but a late reading makes no segment older.");
+        expect("isDue for a younger reading, if segment.ms is the largest long",
+            isDueAfter(DAY, 2 * DAY, "segment.ms", Long.MAX_VALUE))
+            .ifGot(true,
+                "maxAgeMs() is added to a time. The sum is too large for a long, and becomes negative. Subtract instead.")
+            .toBe(false, "No segment is that old.");
+        expect("isDue for a reading that is 7 days younger, if segment.ms and segment.jitter.ms are 7 days",
+            isDueAfter(DAY, 8 * DAY, "segment.ms", 7 * DAY, "segment.jitter.ms", 7 * DAY))
+            .ifGot(false, "the age is compared with segmentMs(), and not with maxAgeMs().")
+            .toBe(true, "With this setting, maxAgeMs() is less than segment.ms.");
+    }
+
+    /** Asks about a reading, where the segment has one other reading. */
+    private boolean isDueAfter(long firstMs, long timestampMs, Object... namesAndValues) throws IOException {
+        given(settings(namesAndValues), batch(START, firstMs));
+        return isDue(batch(START + 1, timestampMs), 0);
     }
 
     @Test
@@ -101,9 +123,9 @@ class RollRuleCheck {
     void withoutTimestamps() throws IOException {
         given(settings("segment.ms", 7 * DAY), batch(START, -1));
         expect("isDue after 7 days, if no record has a timestamp", isDue(batch(START + 1, -1), 7 * DAY)).toBe(false,
-            "isOld(active, nowMs) decides.");
+            "By the broker's clock, the segment is exactly as old as segment.ms, and not older.");
         expect("isDue one ms later", isDue(batch(START + 1, -1), 7 * DAY + 1)).toBe(true,
-            "firstBatchTimestamp() is -1, so the records do not know how old they are. Ask isOld(active, nowMs).");
+            "firstBatchTimestamp() is -1, so isOld(active, nowMs) decides.");
     }
 
     @Test
@@ -111,14 +133,14 @@ class RollRuleCheck {
     @Must("empty")
     void empty() throws IOException {
         given(settings("internal.segment.bytes", 50, "segment.ms", 1_000));
-        var suspicion = "The new segment would begin at the same offset, so it would have the same files. If the append then "
-            + "fails, these files are deleted, and the log is broken. Ask isEmpty() first.";
-        expect("isDue for an empty segment, and a batch that is larger than segment.bytes", isDue(FIRST, 0)).toBe(false,
-            suspicion);
-        expect("isDue for an empty segment that became active a year ago", isDue(FIRST, 365 * DAY)).toBe(false, suspicion);
+        var facts = "The new segment would begin at the same offset, so it would have the same files. If the append then fails, "
+            + "these files are deleted, and the log is broken.";
+        expect("isDue for an empty segment, and a batch that is larger than segment.bytes", isDue(FIRST, 0))
+            .ifGot(true, "the rules for other segments are also applied to an empty one.").toBe(false, facts);
+        expect("isDue for an empty segment that became active a year ago", isDue(FIRST, 365 * DAY)).toBe(false, facts);
         expect("isDue for an empty segment, and a batch that is three billion offsets later", isDue(batch(START + 3_000_000_000L,
             DAY), 0))
-            .toBe(false, suspicion);
+            .toBe(false, facts);
     }
 
     @RandomCheck

@@ -16,13 +16,33 @@ public final class SegmentListCalls {
     }
 
     /** Adds a segment that begins where the log ends. */
-    public void addNext(@From(1) int records) throws IOException {
-        segments.add(Headers.segment(segments.active().nextOffset(), 100, records, 0));
+    public void addNext(@From(0) int records) throws IOException {
+        if (!segments.active().isEmpty()) {                             // an empty segment is never replaced
+            segments.add(Headers.segment(segments.active().nextOffset(), 100, records, 0));
+        }
     }
 
     /** Adds a segment that begins anywhere. */
     public void add(@From(0) long baseOffset) throws IOException, IllegalStateException {
-        segments.add(Headers.segment(baseOffset, 100, 1, 0));
+        if (!segments.active().isEmpty()) {
+            segments.add(Headers.segment(baseOffset, 100, 1, 0));
+        }
+    }
+
+    /** Removes a segment, as retention and truncation do, unless it is the only one. */
+    public void remove(boolean oldest) {
+        if (segments.size() > 1 && oldest) {
+            segments.removeFirst();
+        } else if (segments.size() > 1) {
+            segments.removeLast();
+        }
+    }
+
+    /** Appends a record to the active segment. */
+    public void append() {
+        if (segments.active().hasRoomFor(100, segments.active().nextOffset())) {
+            Headers.add(segments.active(), 100, 1, 0);
+        }
     }
 
     public int indexOf(@From(-1) long offset) {

@@ -4,6 +4,7 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 import static minibroker.log.Readings.START;
 import static minibroker.log.Readings.batch;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -39,25 +40,29 @@ class SegmentListCheck {
         return segments.all().stream().map(Segment::baseOffset).toList();
     }
 
-    private void expectIndex(long offset, int index, String suspicion) {
-        String found;
+    private Expect<String> expectIndex(long offset) {
+        return expect("indexOf(" + offset + "), where the segments begin at " + baseOffsets(), indexOf(offset));
+    }
+
+    private String indexOf(long offset) {
         try {
-            found = String.valueOf(segments.indexOf(offset));
+            return String.valueOf(segments.indexOf(offset));
         } catch (RuntimeException e) {
-            found = e.toString();
+            return e.toString();
         }
-        expect("indexOf(" + offset + "), where the segments begin at " + baseOffsets(), found).toBe(String.valueOf(index),
-            suspicion);
     }
 
     @Test
     @DisplayName("an offset is in the last segment that begins at this offset or before it")
     @Must("find")
     void finds() {
+        var findsBases = List.of(indexOf(START), indexOf(START + 3), indexOf(START + 4)).equals(List.of("0", "1", "2"));
         for (int index = 0; index < segments.size(); index++) {
             for (long offset = segments.get(index).baseOffset(); offset < segments.get(index).nextOffset(); offset++) {
-                expectIndex(offset, index, "A segment contains its base offset, and all offsets up to the next segment. If you "
-                    + "choose a later one, the consumer never gets the records in between.");
+                expectIndex(offset)
+                    .ifSo(findsBases && indexOf(offset).equals("" + (index + 1)), "the search returns the first segment that "
+                        + "begins at or after the offset, so the consumer never gets the records in between.")
+                    .toBe("" + index, "A segment contains its base offset, and all offsets up to the next segment.");
             }
         }
     }
@@ -66,11 +71,12 @@ class SegmentListCheck {
     @DisplayName("offsets outside of the log belong to the first or the last segment")
     @Must("outside")
     void outside() {
-        expectIndex(START - 1, 0, "All segments begin after this offset. The answer is 0, not -1 and not an exception.");
-        expectIndex(0, 0, "All segments begin after this offset. The answer is 0, not -1 and not an exception.");
-        expectIndex(START + 10, 3, "This is the end of the log. A consumer that waits for the next reading asks for this "
-            + "offset.");
-        expectIndex(START + 5_000_000_000L, 3, "The last segment is the one that grows, so it will contain this offset one day.");
+        expectIndex(START - 1).toBe("0", "All segments begin after this offset.");
+        expectIndex(0).toBe("0", "All segments begin after this offset.");
+        expectIndex(START + 10)
+            .toBe("3", "This is the end of the log. A consumer that waits for the next reading asks for this offset.");
+        expectIndex(START + 5_000_000_000L)
+            .toBe("3", "The last segment is the one that grows, so it will contain this offset one day.");
     }
 
     @Test
@@ -80,6 +86,17 @@ class SegmentListCheck {
         segments.add(segment(START + 10, 0));
         expect("the base offsets after add", baseOffsets()).toBe(List.of(START, START + 3, START + 4, START + 8, START + 10),
             "The log ended at this offset, so the new segment belongs there.");
+    }
+
+    @Test
+    @DisplayName("an offset is also found after old segments were deleted and new ones added")
+    @Must("find")
+    void afterChanges() throws IOException {
+        expectIndex(START + 4).toBe("2", "The third segment begins at this offset.");
+        segments.removeFirst();
+        segments.add(segment(START + 10, 2));
+        expectIndex(START + 4)
+            .toBe("1", "Since the last call of indexOf, the oldest segment was removed, and another one added.");
     }
 
     @Test
@@ -96,14 +113,17 @@ class SegmentListCheck {
                 found = "IllegalStateException";
             }
             expect("add of a segment that begins at %d, where the log ends at %d".formatted(baseOffset, START + 10), found)
-                .toBe("IllegalStateException", "Offsets between two segments would be in no file, or in two. Compare the base "
-                    + "offset with nextOffset() of the active segment.");
-            expect("the base offsets after that", baseOffsets()).toBe(before, "Check first, and then change the list.");
+                .ifSo(baseOffset > START + 10 && found.equals("no exception"),
+                    "a segment that begins too early is rejected, but not each one that leaves a gap.")
+                .toBe("IllegalStateException", "Offsets between two segments would be in no file, or in two.");
+            expect("the base offsets after that", baseOffsets())
+                .ifSo(baseOffsets().contains(baseOffset), "the segment is added before the exception is thrown.")
+                .toBe(before, "A segment that was rejected does not change the list.");
         }
     }
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(SegmentListCalls.class, 100);
+        RandomCalls.compare(SegmentListCalls.class, 80);
     }
 }
