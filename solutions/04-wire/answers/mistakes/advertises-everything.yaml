@@ -4,8 +4,7 @@ file: RequestTable.java
 replace: "handlers.keySet().stream()"
 with: "java.util.Arrays.stream(ApiKeys.values())"
 caughtBy: TableCheck.advertised
-message: "If there is no handler, the broker closes the connection"
-got: "[Produce 0 to 13, Fetch 4 to 18, ListOffsets 1 to 11, Metadata 0 to 13, LeaderAndIsr 0 to -1, Sto..."
+message: "all requests that the library knows"
 breaks: "As advertised. The broker advertises only requests that it handles."
 evidence: |
   All seems well, but the broker's log says that it has closed many connections, because GetTelemetrySubscriptions "is not enabled". Clients send this request only if the broker advertises it.

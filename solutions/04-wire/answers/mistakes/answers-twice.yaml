@@ -10,6 +10,5 @@ with: |-
   answered = true;
 caughtBy: ExchangeCheck.once
 message: "from then on each response for the wrong one"
-got: "no exception"
 breaks: "One response. Each request gets exactly one response, which can be an error. Only Produce with acks=0 gets none."
 evidence: null

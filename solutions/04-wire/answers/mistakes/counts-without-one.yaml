@@ -4,7 +4,6 @@ file: ApiVersionsEncoder.java
 replace: "answer.apiKeys().size() + 1, frame"
 with: "answer.apiKeys().size(), frame"
 caughtBy: EncoderCheck.compactLayout
-message: "a varint of the count plus one"
-got: "00 00 00 36 00 00 00 07 00 23 02 00 00 00 01 01 2c 00 00 01 00 01 01 2c 00 00 00 00 05 01 00 1a 0..."
+message: "without adding one"
 breaks: "The client's version. The broker reads a request and writes its response in the version that the client has chosen. If it does not know the version of ApiVersions, it answers in version 0."
 evidence: null

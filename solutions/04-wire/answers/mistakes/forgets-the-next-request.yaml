@@ -8,6 +8,5 @@ with: |-
   answer();
 caughtBy: ExchangeCheck.nothing
 message: "the broker never reads the second one"
-got: "0 responses, 0 times resume, closed: null"
 breaks: "One at a time. As soon as a request is finished, and not earlier, the broker handles the next one of this connection."
 evidence: null

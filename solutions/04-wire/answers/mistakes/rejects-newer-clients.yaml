@@ -5,6 +5,5 @@ replace: "!isSupported && head.api() != ApiKeys.API_VERSIONS"
 with: "!isSupported"
 caughtBy: TableCheck.anyVersion
 message: "a newer client can never connect"
-got: "InvalidRequestException"
 breaks: "The client's version. The broker reads a request and writes its response in the version that the client has chosen. If it does not know the version of ApiVersions, it answers in version 0."
 evidence: null

@@ -8,7 +8,6 @@ with: |-
   connection.send(response);
           connection.resume();
 caughtBy: ExchangeCheck.slowClient
-message: "would fill the broker's memory with responses"
-got: "1"
+message: "resume() is called in send"
 breaks: "One at a time. As soon as a request is finished, and not earlier, the broker handles the next one of this connection."
 evidence: null

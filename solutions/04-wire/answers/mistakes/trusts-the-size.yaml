@@ -8,6 +8,5 @@ with: |-
   frame.position(
 caughtBy: HeadCheck.sizes
 message: "you read the same bytes again"
-got: "RequestHead[api=API_VERSIONS, apiVersion=3, correlationId=7, clientId=]"
 breaks: "No length is trusted. A length is used only if so many bytes are there."
 evidence: null

@@ -1,13 +1,18 @@
 package minibroker.wire;
 
+import static brokerfromscratch.testkit.check.Expect.expect;
+
 import brokerfromscratch.testkit.random.From;
 import brokerfromscratch.testkit.random.UpTo;
+import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
 import org.apache.kafka.common.message.ApiVersionsResponseData.SupportedFeatureKey;
 
 /** The random calls of step 4. */
 public final class EncoderCalls {
+    private ByteBuffer last = ByteBuffer.allocate(0);
+
     public short versionFor(short asked) {
         return ApiVersionsEncoder.versionFor(asked);
     }
@@ -22,6 +27,10 @@ public final class EncoderCalls {
         if (hasFeature) {
             data.supportedFeatures().add(new SupportedFeatureKey().setName("f").setMaxVersion((short) 2));
         }
-        return Requests.hex(ApiVersionsEncoder.frame(correlationId, version, data));
+        var earlier = last;
+        var earlierBytes = Requests.hex(earlier);
+        last = ApiVersionsEncoder.frame(correlationId, version, data);
+        expect("the response before this one", Requests.hex(earlier)).toBe(earlierBytes, "It may still wait for a slow client.");
+        return Requests.hex(last);
     }
 }

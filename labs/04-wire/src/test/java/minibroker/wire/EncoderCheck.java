@@ -3,6 +3,7 @@ package minibroker.wire;
 import static brokerfromscratch.testkit.check.Expect.expect;
 import static minibroker.wire.Requests.hex;
 
+import brokerfromscratch.testkit.check.Bytes;
 import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
@@ -34,18 +35,24 @@ class EncoderCheck {
         return data;
     }
 
-    private static void expectFrame(int version, int count, String suspicion) {
+    private static void expectFrame(int version, int count, String facts) {
         var body = MessageUtil.toByteBufferAccessor(response(count), (short) version).buffer();
         var expected = ByteBuffer.allocate(8 + body.remaining()).putInt(4 + body.remaining()).putInt(7).put(body).flip();
         var what = "the response in version " + version + " with " + count + " requests";
         try {
             var frame = ApiVersionsEncoder.frame(7, (short) version, response(count));
-            expect("the first 10 bytes of " + what, hex(frame.duplicate().limit(Math.min(10, frame.limit()))))
+            expect("the first 10 bytes of " + what, hex(frame.slice().limit(Math.min(10, frame.remaining()))))
+                .ifSo(frame.position() == expected.limit(),
+                    "the position of the buffer is after the response. flip() sets position and limit.")
                 .toBe(hex(expected.duplicate().limit(10)), HEADER);
-            expect(what, hex(frame)).toBe(hex(expected), suspicion);
+            if (version >= 3 && frame.remaining() > 10) {
+                expect("the first byte of the count in " + what, frame.get(frame.position() + 10) & 0xff)
+                    .ifGot(count, "the count is written as it is, without adding one.").toBe(expected.get(10) & 0xff, facts);
+            }
+            Bytes.expect(what, frame, expected, Bytes.Layout.PLAIN, facts);
         } catch (BufferOverflowException e) {
             throw new CheckFailure(what, expected.remaining() + " bytes", e.toString(),
-                "The buffer needs mostBytes(...) and the size of the tagged fields.");
+                "The response has a feature, so from version 3 on, it has tagged fields. mostBytes(...) does not count them.");
         }
     }
 
@@ -53,7 +60,7 @@ class EncoderCheck {
     @DisplayName("versions 0 to 2 have a count of four bytes, and no tagged fields")
     @Must("old-layout")
     void oldLayout() {
-        expectFrame(0, 2, "Version 0 has no throttle time. Set position and limit with flip().");
+        expectFrame(0, 2, "The count has four bytes, and version 0 has no throttle time.");
         expectFrame(1, 3, "From version 1 on, the throttle time follows after the list.");
     }
 

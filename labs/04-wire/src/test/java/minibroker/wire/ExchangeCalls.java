@@ -6,6 +6,7 @@ import brokerfromscratch.testkit.random.OneOf;
 public final class ExchangeCalls {
     private final SlowConnection connection = new SlowConnection();
     private Exchange exchange = new Exchange(connection);
+    private ResponseFrame response = Requests.response(7);
 
     public ExchangeCalls(boolean clientReadsImmediately) {
         connection.clientReads = clientReadsImmediately;
@@ -13,10 +14,12 @@ public final class ExchangeCalls {
 
     public void nextRequest() {
         exchange = new Exchange(connection);
+        response = Requests.response(7);
     }
 
+    /** Each call for the same request sends the same object. */
     public void send() throws IllegalStateException {
-        exchange.send(Requests.response(7));
+        exchange.send(response);
     }
 
     public void sendNothing() throws IllegalStateException {

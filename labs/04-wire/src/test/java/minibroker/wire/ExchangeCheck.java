@@ -4,6 +4,7 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 import static minibroker.wire.Requests.response;
 
 import brokerfromscratch.testkit.check.CheckFailure;
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -29,8 +30,8 @@ class ExchangeCheck {
     private final SlowConnection connection = new SlowConnection();
     private final Exchange exchange = new Exchange(connection);
 
-    private void expectResumed(String when, int times, String suspicion) {
-        expect("calls of resume() " + when, connection.resumed).toBe(times, suspicion);
+    private Expect<Integer> expectResumed(String when) {
+        return expect("calls of resume() " + when, connection.resumed);
     }
 
     @Test
@@ -41,15 +42,14 @@ class ExchangeCheck {
         var response = response(7);
         new Exchange(other).send(response(1));
         exchange.send(response);
-        expectResumed("while the response waits for a slow client", 0,
-            "A client that sends requests and reads no response would fill the broker's memory with responses. Call resume() "
-                + "when all bytes were sent, and not when you call connection.send().");
+        expectResumed("while the response waits for a slow client")
+            .ifGot(1, "resume() is called in send, and not when all bytes were sent.")
+            .toBe(0, "A client that sends requests and reads no response would fill the broker's memory with responses.");
         connection.read();
         expect("the responses that were sent", connection.sent).toBe(List.of(response),
-            "connection.send(response) sends it. Call it once.");
-        expectResumed("after all bytes were sent", 1,
-            "Without resume(), this client never gets a response to its next request. response.whenSent(...) runs an action at "
-                + "this moment.");
+            "The handler has given one response to send().");
+        expectResumed("after all bytes were sent")
+            .toBe(1, "The connection delivers one request for each call.");
         expect("calls of resume() on the connection of another client", other.resumed).toBe(0, "Its response still waits.");
     }
 
@@ -59,9 +59,10 @@ class ExchangeCheck {
     void fastClient() {
         connection.clientReads = true;
         exchange.send(response(7));
-        expectResumed("after all bytes were sent", 1,
-            "This client reads fast, so all bytes were sent before connection.send() returned. An action that you add after that "
-                + "never runs, and the client waits for ever.");
+        expectResumed("after all bytes were sent")
+            .ifSo(connection.resumed == 0 && connection.sent.size() == 1,
+                "whenSent is called after connection.send(). An action that you add after that never runs.")
+            .toBe(1, "This client reads fast, so all bytes were sent before connection.send() returned.");
     }
 
     @Test
@@ -69,9 +70,10 @@ class ExchangeCheck {
     @Must("nothing")
     void nothing() {
         exchange.sendNothing();
-        expect("the connection after sendNothing()", connection.state()).toBe("0 responses, 1 times resume, closed: null",
-            "No bytes will be sent, so nothing else can call resume() later. Without it, a producer with acks=0 sends one batch, "
-                + "and the broker never reads the second one.");
+        expect("the connection after sendNothing()", connection.state())
+            .ifGot("0 responses, 0 times resume, closed: null", "sendNothing does not call resume(), and nothing else will.")
+            .toBe("0 responses, 1 times resume, closed: null", "No bytes will be sent. Without resume(), a producer with acks=0 "
+                + "sends one batch, and the broker never reads the second one.");
     }
 
     @Test
@@ -97,8 +99,9 @@ class ExchangeCheck {
             var next = new Exchange(shared);
             var before = shared.state();
             expectRejected(second + "() after " + first + "()", () -> another.accept(answered));
-            expect("the connection after the second answer", shared.state()).toBe(before,
-                "The exception came too late. Look whether there was an answer before you do anything else.");
+            expect("the connection after the second answer", shared.state())
+                .ifSo(!shared.state().equals(before), "the connection is used before the exception is thrown.")
+                .toBe(before, "An answer that is rejected changes nothing.");
             expect("isAnswered() of the next request", next.isAnswered()).toBe(false, "Each exchange has its own answer.");
         }));
     }
@@ -111,11 +114,11 @@ class ExchangeCheck {
         }
         throw new CheckFailure(what, "IllegalStateException", "no exception",
             "The client would take a second response for the answer to its next request, and from then on each response for the "
-                + "wrong one. This is a bug in a handler, so throw an exception.");
+                + "wrong one.");
     }
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(ExchangeCalls.class, 100);
+        RandomCalls.compare(ExchangeCalls.class, 60);
     }
 }

@@ -11,7 +11,7 @@ import org.apache.kafka.common.utils.internals.ByteUtils;
 /** The random calls of step 2. */
 public final class HeadCalls {
     /** Reads a header with an empty list of tagged fields, if the version has them. */
-    public String read(@UpTo(70) short apiKey, @From(0) short version, int correlationId, String clientId)
+    public String read(@From(-1) @UpTo(300) short apiKey, @From(0) short version, int correlationId, String clientId)
             throws InvalidRequestException {
         var id = clientId == null ? new byte[0] : clientId.getBytes(UTF_8);
         var frame = ByteBuffer.allocate(id.length + 15).position(3).putShort(apiKey).putShort(version).putInt(correlationId)

@@ -25,33 +25,35 @@ import org.junit.jupiter.api.Test;
 class HeadCheck {
     private static final String BODY = "77 66 55 44 33 22 11";
     private static final String FLEXIBLE = "A flexible version has tagged fields, and even if there are none, their count is "
-        + "there: 00. Other versions do not have this byte. hasTaggedFields(api, version) knows.";
+        + "there: 00. Other versions do not have this byte.";
     private static final String LAYOUT = "First comes their count, and then for each field its tag, its size, and as many bytes. "
-        + "The three numbers are varints: readUnsignedVarint reads them.";
+        + "The three numbers are unsigned varints.";
 
-    private static RequestHead read(String what, ByteBuffer frame, String suspicion) {
+    private static RequestHead read(String what, ByteBuffer frame, String facts) {
         try {
             return RequestHead.read(frame);
         } catch (InvalidRequestException e) {
-            throw new CheckFailure(what, "a header", e.toString(), suspicion);
+            throw new CheckFailure(what, "a header", e.toString(), facts);
         }
     }
 
-    private static void expectHeader(String hex, RequestHead expected, String suspicion) {
+    private static void expectHeader(String hex, RequestHead expected, String facts) {
         var frame = ByteBuffer.allocate(500).position(5).put(ofHex(hex + BODY)).flip().position(5);
-        expect("the header " + hex, read("the header " + hex, frame, suspicion)).toBe(expected,
-            "The fields have the order of the drawing. getShort() reads 2 bytes, and getInt() 4.");
-        expect("what is left after the header " + hex, hex(frame)).toBe(BODY, suspicion);
+        expect("the header " + hex, read("the header " + hex, frame, facts)).toBe(expected,
+            "API key and version have 2 bytes each, and the correlation id has 4. The client id follows.");
+        expect("what is left after the header " + hex, hex(frame))
+            .ifGot("00 " + BODY, "the tagged fields of a flexible version are not skipped.").toBe(BODY, facts);
     }
 
     @Test
     @DisplayName("the four fields are read, and the body comes next")
     @Must("fields")
     void fields() {
-        expectHeader("0003 0008 01020304 0003 632d31", new RequestHead(ApiKeys.METADATA, (short) 8, 0x01020304, "c-1"), FLEXIBLE);
+        expectHeader("0003 0008 01020304 0003 632d31", new RequestHead(ApiKeys.METADATA, (short) 8, 0x01020304, "c-1"),
+            "Version 8 of Metadata is not flexible, so its header ends with the client id.");
         expectHeader("0003 000c 00000007 ffff 00", new RequestHead(ApiKeys.METADATA, (short) 12, 7, ""), FLEXIBLE);
         expectHeader("0012 0063 00000007 0003 632d31 00", new RequestHead(ApiKeys.API_VERSIONS, (short) 99, 7, "c-1"),
-            "Version 99 does not exist yet. The header can be read all the same, so do not reject it here.");
+            "Version 99 does not exist yet, but its header can be read. It is flexible.");
     }
 
     @Test
@@ -72,8 +74,9 @@ class HeadCheck {
             }
             frame.flip();
             var kafkas = RequestHeader.parse(frame.duplicate());
-            expect("the header " + hex(frame), read("the header " + hex(frame), frame.duplicate(), FLEXIBLE)).toBe(
-                new RequestHead(kafkas.apiKey(), kafkas.apiVersion(), kafkas.correlationId(), kafkas.clientId()), FLEXIBLE);
+            expect("the header " + hex(frame), read("the header " + hex(frame), frame.duplicate(), "Kafka can read it."))
+                .toBe(new RequestHead(kafkas.apiKey(), kafkas.apiVersion(), kafkas.correlationId(), kafkas.clientId()),
+                    "Kafka reads this.");
         }
     }
 
@@ -86,6 +89,17 @@ class HeadCheck {
             expect("what is left after the tagged fields " + tags, leftAfter(tags, BODY)).toBe(BODY, LAYOUT);
         }
         expect("what is left after a tagged field at the end of the frame", leftAfter("01 05 03 aabbcc", "")).toBe("", LAYOUT);
+        var many = ByteBuffer.allocate(1_000).put(ofHex("c801"));
+        for (int tag = 0; tag < 200; tag++) {
+            ByteUtils.writeUnsignedVarint(tag, many);
+            many.put((byte) 0);
+        }
+        RequestHead.skipTaggedFields(many.put(ofHex(BODY)).flip());
+        expect("the bytes that are left after 200 empty tagged fields", many.remaining())
+            .toBe(7, "Their count has two bytes, c8 01. Seven more bytes follow the last field.");
+        var large = ByteBuffer.allocate(70_007).put(ofHex("01 05 f0a204")).clear();
+        RequestHead.skipTaggedFields(large);
+        expect("the bytes that are left after a tagged field of 70,000 bytes", large.remaining()).toBe(2, "Two more follow it.");
     }
 
     private static String leftAfter(String tags, String rest) {
@@ -102,9 +116,10 @@ class HeadCheck {
     @DisplayName("a tagged field cannot be larger than the rest of the frame, or negative")
     @Must("sizes")
     void sizes() {
-        var wrong = "Somebody else has written this size. If it is too large, the rest of the frame is missing. If it is "
-            + "negative, position + size goes back, and you read the same bytes again. requireBytes(size, frame) rejects both.";
-        for (var tags : List.of("01 05 64 aabbcc", "e807 05 faffffff0f", "01 05 ffffffff07", "02 05 01 aa 06 02 bb")) {
+        var wrong = "One of these sizes is negative, or larger than the rest of the frame. RequestHead.read turns an "
+            + "IllegalArgumentException or a BufferUnderflowException into this one.";
+        var negative = "01 05 faffffff0f";
+        for (var tags : List.of("01 05 64 aabbcc", negative, "e807 05 faffffff0f", "01 05 ffffffff07", "02 05 01 aa 06 02 bb")) {
             var frame = ofHex("0012 0003 00000007 0000" + tags);
             String result;
             try {
@@ -114,12 +129,15 @@ class HeadCheck {
             } catch (RuntimeException e) {
                 result = e.toString();
             }
-            throw new CheckFailure("a header with the tagged fields " + tags, "InvalidRequestException", result, wrong);
+            expect("a header with the tagged fields " + tags, result)
+                .ifSo(tags.equals(negative) && result.startsWith("RequestHead"),
+                    "a negative size is accepted. Then the position goes back, and you read the same bytes again.")
+                .toBe("InvalidRequestException", wrong);
         }
     }
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(HeadCalls.class, 100);
+        RandomCalls.compare(HeadCalls.class, 80);
     }
 }

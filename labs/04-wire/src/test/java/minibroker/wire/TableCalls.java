@@ -20,6 +20,14 @@ public final class TableCalls {
         }
     }
 
+    /** Puts another handler in the place of the one that is there. */
+    public void wrap(@OneOf({"METADATA", "API_VERSIONS", "PRODUCE", "FETCH", "LIST_OFFSETS"}) String api) {
+        ApiHandler handler = (context, request, reply) -> reply.close(api);
+        put(api);
+        names.put(handler, api + ", wrapped");
+        table.wrap(ApiKeys.valueOf(api), inner -> handler);
+    }
+
     public String handlerFor(@OneOf({"METADATA", "API_VERSIONS", "PRODUCE", "FETCH", "LIST_OFFSETS"}) String api, short version)
             throws InvalidRequestException {
         if (api.equals("API_VERSIONS")) {
