@@ -5,6 +5,5 @@ replace: "(murmur2(key) & Integer.MAX_VALUE) % partitions"
 with: "Math.abs(murmur2(key)) % partitions"
 caughtBy: KeyCheck.containers
 message: "Integer.MIN_VALUE stays negative"
-got: "1"
 breaks: "Same key, same partition. All producers choose the same partition for a key, as long as the number of partitions stays the same."
 evidence: null

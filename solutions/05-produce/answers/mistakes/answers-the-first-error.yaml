@@ -5,6 +5,5 @@ replace: "if (results.size() < partitions) {"
 with: "if (results.size() < partitions && result.error() == Errors.NONE) {"
 caughtBy: ResultsCheck.ownResult
 message: "Wait for all results, good or bad"
-got: "[a response: readings-0 offset 17, readings-1 NOT_ENOUGH_REPLICAS]"
 breaks: "One response. A request gets one response, when each of its partitions has a result."
 evidence: null

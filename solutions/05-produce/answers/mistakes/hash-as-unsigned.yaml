@@ -5,6 +5,5 @@ replace: "(murmur2(key) & Integer.MAX_VALUE) % partitions"
 with: "Integer.remainderUnsigned(murmur2(key), partitions)"
 caughtBy: KeyCheck.containers
 message: "another one than Kafka's producer chooses"
-got: "0"
 breaks: "Same key, same partition. All producers choose the same partition for a key, as long as the number of partitions stays the same."
 evidence: null

@@ -5,6 +5,5 @@ replace: "results.values().stream().allMatch(each -> each.error() == Errors.NONE
 with: "result.error() == Errors.NONE"
 caughtBy: ResultsCheck.close
 message: "Look at all of them"
-got: "[no response]"
 breaks: "Own result. What happens to one partition does not change the result of another."
 evidence: null

@@ -9,7 +9,6 @@ with: |-
           if (acks != 0) {
 caughtBy: ResultsCheck.ownResult
 message: "each partition keeps its own"
-got: "[a response: alarms-0 NOT_ENOUGH_REPLICAS, readings-0 NOT_ENOUGH_REPLICAS, readings-1 NOT_ENOUGH_..."
 breaks: "Own result. What happens to one partition does not change the result of another."
 evidence: |
   The producer gets the same error for all records of its first request, also for those with a key. But the broker has stored the two readings. A producer that sends them again stores them twice.

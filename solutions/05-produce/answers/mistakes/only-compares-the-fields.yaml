@@ -4,7 +4,6 @@ file: ClientRules.java
 replace: "header.recordCount() < 1 || header.recordCount()"
 with: "header.recordCount()"
 caughtBy: RulesCheck.lastOffset
-message: "a batch has at least one record"
-got: "accepted"
+message: "only compared with each other"
 breaks: "Checked first. The broker checks the header and the keys of a batch before it stores it."
 evidence: null

@@ -4,7 +4,6 @@ file: ClientRules.java
 replace: "header.recordCount() < 1 || header.recordCount() != header.lastOffsetDelta() + 1"
 with: "header.recordCount() < 1"
 caughtBy: RulesCheck.lastOffset
-message: "offsets would be missing, or be used twice"
-got: "accepted"
+message: "is not compared with the number of records"
 breaks: "Checked first. The broker checks the header and the keys of a batch before it stores it."
 evidence: null

@@ -3,13 +3,14 @@ package minibroker.produce;
 import static brokerfromscratch.testkit.check.Expect.expect;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
 import java.util.HexFormat;
 import java.util.Random;
+import java.util.function.IntBinaryOperator;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -20,25 +21,26 @@ class KeyCheck {
     private static void expectKafkas(byte[] key, int partitions) {
         var got = KeyPartitioner.partitionOf(key, partitions);
         var kafkas = BuiltInPartitioner.partitionForKey(key, partitions);
-        expect("the partition of the key %s, of %d partitions".formatted(HexFormat.of().formatHex(key), partitions), got)
-            .toBe(kafkas, misconception(KeyPartitioner.murmur2(key), partitions, got));
+        if (got != kafkas) {
+            expect("the partition of the key %s, of %d partitions".formatted(HexFormat.of().formatHex(key), partitions), got)
+                .ifSo(computes((hash, count) -> hash % count),
+                    "the remainder is taken of the hash as it is. In Java, the remainder of a negative number is negative or 0.")
+                .ifSo(computes((hash, count) -> Math.abs(hash) % count),
+                    "`Math.abs` changes almost all bits of a negative number, and Integer.MIN_VALUE stays negative.")
+                .ifSo(computes(Math::floorMod),
+                    "`Math.floorMod` gives a valid partition, but another one than Kafka's producer chooses.")
+                .ifSo(computes(Integer::remainderUnsigned), "the hash is taken for an unsigned number. That gives a valid "
+                    + "partition, but another one than Kafka's producer chooses.")
+                .toBe(kafkas, "The hash is " + KeyPartitioner.murmur2(key) + ". Kafka's producer clears its highest bit, and "
+                    + "takes the remainder.");
+        }
     }
 
-    private static String misconception(int hash, int partitions, int got) {
-        var start = CheckFailure.FITS + "the hash is " + hash + ". ";
-        if (got == hash % partitions) {
-            return start + "In Java, the remainder of a negative number is negative or 0. First clear the highest bit.";
-        }
-        if (got == Math.abs(hash) % partitions) {
-            return start + "`Math.abs` changes almost all bits of a negative number, and Integer.MIN_VALUE stays negative. "
-                + "Kafka only clears the highest bit.";
-        }
-        if (got == Math.floorMod(hash, partitions) || got == Integer.remainderUnsigned(hash, partitions)) {
-            return start + "This is a valid partition, but another one than Kafka's producer chooses. It clears the highest "
-                + "bit of the hash first.";
-        }
-        return "The hash is " + hash + ". Clear its highest bit, and take the remainder of the division by the number of "
-            + "partitions.";
+    /** True if partitionOf agrees with this function of hash and count. With so many partitions, that is no accident. */
+    private static boolean computes(IntBinaryOperator formula) {
+        var count = 1_000_003;
+        return IntStream.range(0, 20).mapToObj(i -> ("c-" + i).getBytes(UTF_8))
+            .allMatch(key -> KeyPartitioner.partitionOf(key, count) == formula.applyAsInt(KeyPartitioner.murmur2(key), count));
     }
 
     @Test
@@ -70,8 +72,12 @@ class KeyCheck {
     @Must("null")
     void noKey() {
         expect("the partition of a record without a key", KeyPartitioner.partitionOf(null, 3)).toBe(KeyPartitioner.ANY,
-            "If all records without a key had the same partition, it would get most of the work. Let the producer choose.");
-        expectKafkas(new byte[0], 3);
+            "If all records without a key had the same partition, it would get most of the work. So the producer chooses: ANY is "
+                + "-1.");
+        expect("the partition of an empty key, of 3 partitions", KeyPartitioner.partitionOf(new byte[0], 3))
+            .ifGot(KeyPartitioner.ANY, "an empty key is taken for no key.")
+            .toBe(BuiltInPartitioner.partitionForKey(new byte[0], 3),
+                "Kafka's producer computes its hash like that of any other key.");
     }
 
     @RandomCheck

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.InvalidRecordException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +55,8 @@ class MomentCheck {
         next.forEach((partition, count) -> System.out.println("  partition %d: %d readings".formatted(partition, count)));
         System.out.println("Each container is in the partition that your KeyPartitioner returns.");
 
-        assertThatThrownBy(withoutKey::get).as("a record without a key for a compacted topic").cause().hasMessageContaining("key")
+        assertThatThrownBy(withoutKey::get).as("a record without a key for a compacted topic").cause()
+            .isInstanceOf(InvalidRecordException.class)
             .satisfies(error -> System.out.println("One record for another topic was rejected: " + error.getMessage()));
     }
 }

@@ -6,6 +6,8 @@ import brokerfromscratch.testkit.random.UpTo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 
 /** The random calls of step 1. One object is one request, and {@link #toString} is what its producer has received. */
@@ -13,9 +15,15 @@ public final class ResultsCalls {
     private final List<String> received = new ArrayList<>();
     private final ProduceResults results;
     private final int partitions;
+    private final int firstPartition;
+    private final boolean topicsById;
     private int added;
 
-    public ResultsCalls(@From(1) @UpTo(300) int partitions, @From(-1) @UpTo(1) int acks) {
+    /** A request names its topics by name, or since version 13 by id. The other one is missing. */
+    public ResultsCalls(@From(1) @UpTo(300) int partitions, @From(-1) @UpTo(1) int acks, @UpTo(100_000) int firstPartition,
+            boolean topicsById) {
+        this.firstPartition = firstPartition;
+        this.topicsById = topicsById;
         this.partitions = partitions;
         this.results = ResultsCheck.request(partitions, acks, received);
     }
@@ -32,7 +40,10 @@ public final class ResultsCalls {
 
     private void add(AppendOutcome result) {
         if (added < partitions) {
-            results.add(ResultsCheck.partition(added % 2 == 0 ? "readings" : "alarms", added++ / 2), result);
+            var number = firstPartition + added / 2;
+            results.add(topicsById ? new TopicIdPartition(new Uuid(7, added % 2), number, "")
+                : ResultsCheck.partition(added % 2 == 0 ? "readings" : "alarms", number), result);
+            added++;
         }
     }
 

@@ -6,6 +6,7 @@ import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
+import java.util.List;
 import java.util.Map;
 import minibroker.log.LogSettings;
 import minibroker.record.BatchFormat;
@@ -21,7 +22,7 @@ class RulesCheck {
     private static final int TRANSACTIONAL = BatchFormat.TRANSACTIONAL_BIT;
 
     /** Describes a header by the fields that the rules are about. */
-    static BatchHeader header(long baseOffset, int recordCount, int lastOffsetDelta, int attributes, long producerId,
+    private static BatchHeader header(long baseOffset, int recordCount, int lastOffsetDelta, int attributes, long producerId,
             int epoch, int sequence) {
         return new BatchHeader(baseOffset, 94, -1, (byte) 2, 0, (short) attributes, lastOffsetDelta, 1_000, 1_002, producerId,
             (short) epoch, sequence, recordCount);
@@ -31,13 +32,17 @@ class RulesCheck {
         return header(baseOffset, recordCount, lastOffsetDelta, 0, -1, -1, -1);
     }
 
-    private static void expectAccepted(String what, BatchHeader header, String suspicion) {
+    private static void expectAccepted(String what, BatchHeader header, String facts) {
         var result = ClientRules.headerProblem(header).map(problem -> "rejected: " + problem).orElse("accepted");
-        expect(what, result).toBe("accepted", suspicion);
+        expect(what, result).toBe("accepted", facts);
     }
 
-    private static void expectRejected(String what, BatchHeader header, String suspicion) {
-        expect(what, ClientRules.headerProblem(header).isPresent() ? "rejected" : "accepted").toBe("rejected", suspicion);
+    private static void expectRejected(String what, BatchHeader header, String facts) {
+        expect(what, verdict(header)).toBe("rejected", facts);
+    }
+
+    private static String verdict(BatchHeader header) {
+        return ClientRules.headerProblem(header).isPresent() ? "rejected" : "accepted";
     }
 
     @Test
@@ -46,15 +51,18 @@ class RulesCheck {
     void lastOffset() {
         expectAccepted("a batch of 3 records, lastOffsetDelta 2", offsets(0, 3, 2), "Its records have the offsets 0, 1 and 2.");
         expectAccepted("a batch of 1 record, lastOffsetDelta 0", offsets(0, 1, 0), "Its record has the offset 0.");
-        for (int delta : new int[] {-5, 1, 3, 999}) {
-            expectRejected("a batch of 3 records, lastOffsetDelta " + delta, offsets(0, 3, delta),
-                "The next batch would begin at offset " + (delta + 1) + ", and not at 3. So offsets would be missing, or be used "
-                + "twice.");
+        var deltas = List.of(1, 3, 999, -5);
+        var acceptsAll = deltas.stream().allMatch(delta -> verdict(offsets(0, 3, delta)).equals("accepted"));
+        for (int delta : deltas) {
+            expect("a batch of 3 records, lastOffsetDelta " + delta, verdict(offsets(0, 3, delta)))
+                .ifSo(acceptsAll, "lastOffsetDelta is not compared with the number of records.")
+                .toBe("rejected", "The next batch would begin at offset " + (delta + 1) + ", and not at 3. So offsets would be "
+                    + "missing, or be used twice.");
         }
         for (int count : new int[] {0, -4, Integer.MIN_VALUE}) {
-            expectRejected("a batch of %d records, lastOffsetDelta %d".formatted(count, count - 1), offsets(0, count, count - 1),
-                "The two fields agree, but a batch has at least one record. Check this, too: the next batch would not begin "
-                + "after this one.");
+            expect("a batch of %d records, lastOffsetDelta %d".formatted(count, count - 1), verdict(offsets(0, count, count - 1)))
+                .ifSo(count == 0, "the two fields are only compared with each other, and here they agree.")
+                .toBe("rejected", "A batch has at least one record. The next batch would not begin after this one.");
         }
     }
 
@@ -64,7 +72,7 @@ class RulesCheck {
     void baseOffset() {
         for (long offset : new long[] {1, -1, 1L << 32}) {
             expectRejected("a batch with the base offset " + offset, offsets(offset, 3, 2),
-                "Only the broker knows the next offset of the partition. A producer always sends 0. (The offset is a long.)");
+                "Only the broker knows the next offset of the partition. A producer always sends 0.");
         }
     }
 
@@ -89,9 +97,9 @@ class RulesCheck {
         expectAccepted("a batch of producer 5,000,000,000", header(0, 3, 2, 0, 5_000_000_000L, 3, 70), zero);
         expectAccepted("a batch of a producer without an id", offsets(0, 3, 2),
             "Without an id, there is no epoch and no sequence number: all three are -1.");
-        var suspicion = "The broker recognizes a repeated batch by these numbers. With an id, neither of them may be negative.";
-        expectRejected("producer 7, epoch 0, without a sequence number", header(0, 3, 2, 0, 7, 0, -1), suspicion);
-        expectRejected("producer 0, without an epoch, sequence number 4", header(0, 3, 2, 0, 0, -1, 4), suspicion);
+        var facts = "The broker recognizes a repeated batch by these numbers. With an id, neither of them may be negative.";
+        expectRejected("producer 7, epoch 0, without a sequence number", header(0, 3, 2, 0, 7, 0, -1), facts);
+        expectRejected("producer 0, without an epoch, sequence number 4", header(0, 3, 2, 0, 0, -1, 4), facts);
     }
 
     @Test
@@ -109,9 +117,9 @@ class RulesCheck {
         }
     }
 
-    private static void expectKey(String what, boolean hasKey, LogSettings topic, boolean accepted, String suspicion) {
+    private static void expectKey(String what, boolean hasKey, LogSettings topic, boolean accepted, String facts) {
         var result = ClientRules.keyProblem(hasKey, topic).isEmpty() ? "accepted" : "rejected";
-        expect(what, result).toBe(accepted ? "accepted" : "rejected", suspicion);
+        expect(what, result).toBe(accepted ? "accepted" : "rejected", facts);
     }
 
     @RandomCheck
