@@ -56,31 +56,29 @@ public final class Stories {
         var shortest = shrinker.simplify(shrinker.shrink(steps), story::simpler);
         var shown = Playing.of(story, shortest, seed, true);
         if (shown.cause() == null) {
-            throw new IllegalStateException("broken invariant: seed %d failed, and passed when it was played again: %s"
-                    .formatted(seed, failure.causeInWords()), failure.cause());
+            throw failure(failure, "The same steps have passed when they were played again, so this run cannot be repeated. "
+                    + "The simulation itself depends only on its seed, " + seed + ".");
         }
-        throw failure(shown, steps.size(), page.write(shown, steps.size()), page.repeat(seed));
+        throw failure(shown, tail(shown, steps.size(), page.write(shown, steps.size()), page.repeat(seed)));
     }
 
-    private static CheckFailure failure(Playing<?> shown, int stepsOfSeed, Path page, String repeat) {
+    private static CheckFailure failure(Playing<?> shown, String tail) {
         var own = shown.cause() instanceof CheckFailure failure ? failure : null;
         var failure = own == null
-                ? new CheckFailure("the story of seed " + shown.seed(), "no failure", shown.causeInWords(),
-                        tail("", shown, stepsOfSeed, page, repeat))
+                ? new CheckFailure("the story of seed " + shown.seed(), "no failure", shown.causeInWords(), tail)
                 : new CheckFailure(own.what(), own.getExpected().getStringRepresentation(),
-                        own.getActual().getStringRepresentation(),
-                        tail(own.suspicion() + "\n", shown, stepsOfSeed, page, repeat));
+                        own.getActual().getStringRepresentation(), own.suspicion() + "\n" + tail);
         failure.setStackTrace(shown.cause().getStackTrace());        // so that an IDE shows the line in the story
         return failure;
     }
 
-    private static String tail(String before, Playing<?> shown, int stepsOfSeed, Path page, String repeat) {
+    private static String tail(Playing<?> shown, int stepsOfSeed, Path page, String repeat) {
         var words = shown.stepsInWords();
         var commands = shown.commands();
         var list = !commands.isEmpty() ? String.join("\n", commands)
                 : words.stream().limit(STEPS_SHOWN).map(word -> "  - " + word).collect(Collectors.joining("\n"))
                         + (words.size() > STEPS_SHOWN ? "\n  - …" : "");
-        return before + "%d of the %d steps of seed %d are enough%s:%n%s%nTo repeat it: %s%nOpen this page in a browser: %s"
+        return "%d of the %d steps of seed %d are enough%s:%n%s%nTo repeat it: %s%nOpen this page in a browser: %s"
                 .formatted(words.size(), stepsOfSeed, shown.seed(), commands.isEmpty() ? "" : "; paste them into " + shell(),
                 list, repeat, page.toUri());
     }

@@ -96,6 +96,26 @@ class StoriesTest {
     }
 
     @Test
+    @DisplayName("that fails only once is told with that failure, and says that it cannot be repeated")
+    void notRepeatable() {
+        var story = new SeededStory<String>() {
+            private int runs;
+
+            @Override
+            public List<String> steps(long seed) {
+                return List.of("a");
+            }
+
+            @Override
+            public void play(List<String> steps, SimulatedStage stage) {
+                Expect.expect("whether this is the first run", runs++ == 0).toBe(false);
+            }
+        };
+
+        assertThat(failureOf(story)).hasMessageContainingAll("whether this is the first run", "cannot be repeated");
+    }
+
+    @Test
     @DisplayName("that fails leaves a page with a lane for its disk, its steps and the broken property")
     void leavesAPage() throws IOException {
         var page = Files.readString(Path.of(URI.create(failureOf(new Forgetful(true)).suspicion().replaceAll("(?s).* in a browser: ", ""))));
