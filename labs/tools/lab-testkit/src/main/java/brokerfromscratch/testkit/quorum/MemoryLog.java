@@ -81,7 +81,7 @@ public final class MemoryLog implements ReplicatedLog {
     public void truncateTo(long offset) {
         if (offset < highWatermark) {
             throw new CheckFailure("the offset at which the log " + this + " is truncated", highWatermark + " or more",
-                    Long.toString(offset), "Committed records are never removed. Were they committed too early?");
+                    Long.toString(offset), "Committed records are never removed.");
         }
         records.subList(index(offset), records.size()).clear();
         forcedEnd = Math.min(forcedEnd, offset);

@@ -101,7 +101,7 @@ public final class QuorumByHand {
             log(node).finishForce();
         }
         var end = rules.nextFetch().orElseThrow(() -> new CheckFailure("the next fetch of node " + node, "the end of its log",
-                "none", "The disk has finished all its work. Has nextFetch() called force()?"));
+                "none", "The disk has finished all that force() had begun."));
         var match = LogMatch.compare(log(leader), end);
         if (match.kind() == LogMatch.Kind.MATCHING) {
             stored(node, end.offset());

@@ -122,8 +122,8 @@ public class Outages implements SeededStory<Outages.Event> {
         requireAcknowledged(partition, partition.state().leader());
         expect("the in-sync replicas, one minute after all outages have ended",
                 partition.state().isr().stream().sorted().toList()).toBe(List.of(1, 2, 3),
-                "All three brokers are running and can fetch, but a follower is not in sync: who proposes to add it?");
-        expect("all three logs are equal", settled).toBe(true, "A follower has stopped to copy the log of its leader.");
+                "All three brokers are running and can fetch, so each follower has had the time to catch up and be added.");
+        expect("all three logs are equal", settled).toBe(true, "The followers have had one minute to copy the leader's log.");
         for (int broker = 1; broker <= 3; broker++) {
             requireAcknowledged(partition, broker);
         }
@@ -132,6 +132,6 @@ public class Outages implements SeededStory<Outages.Event> {
     /** The leader is the only replica that clients see. */
     private static void requireAcknowledged(ReplicatedPartition partition, int broker) {
         expect("acknowledged readings that broker " + broker + " does not have", partition.lostBy(broker)).toBe(List.of(),
-                "The producer was told that these readings are safe. Follow them on the page: which brokers had them at that moment?");
+                "The producer was told that these readings are safe. The page shows which brokers had them at that moment.");
     }
 }

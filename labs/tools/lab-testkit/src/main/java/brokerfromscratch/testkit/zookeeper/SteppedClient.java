@@ -96,7 +96,7 @@ public final class SteppedClient implements AutoCloseable {
             }
         }
         throw new CheckFailure("the requests to ZooKeeper", "a few", "more than " + MOST_STEPS + " in a row",
-                "Does each response make your code send the next request? Wait for the watch instead.");
+                "No other client has changed a node meanwhile, so a few requests are enough.");
     }
 
     /** Ends the session, and with it its ephemeral nodes. The client finds out when it runs again. */
