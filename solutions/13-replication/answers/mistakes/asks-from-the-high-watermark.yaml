@@ -5,5 +5,4 @@ replace: "return log.offsets().logEndOffset();"
 with: "return log.offsets().highWatermark();"
 caughtBy: LogCopyCheck.next
 message: "would never learn that they are here"
-got: "3"
 breaks: "Nobody waits for a broker that is not in sync. It cannot hold up the high watermark."

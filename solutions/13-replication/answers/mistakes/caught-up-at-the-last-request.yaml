@@ -4,6 +4,5 @@ file: FollowerLag.java
 replace: "Math.max(caughtUpMs, lastFetchMs)"
 with: "nowMs"
 caughtBy: FollowerLagCheck.load
-message: "at that time, not later"
-got: "false"
+message: "counted from the last request"
 breaks: "Nobody waits for a broker that is not in sync. It cannot hold up the high watermark."

@@ -4,6 +4,5 @@ file: InSyncReplicas.java
 replace: "        proposed.addAll(inSync);\n"
 with: "        proposed.clear();\n        proposed.addAll(inSync);\n"
 caughtBy: InSyncReplicasCheck.twoProposals
-message: "The first proposal may have been accepted"
-got: "130"
+message: "only the last proposal counts"
 breaks: "Committed means everywhere. Each in-sync replica has all records before the high watermark."

@@ -4,6 +4,5 @@ file: InSyncReplicas.java
 replace: "        proposed.addAll(inSync);\n"
 with: ""
 caughtBy: InSyncReplicasCheck.countsFromTheProposal
-message: "wait for it from now on"
-got: "130"
+message: "only proposed does not count yet"
 breaks: "Committed means everywhere. Each in-sync replica has all records before the high watermark."

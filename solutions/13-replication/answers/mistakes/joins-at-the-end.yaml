@@ -4,6 +4,5 @@ file: InSyncReplicas.java
 replace: "if (endOffset >= highWatermark) {"
 with: "if (endOffset >= endOffsets.getOrDefault(leader, 0L)) {"
 caughtBy: InSyncReplicasCheck.joins
-message: "new ones arrive all the time"
-got: "[1, 2]"
+message: "a later offset than the parameter"
 breaks: "A follower can come back. When it has all committed records, it becomes in sync again."

@@ -4,8 +4,7 @@ file: LogCopy.java
 replace: "log.truncateTo(log.offsets().highWatermark());"
 with: "log.truncateTo(log.offsets().logEndOffset());"
 caughtBy: LogCopyCheck.begin
-message: "The new leader may have others at these offsets"
-got: "5"
+message: "removes nothing"
 breaks: "A copy is a copy. Two logs never have different records at the same offset before their high watermarks."
 evidence: |
   Broker 2 wrote f while it was cut off, and nobody else got it. Broker 1 became the leader and wrote g at the same offset.

@@ -4,6 +4,5 @@ file: InSyncReplicas.java
 replace: "endOffsets.put(follower, fetchOffset);"
 with: "endOffsets.put(follower, (long) (int) fetchOffset);"
 caughtBy: InSyncReplicasCheck.largeOffsets
-message: "Keep offsets as long"
-got: "-1294967296"
+message: "cast to int"
 breaks: "Nobody waits for a broker that is not in sync. It cannot hold up the high watermark."

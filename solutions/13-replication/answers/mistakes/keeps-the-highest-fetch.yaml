@@ -4,6 +4,5 @@ file: InSyncReplicas.java
 replace: "endOffsets.put(follower, fetchOffset);"
 with: "endOffsets.merge(follower, fetchOffset, Math::max);"
 caughtBy: InSyncReplicasCheck.goesBack
-message: "Its newest request tells the truth"
-got: "100"
+message: "still counts after the second one"
 breaks: "Committed means everywhere. Each in-sync replica has all records before the high watermark."

@@ -4,6 +4,5 @@ file: LogCopy.java
 replace: "        if (batches.hasRemaining()) {\n            append(batches);\n        }\n        log.advanceHighWatermark(leaderHighWatermark);\n"
 with: "        log.advanceHighWatermark(leaderHighWatermark);\n        if (batches.hasRemaining()) {\n            append(batches);\n        }\n"
 caughtBy: LogCopyCheck.answered
-message: "Append the batches first"
-got: "5"
+message: "moved before the append"
 breaks: "Committed means everywhere. Each in-sync replica has all records before the high watermark."

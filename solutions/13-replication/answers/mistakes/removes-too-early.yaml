@@ -4,6 +4,5 @@ file: InSyncReplicas.java
 replace: "proposed.addAll(inSync);"
 with: "this.isr = inSync;"
 caughtBy: InSyncReplicasCheck.countsUntilItIsRemoved
-message: "To propose is not to decide"
-got: "100"
+message: "as soon as propose leaves it out"
 breaks: "Committed means everywhere. Each in-sync replica has all records before the high watermark."

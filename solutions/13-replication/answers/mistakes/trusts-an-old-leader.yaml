@@ -4,6 +4,5 @@ file: AcksAll.java
 replace: "if (!isLeading) {"
 with: "if (!isLeading && highWatermark < requiredOffset) {"
 caughtBy: AcksAllCheck.noLongerLeads
-message: "Ask first whether you still lead"
-got: "Optional[NONE]"
+message: "isLeading is ignored"
 breaks: "An acknowledgement is a promise. With `acks=all`, only committed records are acknowledged."

@@ -4,8 +4,7 @@ file: InSyncReplicas.java
 replace: ".min().orElseThrow();"
 with: ".sorted().skip((isr.size() - 1) / 2).findFirst().orElseThrow();"
 caughtBy: InSyncReplicasCheck.shortest
-message: "If it becomes the leader now, 97 to 99 are gone"
-got: "100"
+message: "does not wait for the slowest"
 breaks: "Committed means everywhere. Each in-sync replica has all records before the high watermark."
 evidence: |
   Broker 3 is cut off, and still in sync. It does not have d, but the high watermarks of the others are after d.

@@ -4,8 +4,7 @@ file: InSyncReplicas.java
 replace: "Stream.concat(isr.stream(), proposed.stream())"
 with: "Stream.concat(isr.stream(), endOffsets.keySet().stream())"
 caughtBy: InSyncReplicasCheck.shortest
-message: "Broker 4 cannot be elected"
-got: "41"
+message: "a follower that is not in sync"
 breaks: "Nobody waits for a broker that is not in sync. It cannot hold up the high watermark."
 evidence: |
   Ten seconds after broker 3 was cut off, it is no longer in sync. The high watermark still waits for it, and so does the

@@ -4,6 +4,5 @@ file: InSyncReplicas.java
 replace: "        endOffsets.put(leader, leaderEndOffset);\n"
 with: ""
 caughtBy: InSyncReplicasCheck.shortest
-message: "Broker 3 asks for offset 97"
-got: "0"
+message: "The leader sends no Fetch"
 breaks: "Nobody waits for a broker that is not in sync. It cannot hold up the high watermark."

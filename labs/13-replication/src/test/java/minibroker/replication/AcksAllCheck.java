@@ -24,12 +24,15 @@ class AcksAllCheck {
         expect("the answer for the records 97 to 99 with the high watermark 97", AcksAll.answer(REQUIRED_OFFSET, true, 97, true))
             .toBe(Optional.empty(), "No record of the batch is committed yet.");
         expect("the answer with the high watermark 99", AcksAll.answer(REQUIRED_OFFSET, true, 99, true))
-            .toBe(Optional.empty(), "The record 99 is missing: the records before the high watermark are committed, not the one at it.");
+            .ifSo(AcksAll.answer(REQUIRED_OFFSET, true, 98, true).isEmpty(), "the batch is acknowledged one offset too early.")
+            .toBe(Optional.empty(), "The record 99 is missing: only the records before the high watermark are committed.");
         expect("the answer with the high watermark 100", AcksAll.answer(REQUIRED_OFFSET, true, 100, true))
             .toBe(Optional.of(Errors.NONE), "All three records are before the high watermark, so they are committed.");
         expect("the answer with the high watermark 120", AcksAll.answer(REQUIRED_OFFSET, true, 120, true))
-            .toBe(Optional.of(Errors.NONE), "Other batches were committed as well. The high watermark need not stop at yours.");
+            .toBe(Optional.of(Errors.NONE), "Other batches were committed as well, so the high watermark has passed this one.");
         expect("the answer with the high watermark 97 and too few replicas", AcksAll.answer(REQUIRED_OFFSET, true, 97, false))
+            .ifGot(Optional.of(Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND),
+                "the replicas are counted before the batch is committed.")
             .toBe(Optional.empty(), "The batch is in the log and can still be committed, so the producer keeps waiting. "
                 + "A producer that is told of an error sends the batch again.");
     }
@@ -42,8 +45,9 @@ class AcksAllCheck {
             AcksAll.answer(REQUIRED_OFFSET, false, 97, true)).toBe(Optional.of(Errors.NOT_LEADER_OR_FOLLOWER),
             "The producer must ask the new leader. If it waits here, it waits until its timeout.");
         expect("the answer of a broker that does not lead any more, with the high watermark 120",
-            AcksAll.answer(REQUIRED_OFFSET, false, 120, true)).toBe(Optional.of(Errors.NOT_LEADER_OR_FOLLOWER),
-            "The new leader may have put other records at the offsets 97 to 99. Ask first whether you still lead.");
+            AcksAll.answer(REQUIRED_OFFSET, false, 120, true))
+            .ifGot(Optional.of(Errors.NONE), "isLeading is ignored once the high watermark has passed the batch.")
+            .toBe(Optional.of(Errors.NOT_LEADER_OR_FOLLOWER), "The new leader may have other records at the offsets 97 to 99.");
     }
 
     @Test

@@ -39,6 +39,8 @@ class FollowerLagCheck {
         expect("isTooLong after 100 requests, each of them one second behind", lag.isTooLong(1_010, 100_500, MAX_LAG_MS)).toBe(false,
             "New records arrive all the time, so the follower is never at the end. But it always has what the leader had one second ago.");
         expect("isTooLong at 129,001 ms, if the last request came at 100,000 ms", lag.isTooLong(1_010, 129_001, MAX_LAG_MS))
+            .ifSo(!lag.isTooLong(1_010, 130_000, MAX_LAG_MS) && lag.isTooLong(1_010, 130_001, MAX_LAG_MS),
+                "the 30,000 ms are counted from the last request, not from the one before it.")
             .toBe(true, "The last request began where the leader's log ended at 99,000 ms. So the follower had everything "
                 + "at that time, not later.");
     }

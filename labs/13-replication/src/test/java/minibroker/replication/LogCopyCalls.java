@@ -32,11 +32,14 @@ public final class LogCopyCalls {
         copy.begin();
     }
 
-    /** The leader sends a record or none, and a high watermark at this distance from the end of the log. */
-    public void answered(boolean hasRecord, @From(-2) @UpTo(3) int distance) throws IOException {
+    /** The leader sends so many batches, and a high watermark at this distance from the end of the log. */
+    public void answered(@UpTo(2) int batches, @From(-2) @UpTo(3) int distance) throws IOException {
         var end = log.offsets().logEndOffset();
-        copy.answered(hasRecord ? BatchBuilder.startingAt(end).append(0, null, new byte[1]).build() : ByteBuffer.allocate(0),
-            Math.max(0, end + distance));
+        var bytes = ByteBuffer.allocate(1_000);
+        for (int i = 0; i < batches; i++) {
+            bytes.put(BatchBuilder.startingAt(end + i).append(0, null, new byte[1]).build());
+        }
+        copy.answered(bytes.flip().slice(), Math.max(0, end + distance));
     }
 
     @Override

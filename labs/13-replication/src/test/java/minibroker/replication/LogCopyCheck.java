@@ -1,6 +1,7 @@
 package minibroker.replication;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
@@ -15,9 +16,12 @@ import minibroker.log.LogDirectorySettings;
 import minibroker.log.LogSettings;
 import minibroker.log.PartitionLog;
 import minibroker.record.BatchBuilder;
+import minibroker.runtime.TodoError;
+import minibroker.simulator.SimDisk;
 import minibroker.simulator.Simulation;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -27,6 +31,7 @@ import org.junit.jupiter.api.Test;
 class LogCopyCheck {
     private static final int LEADER_EPOCH = 7;
 
+    private SimDisk disk;
     private PartitionLog log;
     private LogCopy copy;
 
@@ -35,6 +40,7 @@ class LogCopyCheck {
     void fill() throws IOException {
         var node = new Simulation(1).addNode("follower");
         node.boot(self -> {});
+        disk = node.disk();
         var logs = LogDirectory.open(node.env(), node.loop(), LogDirectorySettings.defaults(2), DerivedStateFactory.NONE);
         log = logs.create(new TopicIdPartition(Uuid.ONE_UUID, 0, "readings"), LogSettings.DEFAULT);
         for (int offset = 0; offset < 5; offset++) {
@@ -53,17 +59,18 @@ class LogCopyCheck {
     @Must("begin")
     void begin() throws IOException {
         copy.begin();
-        expect("the end of a log with the high watermark 3, after begin()", log.offsets().logEndOffset()).toBe(3L,
-            "The records 3 and 4 were not committed, as far as this follower knows. The new leader may have others at these offsets.");
+        expect("the end of a log with the high watermark 3, after begin()", log.offsets().logEndOffset())
+            .ifGot(5L, "begin() removes nothing from this log.")
+            .toBe(3L, "The records 3 and 4 are not certainly committed. The new leader may have others at these offsets.");
     }
 
     @Test
     @DisplayName("the next request begins after the last record")
     @Must("next")
     void next() throws IOException {
-        expect("fetchOffset() of a log with the records 0 to 4", copy.fetchOffset()).toBe(5L,
-            "Offset 5 says two things to the leader: send me the records from 5 on, and I have all records before 5. "
-                + "With the high watermark, 3, the leader would send 3 and 4 again, and would never learn that they are here.");
+        expect("fetchOffset() of a log with the records 0 to 4", copy.fetchOffset())
+            .ifGot(3L, "this is the high watermark. The leader would send 3 and 4, and would never learn that they are here.")
+            .toBe(5L, "Offset 5 means two things: send me the records from 5 on, and I have all records before 5.");
         log.truncateFullyAndStartAt(0);
         expect("fetchOffset() of an empty log", copy.fetchOffset()).toBe(0L, "The log has nothing, so it needs the record 0.");
     }
@@ -73,9 +80,11 @@ class LogCopyCheck {
     @Must("copy")
     void answered() throws IOException {
         copy.answered(reading(5), 6);
-        expect("the end of the log after the record 5 has arrived", log.offsets().logEndOffset()).toBe(6L, "Append the batches.");
-        expect("the high watermark after an answer with the record 5 and the high watermark 6", log.offsets().highWatermark()).toBe(6L,
-            "A high watermark never goes beyond the end of its log. Append the batches first, and then move it.");
+        expect("the end of the log after the record 5 has arrived", log.offsets().logEndOffset()).toBe(6L,
+            "The log had the records 0 to 4.");
+        expect("the high watermark after an answer with the record 5 and the high watermark 6", log.offsets().highWatermark())
+            .ifGot(5L, "the high watermark stops at the old end of the log, as it does if it is moved before the append.")
+            .toBe(6L, "The follower has the records 0 to 5 now, and the leader has committed all of them.");
     }
 
     @Test
@@ -92,9 +101,35 @@ class LogCopyCheck {
     @Must("copy")
     void notFurther() throws IOException {
         copy.answered(reading(5), 4);
-        expect("the high watermark after an answer with the record 5 and the high watermark 4", log.offsets().highWatermark()).toBe(4L,
-            "That this follower has the record 5 does not mean that the others have it. Only the leader knows that. If this "
-                + "follower becomes the leader, it tells consumers that the record 5 is committed.");
+        expect("the high watermark after an answer with the record 5 and the high watermark 4", log.offsets().highWatermark())
+            .ifGot(6L, "the high watermark is moved to the end of this log.")
+            .toBe(4L, "That this follower has the record 5 does not mean that the others have it. Only the leader knows that.");
+    }
+
+    @Test
+    @DisplayName("begin() passes on a failure of the disk")
+    @Must("begin")
+    void failedTruncation() {
+        disk.broken(true);
+        expect("begin() while the disk fails", outcomeOf(copy::begin)).toBe("an IOException",
+            "The records 3 and 4 could not be removed. Without the exception, the broker would append after them.");
+    }
+
+    @Test
+    @DisplayName("answered() passes on a failure of the disk")
+    @Must("copy")
+    void failedAppend() {
+        disk.broken(true);
+        expect("answered() with the record 5 while the disk fails", outcomeOf(() -> copy.answered(reading(5), 6)))
+            .toBe("an IOException", "Only the exception tells the broker that this log can no longer be written.");
+    }
+
+    private static String outcomeOf(ThrowingCallable call) {
+        var thrown = catchThrowable(call);
+        if (thrown instanceof TodoError open) {
+            throw open;
+        }
+        return thrown == null ? "no exception" : thrown instanceof IOException ? "an IOException" : thrown.toString();
     }
 
     @RandomCheck

@@ -1,0 +1,8 @@
+seen: "the IOException of append is caught, so the broker never learns that its disk has failed"
+step: 2
+file: LogCopy.java
+replace: "            append(batches);\n"
+with: "            try { append(batches); } catch (IOException e) { return; }\n"
+caughtBy: LogCopyCheck.failedAppend
+message: "Only the exception tells the broker"
+breaks: "A follower can come back. When it has all committed records, it becomes in sync again."
