@@ -4,8 +4,7 @@ file: EpochComparison.java
 replace: "end.epoch() == lastEpoch && end.endOffset() >= fetchOffset"
 with: "end.endOffset() >= fetchOffset"
 caughtBy: DivergingCheck.unknownEpoch
-message: "The leader has no record of epoch 2"
-got: "Optional.empty"
+message: "but not the epoch that was found"
 breaks: "A copy is a copy. Two logs never have different records at the same offset before their high watermarks."
 evidence: |
   Broker 3 wrote j2 in epoch 2, while broker 2 had h1 at this offset. Later, broker 3 still has j2 there. The leader's epoch 1 was

@@ -4,8 +4,7 @@ file: EpochComparison.java
 replace: "end.epoch() == lastEpoch && end.endOffset() >= fetchOffset"
 with: "end.epoch() == lastEpoch"
 caughtBy: DivergingCheck.tooLong
-message: "the leader only 0 to 99"
-got: "Optional.empty"
+message: "but not the offsets"
 breaks: "A copy is a copy. Two logs never have different records at the same offset before their high watermarks."
 evidence: |
   Broker 1 wrote c0 and d0 while it was cut off, and nobody else got them. When it came back, it kept them, and continued with

@@ -4,6 +4,5 @@ file: LeaderEpochs.java
 replace: "return new EpochEnd(found, logEndOffset);"
 with: "return new EpochEnd(found, (int) logEndOffset);"
 caughtBy: LeaderEpochsCheck.far
-message: "Offsets are of type long"
-got: "EpochEnd[epoch=2, endOffset=-1294967286]"
+message: "cast to int"
 breaks: "The list is complete. It has the first batch of each epoch in the log, and nothing else."

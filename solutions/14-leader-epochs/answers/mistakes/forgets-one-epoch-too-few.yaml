@@ -4,6 +4,5 @@ file: LeaderEpochs.java
 replace: "first.baseOffset() >= endOffset"
 with: "first.baseOffset() > endOffset"
 caughtBy: LeaderEpochsCheck.forget
-message: "nothing of epoch 4 is left"
-got: "3"
+message: "begins exactly at endOffset"
 breaks: "The list is complete. It has the first batch of each epoch in the log, and nothing else."

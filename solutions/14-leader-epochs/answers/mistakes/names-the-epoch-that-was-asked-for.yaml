@@ -4,6 +4,5 @@ file: LeaderEpochs.java
 replace: "return new EpochEnd(found, first.baseOffset());"
 with: "return new EpochEnd(epoch, first.baseOffset());"
 caughtBy: LeaderEpochsCheck.endOfUnknownEpoch
-message: "The log has no record of epoch 2"
-got: "EpochEnd[epoch=2, endOffset=20]"
+message: "the epoch of the question"
 breaks: "The list is complete. It has the first batch of each epoch in the log, and nothing else."

@@ -4,6 +4,5 @@ file: EpochTruncation.java
 replace: "Math.min(leaders.endOffset(), ours.endOf(leaders.epoch(), logEndOffset).endOffset())"
 with: "ours.endOf(leaders.epoch(), logEndOffset).endOffset()"
 caughtBy: NewEndCheck.leaderEndsEarlier
-message: "the leader has only 0 to 99 of it"
-got: "120"
+message: "does not limit the result"
 breaks: "The search ends. After a few requests, the follower's log is a part of the leader's, and it gets new records."

@@ -4,8 +4,7 @@ file: EpochTruncation.java
 replace: "Math.min(leaders.endOffset(), ours.endOf(leaders.epoch(), logEndOffset).endOffset())"
 with: "leaders.endOffset()"
 caughtBy: NewEndCheck.ownEpochEndsEarlier
-message: "in your log, epoch 2 begins at 100"
-got: "120"
+message: "epoch 1 ends earlier in your log"
 breaks: "The search ends. After a few requests, the follower's log is a part of the leader's, and it gets new records."
 evidence: |
   At the end, broker 3 is connected, but it does not get h1 and i1, and it is not in sync. It has j2 of epoch 2. The leader

@@ -2,6 +2,7 @@ package minibroker.epoch;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -27,52 +28,57 @@ class DivergingCheck {
         ours.appended(new Batch(3, 100, 130));
     }
 
-    private void expectEqual(int lastEpoch, long fetchOffset, String suspicion) {
-        expect(what(lastEpoch, fetchOffset), EpochComparison.diverging(ours, 131, lastEpoch, fetchOffset))
-            .toBe(Optional.empty(), suspicion);
+    private Optional<EpochEnd> diverging(int lastEpoch, long fetchOffset) {
+        return EpochComparison.diverging(ours, 131, lastEpoch, fetchOffset);
     }
 
-    private void expectDiverging(int lastEpoch, long fetchOffset, EpochEnd expected, String suspicion) {
-        expect(what(lastEpoch, fetchOffset), EpochComparison.diverging(ours, 131, lastEpoch, fetchOffset))
-            .toBe(Optional.of(expected), suspicion);
-    }
-
-    private static String what(int lastEpoch, long fetchOffset) {
-        return "the answer to: Fetch from %d, my last epoch is %d".formatted(fetchOffset, lastEpoch);
+    private Expect<Optional<EpochEnd>> answer(int lastEpoch, long fetchOffset) {
+        return expect("the answer to: Fetch from %d, my last epoch is %d".formatted(fetchOffset, lastEpoch),
+            diverging(lastEpoch, fetchOffset));
     }
 
     @Test
     @DisplayName("a follower whose records are all in the leader's log can continue")
     @Must("continue")
     void equal() {
-        expectEqual(1, 50, "Epoch 1 ends at 100 in the leader's log. So the leader has the follower's records 0 to 49.");
-        expectEqual(1, 100, "The follower has all of epoch 1, and so has the leader. Record 100 comes next.");
-        expectEqual(3, 120, "Epoch 3 ends at 131 in the leader's log. So the leader has the follower's records 100 to 119.");
+        answer(1, 50).toBe(Optional.empty(),
+            "Epoch 1 ends at 100 in the leader's log. So the leader has the follower's records 0 to 49.");
+        answer(1, 100).ifSo(diverging(1, 99).isEmpty(), "a follower that ends exactly where the epoch ends counts as different.")
+            .toBe(Optional.empty(), "The follower has all of epoch 1, and so has the leader. Record 100 comes next.");
+        answer(3, 120).toBe(Optional.empty(),
+            "Epoch 3 ends at 131 in the leader's log. So the leader has the follower's records 100 to 119.");
     }
 
     @Test
     @DisplayName("a follower that has everything can continue, too")
     @Must("continue")
     void hasEverything() {
-        expectEqual(3, 131, "The follower has all records up to 130, which is the last one. It waits for the next one.");
+        answer(3, 131).toBe(Optional.empty(),
+            "The follower has all records up to 130, which is the last one. It waits for the next one.");
     }
 
     @Test
     @DisplayName("an epoch that the leader does not have is found")
     @Must("diverging")
     void unknownEpoch() {
-        expectDiverging(2, 105, new EpochEnd(1, 100), "The follower has records of epoch 2, and the leader has none.");
-        expectDiverging(2, 90, new EpochEnd(1, 100),
-            "The follower has 0 to 79 of epoch 1, and 80 to 89 of epoch 2. The leader has no record of epoch 2.");
+        answer(2, 105).toBe(Optional.of(new EpochEnd(1, 100)),
+            "The follower has records of epoch 2, and the leader has none. Its epoch 1 ends at 100, and epoch 3 at 131.");
+        answer(2, 90).ifGot(Optional.empty(), "the offsets are compared, but not the epoch that was found.")
+            .toBe(Optional.of(new EpochEnd(1, 100)),
+                "The follower has 0 to 79 of epoch 1, and 80 to 89 of epoch 2. The leader has no record of epoch 2.");
     }
 
     @Test
     @DisplayName("records that the leader does not have are found, also if it has their epoch")
     @Must("diverging")
     void tooLong() {
-        expectDiverging(1, 110, new EpochEnd(1, 100),
-            "Both have epoch 1. But the follower has 0 to 109 of it, and the leader only 0 to 99.");
-        expectDiverging(3, 140, new EpochEnd(3, 131),
+        answer(1, 110)
+            .ifSo(diverging(1, 110).isEmpty() && diverging(1, 132).isPresent(),
+                "fetchOffset is compared with the end of the log, not with the end of the epoch.")
+            .ifSo(diverging(1, 110).isEmpty() && diverging(2, 110).isPresent(), "the epochs are compared, but not the offsets.")
+            .toBe(Optional.of(new EpochEnd(1, 100)),
+                "Both have epoch 1. But the follower has 0 to 109 of it, and the leader only 0 to 99.");
+        answer(3, 140).toBe(Optional.of(new EpochEnd(3, 131)),
             "Both have epoch 3. But the follower has it up to 139, and the leader only up to 130.");
     }
 
@@ -83,7 +89,7 @@ class DivergingCheck {
         ours.appended(new Batch(4, FAR, FAR + 9));
         expect("the answer to: Fetch from %d, my last epoch is 4".formatted(FAR + 20),
             EpochComparison.diverging(ours, FAR + 10, 4, FAR + 20)).toBe(Optional.of(new EpochEnd(4, FAR + 10)),
-                "Offsets are of type long. An int has no room for this one.");
+                "The leader's epoch 4 ends at " + (FAR + 10) + ", so the follower has ten records more.");
     }
 
     @RandomCheck

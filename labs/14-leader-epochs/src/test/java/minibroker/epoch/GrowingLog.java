@@ -1,5 +1,6 @@
 package minibroker.epoch;
 
+import java.util.TreeMap;
 import minibroker.epoch.LeaderEpochs.Batch;
 
 /** The epochs of a log that grows and is truncated, for the random calls of all steps. */
@@ -8,6 +9,7 @@ final class GrowingLog {
     final long start;
     long end;
     int epoch;
+    private final TreeMap<Long, Integer> batches = new TreeMap<>();            // the epoch of each, by its base offset
 
     GrowingLog(long start, int epoch) {
         this.start = start;
@@ -18,11 +20,15 @@ final class GrowingLog {
     void append(int elections, long records) {
         epoch += elections;
         epochs.appended(new Batch(epoch, end, end + records - 1));
+        batches.put(end, epoch);
         end += records;
     }
 
+    /** The next batch may have a smaller epoch than the removed ones, because it comes from another leader. */
     void truncate(long records) {
         end = Math.max(start, end - records);
         epochs.truncatedTo(end);
+        batches.tailMap(end).clear();
+        epoch = batches.isEmpty() ? Math.max(0, epoch - 1) : batches.lastEntry().getValue();
     }
 }

@@ -23,7 +23,7 @@ public final class LeaderEpochsCalls {
         log.truncate(records);
     }
 
-    public EpochEnd endOf(@From(-1) @UpTo(6) int epochsAgo) {
+    public EpochEnd endOf(@From(-2) @UpTo(6) int epochsAgo) {
         return log.epochs.endOf(Math.max(0, log.epoch - epochsAgo), log.end);
     }
 

@@ -2,6 +2,7 @@ package minibroker.epoch;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Remember where each epoch begins")
 class LeaderEpochsCheck {
     private static final int SEEDS = 10;
+    private static final int MANY = 1_100;
     private static final long FAR = 3_000_000_000L;                    // larger than an int
 
     private final LeaderEpochs epochs = new LeaderEpochs();
@@ -32,8 +34,8 @@ class LeaderEpochsCheck {
         epochs.appended(new Batch(4, 30, 34));
     }
 
-    private void expectEnd(int epoch, long logEndOffset, EpochEnd expected, String suspicion) {
-        expect("endOf(%d, %d)".formatted(epoch, logEndOffset), epochs.endOf(epoch, logEndOffset)).toBe(expected, suspicion);
+    private Expect<EpochEnd> endOf(int epoch, long logEndOffset) {
+        return expect("endOf(%d, %d)".formatted(epoch, logEndOffset), epochs.endOf(epoch, logEndOffset));
     }
 
     @Test
@@ -43,6 +45,8 @@ class LeaderEpochsCheck {
         expect("the list for an empty log", epochs.firstBatches()).toBe(List.of(), "Nothing was appended yet.");
         fill();
         expect("the list after five batches of the epochs 1, 1, 3, 3 and 4", epochs.firstBatches())
+            .ifGot(List.of(new Batch(1, 10, 19), new Batch(3, 25, 29), new Batch(4, 30, 34)),
+                "each batch replaces the earlier one of its epoch.")
             .toBe(List.of(new Batch(1, 0, 9), new Batch(3, 20, 24), new Batch(4, 30, 34)),
                 "An epoch begins with its first batch. The later ones change nothing.");
     }
@@ -52,10 +56,10 @@ class LeaderEpochsCheck {
     @Must("end")
     void end() {
         fill();
-        expectEnd(1, 35, new EpochEnd(1, 20), "Epoch 3 begins at 20, so epoch 1 ends there.");
-        expectEnd(3, 35, new EpochEnd(3, 30), "Epoch 4 begins at 30, so epoch 3 ends there.");
-        expectEnd(4, 35, new EpochEnd(4, 35), "No epoch begins after epoch 4. So it ends where the log ends.");
-        expectEnd(4, 50, new EpochEnd(4, 50),
+        endOf(1, 35).toBe(new EpochEnd(1, 20), "Epoch 3 begins at 20, so epoch 1 ends there.");
+        endOf(3, 35).toBe(new EpochEnd(3, 30), "Epoch 4 begins at 30, so epoch 3 ends there.");
+        endOf(4, 35).toBe(new EpochEnd(4, 35), "No epoch begins after epoch 4. So it ends where the log ends.");
+        endOf(4, 50).toBe(new EpochEnd(4, 50),
             "Epoch 4 has more batches now, and ends where the log ends, not after its first batch.");
     }
 
@@ -64,19 +68,19 @@ class LeaderEpochsCheck {
     @Must("end")
     void endOfUnknownEpoch() {
         fill();
-        expectEnd(2, 35, new EpochEnd(1, 20),
-            "The log has no record of epoch 2. The last epoch before that is 1, and it ends at 20.");
-        expectEnd(9, 35, new EpochEnd(4, 35), "The last epoch in this log is 4, and it ends where the log ends.");
+        endOf(2, 35).ifGot(new EpochEnd(2, 20), "the result has the epoch of the question, not the one that was found.")
+            .toBe(new EpochEnd(1, 20), "The log has no record of epoch 2. The last epoch before that is 1, and it ends at 20.");
+        endOf(9, 35).toBe(new EpochEnd(4, 35), "The last epoch in this log is 4, and it ends where the log ends.");
     }
 
     @Test
     @DisplayName("an epoch that is older than the log ends where the log begins")
     @Must("end")
     void olderThanTheLog() {
-        expectEnd(5, 0, new EpochEnd(5, 0), "The log is empty, so every epoch ends at its end, which is 0.");
+        endOf(5, 0).toBe(new EpochEnd(5, 0), "The log is empty, so every epoch ends at its end, which is 0.");
         epochs.appended(new Batch(6, 1_000, 1_009));
         epochs.appended(new Batch(8, 1_010, 1_019));
-        expectEnd(5, 1_020, new EpochEnd(5, 1_000),
+        endOf(5, 1_020).toBe(new EpochEnd(5, 1_000),
             "The records before offset 1000 were deleted. Epoch 6 is the first one left, so epoch 5 ends where it begins.");
     }
 
@@ -86,8 +90,32 @@ class LeaderEpochsCheck {
     void far() {
         epochs.appended(new Batch(1, 0, FAR - 1));
         epochs.appended(new Batch(2, FAR, FAR + 9));
-        expectEnd(1, FAR + 10, new EpochEnd(1, FAR), "Offsets are of type long. An int has no room for this one.");
-        expectEnd(2, FAR + 10, new EpochEnd(2, FAR + 10), "Offsets are of type long. An int has no room for this one.");
+        endOf(1, FAR + 10).ifGot(new EpochEnd(1, (int) FAR), "an offset is cast to int.")
+            .toBe(new EpochEnd(1, FAR), "Epoch 2 begins at " + FAR + ".");
+        endOf(2, FAR + 10).ifGot(new EpochEnd(2, (int) (FAR + 10)), "an offset is cast to int.")
+            .toBe(new EpochEnd(2, FAR + 10), "Epoch 2 is the last one, so it ends where the log ends.");
+    }
+
+    @Test
+    @DisplayName("an epoch ends where the next one begins, also after a gap")
+    @Must("end")
+    void gap() {
+        epochs.appended(new Batch(1, 0, 9));
+        epochs.appended(new Batch(3, 20, 24));
+        endOf(1, 30).ifGot(new EpochEnd(1, 10), "the end is computed from the lastOffset of a batch.")
+            .toBe(new EpochEnd(1, 20), "After a restart, the broker has passed only the first batches: 0 to 9 of epoch 1, and "
+                + "20 to 24 of epoch 3. The records 10 to 19 are of epoch 1, too.");
+    }
+
+    @Test
+    @DisplayName("a log can have many epochs")
+    @Must("first")
+    void many() {
+        for (int epoch = 0; epoch < MANY; epoch++) {
+            epochs.appended(new Batch(epoch, epoch, epoch));
+        }
+        expect("the number of epochs after one batch in each of the epochs 0 to " + (MANY - 1), epochs.firstBatches().size())
+            .toBe(MANY, "The log still has the records of all of them.");
     }
 
     @Test
@@ -97,17 +125,19 @@ class LeaderEpochsCheck {
         fill();
         epochs.truncatedTo(32);
         expect("the number of epochs after truncatedTo(32)", epochs.firstBatches().size()).toBe(3,
-            "Epoch 4 begins at 30, so two of its records are still there.");
-        epochs.truncatedTo(30);
-        expect("the number of epochs after truncatedTo(30)", epochs.firstBatches().size()).toBe(2,
-            "The record at offset 30 was removed, too. It was the first one of epoch 4, so nothing of epoch 4 is left.");
-        epochs.truncatedTo(15);
-        expect("the list after truncatedTo(15)", epochs.firstBatches()).toBe(List.of(new Batch(1, 0, 9)),
-            "Only epoch 1 begins before 15.");
-        epochs.appended(new Batch(5, 15, 19));
-        expectEnd(3, 20, new EpochEnd(1, 15), "Epoch 3 was removed, and epoch 5 begins at 15 now.");
+            "The epochs 1, 3 and 4 begin at 0, 20 and 30, so two records of epoch 4 are still there.");
+        epochs.truncatedTo(29);
+        expect("the number of epochs after truncatedTo(29)", epochs.firstBatches().size()).toBe(2,
+            "Epoch 4 began at 30, so none of its records is left.");
+        epochs.truncatedTo(20);
+        expect("the list after truncatedTo(20)", epochs.firstBatches())
+            .ifGot(List.of(new Batch(1, 0, 9), new Batch(3, 20, 24)), "an epoch stays if it begins exactly at endOffset.")
+            .toBe(List.of(new Batch(1, 0, 9)), "Record 20 was removed, too. It was the first one of epoch 3.");
+        epochs.appended(new Batch(5, 20, 24));
+        endOf(3, 25).toBe(new EpochEnd(1, 20), "Epoch 3 was removed, and epoch 5 begins at 20 now.");
         epochs.truncatedTo(0);
-        expect("the list after truncatedTo(0)", epochs.firstBatches()).toBe(List.of(), "The log is empty.");
+        expect("the list after truncatedTo(0)", epochs.firstBatches()).toBe(List.of(),
+            "The log had the epochs 1 and 5, and is empty now.");
     }
 
     @Test

@@ -2,6 +2,7 @@ package minibroker.epoch;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -19,9 +20,9 @@ class NewEndCheck {
     private final LeaderEpochs ours = new LeaderEpochs();
 
     /** @param logEndOffset where the follower's log ends */
-    private void expectNewEnd(long logEndOffset, EpochEnd leaders, long expected, String suspicion) {
-        expect("the new end, if epoch %d ends at %d in the leader's log".formatted(leaders.epoch(), leaders.endOffset()),
-            EpochTruncation.newEnd(ours, logEndOffset, leaders)).toBe(expected, suspicion);
+    private Expect<Long> newEnd(long logEndOffset, EpochEnd leaders) {
+        return expect("the new end, if epoch %d ends at %d in the leader's log".formatted(leaders.epoch(), leaders.endOffset()),
+            EpochTruncation.newEnd(ours, logEndOffset, leaders));
     }
 
     @Test
@@ -30,9 +31,10 @@ class NewEndCheck {
     void leaderEndsEarlier() {
         ours.appended(new Batch(1, 0, 99));
         ours.appended(new Batch(1, 100, 119));
-        expectNewEnd(120, new EpochEnd(1, 100), 100, "Your log has 0 to 119 of epoch 1, and the leader has only 0 to 99 of it.");
+        newEnd(120, new EpochEnd(1, 100)).ifGot(120L, "the leader's end of the epoch does not limit the result.")
+            .toBe(100L, "Your log has 0 to 119 of epoch 1, and the leader has only 0 to 99 of it.");
         ours.appended(new Batch(2, 120, 124));
-        expectNewEnd(125, new EpochEnd(1, 100), 100,
+        newEnd(125, new EpochEnd(1, 100)).toBe(100L,
             "Your log has epoch 1 until 120, and then epoch 2. But the leader has epoch 1 only until 100.");
     }
 
@@ -42,8 +44,9 @@ class NewEndCheck {
     void ownEpochEndsEarlier() {
         ours.appended(new Batch(1, 0, 99));
         ours.appended(new Batch(2, 100, 104));
-        expectNewEnd(105, new EpochEnd(1, 120), 100,
-            "The leader has epoch 1 until 120. But in your log, epoch 2 begins at 100, and the leader does not have epoch 2.");
+        newEnd(105, new EpochEnd(1, 120))
+            .ifGot(120L, "the result is the leader's end, although epoch 1 ends earlier in your log.")
+            .toBe(100L, "In your log, epoch 2 begins at 100, and the log ends at 105. The leader does not have epoch 2.");
     }
 
     @Test
@@ -53,10 +56,10 @@ class NewEndCheck {
         ours.appended(new Batch(1, 0, 9));
         ours.appended(new Batch(2, 10, 19));
         ours.appended(new Batch(4, 20, 29));
-        expectNewEnd(30, new EpochEnd(3, 26), 20,
+        newEnd(30, new EpochEnd(3, 26)).toBe(20L,
             "Your log has no epoch 3. The last one before it is epoch 2, and it ends at 20. The next Fetch names epoch 2.");
         ours.truncatedTo(20);
-        expectNewEnd(20, new EpochEnd(1, 10), 10, "Both logs have epoch 1 until 10.");
+        newEnd(20, new EpochEnd(1, 10)).toBe(10L, "Both logs have epoch 1 until 10.");
     }
 
     @Test
@@ -66,7 +69,7 @@ class NewEndCheck {
         ours.appended(new Batch(1, 0, FAR - 1));
         ours.appended(new Batch(2, FAR, FAR + 9));
         ours.appended(new Batch(3, FAR + 10, FAR + 19));
-        expectNewEnd(FAR + 20, new EpochEnd(2, FAR + 10), FAR + 10,
+        newEnd(FAR + 20, new EpochEnd(2, FAR + 10)).toBe(FAR + 10,
             "Both logs have epoch 2 until this offset, so all records before it are equal.");
     }
 
