@@ -4,6 +4,5 @@ file: BrokerSessions.java
 replace: "id != controllerId && "
 with: ""
 caughtBy: SessionsCheck.itself
-message: "sends no requests to itself"
-got: "[200, 300]"
+message: "the controller is not left out"
 breaks: "In time. A broker is fenced when it has been silent for too long, and not before."

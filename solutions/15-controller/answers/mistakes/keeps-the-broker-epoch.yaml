@@ -4,6 +4,5 @@ file: BrokerRegistration.java
 replace: "earlier.epoch() + 1"
 with: "earlier.epoch()"
 caughtBy: RegistrationCheck.newEpoch
-message: "a late request from before"
-got: "5000000000"
+message: "with its old epoch"
 breaks: "A fresh start. A broker that restarts gives up its old roles, and gets a new broker epoch."

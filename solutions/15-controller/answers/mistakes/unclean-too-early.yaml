@@ -4,6 +4,5 @@ file: PartitionElection.java
 replace: "clean.leader() == LeaderElection.NOBODY"
 with: "!isAvailable.test(now.leader())"
 caughtBy: PartitionElectionCheck.onlyIfNeeded
-message: "Try a clean election first"
-got: "leader 300, isr [300]"
+message: "although a clean election finds a leader"
 breaks: "In sync. Only an in-sync replica becomes the leader, unless the topic allows an unclean election."

@@ -17,11 +17,12 @@ public final class PartitionElectionCalls {
     private final int firstId;
     private PartitionRecord now;
 
-    /** The ids of the brokers are their digits plus {@code firstId}. All replicas are in sync, and the first one leads. */
-    public PartitionElectionCalls(@UpTo(1_000_000) int firstId, @OneOf({"01", "0", "201", "3120"}) String replicas) {
+    /** The ids of the brokers are their digits plus {@code firstId}. All replicas are in sync, and any one leads. */
+    public PartitionElectionCalls(@UpTo(1_000_000) int firstId, @OneOf({"01", "0", "201", "3120"}) String replicas,
+            @UpTo(3) int leaderIndex) {
         this.firstId = firstId;
         var ids = ids(replicas);
-        now = new PartitionRecord(new Uuid(1, 5), 2, ids, ids.stream().sorted().toList(), ids.get(0), 0, 0);
+        now = new PartitionRecord(new Uuid(1, 5), 2, ids, ids.stream().sorted().toList(), ids.get(leaderIndex % ids.size()), 0, 0);
     }
 
     /** The leader adds a replica to the end of the in-sync replicas. */

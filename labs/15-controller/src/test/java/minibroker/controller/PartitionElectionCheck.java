@@ -3,6 +3,7 @@ package minibroker.controller;
 import static brokerfromscratch.testkit.check.Expect.expect;
 import static minibroker.controller.LeaderElection.NOBODY;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -34,10 +35,10 @@ class PartitionElectionCheck {
     @DisplayName("the last in-sync replicas stay in the list")
     @Must("isr")
     void lastInSync() {
-        clean(partition(200, 200)).is(NOBODY, List.of(200),
-            "The list is the only place that says who has all records. If it is empty, nobody can ever be elected.");
+        clean(partition(200, 200)).ifGot(NOBODY, List.of(), "the last in-sync replica is removed, too.").is(NOBODY, List.of(200),
+            "The list is the only place that says who has all records. With an empty list, nobody can ever be elected.");
         clean(partition(200, 0, 200)).is(NOBODY, List.of(0, 200),
-            "Both have all records. Keep both, so that the first one that returns can lead.");
+            "Both have all records. Both stay, so that the first one that returns can lead.");
     }
 
     @Test
@@ -45,12 +46,12 @@ class PartitionElectionCheck {
     @Must("leader")
     void replaces() {
         clean(partition(300, 300, 0, 200), 0, 200).is(0, List.of(0, 200),
-            "The old leader leaves the in-sync replicas, and the next replica leads. 0 is the id of a broker.");
-        clean(partition(300, 300, 200), 0, 200).is(200, List.of(200),
-            "Broker 0 is available, but not in sync. As the leader, it would lose acknowledged records.");
+            "The old leader leaves the in-sync replicas, and the first available one of them in replicas() leads.");
+        clean(partition(300, 300, 200), 0, 200).ifGot(0, List.of(200), "the leader is chosen among all available replicas.")
+            .is(200, List.of(200), "Broker 0 is available, but not in sync. As the leader, it would lose acknowledged records.");
         clean(partition(300, 300, 0, 200), 200).is(200, List.of(200), "Broker 0 is in sync, but it is fenced, too.");
         clean(partition(0, 0, 200, 300), 200, 300).is(300, List.of(200, 300),
-            "Use the order of replicas(), from its beginning. Neither the order of isr() nor the size of the ids matters.");
+            "Brokers 200 and 300 are in sync and available, and 300 comes first in replicas().");
     }
 
     @Test
@@ -59,6 +60,7 @@ class PartitionElectionCheck {
     void stays() {
         clean(partition(200, 200, 300, 0), 300, 0, 200).is(200, List.of(200, 300, 0),
             "Each change of the leader interrupts the clients, so clean() keeps a leader that works.");
+        clean(partition(0, 200, 300, 0), 300, 0, 200).is(0, List.of(200, 300, 0), "Broker 0 leads, and is available.");
     }
 
     @Test
@@ -79,7 +81,7 @@ class PartitionElectionCheck {
         election.clean(partition(300, 300, 0, 200));
         var five = new PartitionRecord(TOPIC, 1, List.of(300, 9, 8, 7, 6), List.of(6, 300, 7), 300, 0, 0);
         new Result("the second clean() of one object, with all brokers but 300", five, election.clean(five))
-            .is(7, List.of(6, 7), "Each call has another partition. Keep nothing from the call before.");
+            .is(7, List.of(6, 7), "Brokers 6 and 7 are in sync and available, and 7 comes first in replicas().");
     }
 
     @Test
@@ -95,7 +97,9 @@ class PartitionElectionCheck {
     @DisplayName("an unclean election loses nothing if there is another way")
     @Must("unclean")
     void onlyIfNeeded() {
-        unclean(partition(0, 0, 200), 300, 200).is(200, List.of(200), "Broker 200 has all records. Try a clean election first.");
+        unclean(partition(0, 0, 200), 300, 200)
+            .ifGot(300, List.of(300), "the first available replica is chosen, although a clean election finds a leader.")
+            .is(200, List.of(200), "Broker 200 is available and in sync, so it has all records.");
         unclean(partition(200, 0, 200), 300, 0, 200).is(200, List.of(0, 200), "This partition has a leader that works.");
         unclean(partition(200, 0, 200), 300, 200).is(200, List.of(200), "With a leader, the result is that of clean().");
         unclean(partition(200, 200), 7).is(NOBODY, List.of(200), "No replica is available, so the result is that of clean().");
@@ -111,8 +115,9 @@ class PartitionElectionCheck {
         preferred(partition(0, 0, 300), 300, 0, 200).is(300, List.of(0, 300), "The in-sync replicas do not change.");
         preferred(partition(0, 0, 200, 300), 300, 0).is(300, List.of(0, 200, 300),
             "preferred() changes only the leader. Removing broker 200 is the job of clean().");
-        preferred(partition(200, 0, 200), 300, 0, 200).is(200, List.of(0, 200),
-            "Broker 300 is back, but has not caught up yet. No other replica is preferred.");
+        preferred(partition(200, 0, 200), 300, 0, 200)
+            .ifGot(300, List.of(0, 200), "the first replica leads although it is not in sync.")
+            .is(200, List.of(0, 200), "Broker 300 is back, but has not caught up yet. No other replica is preferred.");
         preferred(partition(NOBODY, 300), 0, 200).is(NOBODY, List.of(300), "Broker 300 is in sync, but fenced.");
         preferred(partition(300, 300, 0), 300, 0).is(300, List.of(300, 0), "The preferred replica leads already.");
     }
@@ -136,25 +141,42 @@ class PartitionElectionCheck {
         return new Result("preferred() with the available brokers " + List.of(available), now, election.preferred(now));
     }
 
-    private record Result(String call, PartitionRecord before, PartitionRecord after) {
-        void is(int leader, List<Integer> isr, String suspicion) {
-            var what = "%s, for replicas %s, leader %s, isr %s".formatted(call, before.replicas(), name(before.leader()),
+    private static final class Result {
+        private final String what;
+        private final PartitionRecord before;
+        private final PartitionRecord after;
+        private final Expect<String> leaderAndIsr;
+
+        Result(String call, PartitionRecord before, PartitionRecord after) {
+            this.what = "%s, for replicas %s, leader %s, isr %s".formatted(call, before.replicas(), name(before.leader()),
                 before.isr());
-            expect(what, after).toSatisfy(after != null, "a record", "Return `now` if nothing changes.");
-            expect(what, inWords(after.leader(), after.isr())).toBe(inWords(leader, isr), suspicion);
+            this.before = before;
+            this.after = after;
+            expect(what, after).toSatisfy(after != null, "a record", "If nothing changes, the result is `now`.");
+            leaderAndIsr = expect(what, inWords(after.leader(), after.isr()));
+        }
+
+        Result ifGot(int leader, List<Integer> isr, String cause) {
+            leaderAndIsr.ifGot(inWords(leader, isr), cause);
+            return this;
+        }
+
+        void is(int leader, List<Integer> isr, String why) {
+            leaderAndIsr.toBe(inWords(leader, isr), why);
             var epoch = expect("the leader epoch after " + what, after.leaderEpoch());
             if (leader == before.leader()) {
-                epoch.toBe(before.leaderEpoch(), "The leader is the same as before, but withLeader() begins a new epoch.");
+                epoch.ifGot(before.leaderEpoch() + 1, "withLeader() begins a new epoch, also for the same leader.")
+                    .toBe(before.leaderEpoch(), "The leader is the same as before, so the epoch stays.");
             } else {
                 epoch.toSatisfy(after.leaderEpoch() > before.leaderEpoch(), "more than " + before.leaderEpoch(),
-                    "Each change of the leader needs a new epoch, or followers cannot compare their logs. Use withLeader().");
+                    "Each change of the leader needs a new epoch, or followers cannot compare their logs.");
             }
             if (leader == before.leader() && isr.size() == before.isr().size()) {
-                expect(what, after).toBe(before, "Nothing has changed, so return `now`. Otherwise the controller writes a "
-                    + "record twice a second. The same in-sync replicas in another order are no change.");
+                expect(what, after).toBe(before, "Nothing has changed, so the result is `now`. The controller stores any other "
+                    + "record, twice a second. The same in-sync replicas in another order are no change.");
             } else {
                 expect("the record after " + what, after).toSatisfy(isNextState(), "the same partition and replicas, and a "
-                    + "higher partition epoch", "Make the new record with withLeader() or withIsr().");
+                    + "higher partition epoch", "withLeader() and withIsr() return such a record.");
             }
         }
 
@@ -174,6 +196,6 @@ class PartitionElectionCheck {
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(PartitionElectionCalls.class, 200);
+        RandomCalls.compare(PartitionElectionCalls.class, 300);
     }
 }

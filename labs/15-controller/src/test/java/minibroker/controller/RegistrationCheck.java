@@ -2,6 +2,7 @@ package minibroker.controller;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -40,10 +41,13 @@ class RegistrationCheck {
             commit(registration(id).join(ENDPOINTS, "north"));
             var after = image.broker(id).orElseThrow();
             var who = "broker " + id + (before.fenced() ? ", which was fenced" : ", which was not fenced");
-            expect("the broker epoch after join() of " + who, after.epoch()).toSatisfy(after.epoch() > before.epoch(),
-                "more than " + before.epoch(), "With the old epoch, a late request from before would count as a new one.");
+            expect("the broker epoch after join() of " + who, after.epoch())
+                .ifSo(before.fenced() && !after.fenced() && after.epoch() == before.epoch(),
+                    "the broker registers with its old epoch.")
+                .toSatisfy(after.epoch() > before.epoch(), "more than " + before.epoch(),
+                    "Only a higher epoch tells a new request from a late one of the process before.");
             expect("whether it is fenced, its endpoints and its rack", after.fenced() + " " + after.endpoints() + " "
-                + after.rack()).toBe("false " + ENDPOINTS + " north", "Use the parameters: a broker can have a new address.");
+                + after.rack()).toBe("false " + ENDPOINTS + " north", "These were the arguments of join().");
         }
     }
 
@@ -65,10 +69,10 @@ class RegistrationCheck {
         topic("careful", List.of(2, 3), List.of(3), LeaderElection.NOBODY);
         topic("unclean", List.of(2, 3), List.of(3), LeaderElection.NOBODY);
         commit(registration(2).join(ENDPOINTS, null));
-        expectPartition("waiting", 2, List.of(2), "Broker 2 has joined, and was the last in-sync replica. Run the elections.");
-        expectPartition("moved", 1, List.of(1), "Broker 2 has joined, but lacks what broker 1 has stored in the meantime.");
-        expectPartition("careful", LeaderElection.NOBODY, List.of(3), "uncleanAllowed is false for this topic.");
-        expectPartition("unclean", 2, List.of(2), "uncleanAllowed is true for this topic, and broker 2 has joined.");
+        partition("waiting").toBe(state(2, List.of(2)), "Broker 2 has joined, and was the last in-sync replica.");
+        partition("moved").toBe(state(1, List.of(1)), "Broker 2 has joined, but lacks what broker 1 has stored in the meantime.");
+        partition("careful").toBe(state(LeaderElection.NOBODY, List.of(3)), "uncleanAllowed is false for this topic.");
+        partition("unclean").toBe(state(2, List.of(2)), "uncleanAllowed is true for this topic, and broker 2 has joined.");
     }
 
     @Test
@@ -82,12 +86,13 @@ class RegistrationCheck {
         topic("unclean", List.of(1, 3), List.of(1), 1);
         commit(registration(1).leave());
         expect("whether broker 1 is fenced after leave()", image.broker(1).filter(broker -> broker.fenced()).isPresent())
-            .toBe(true, "A record that fences a broker has an effect only if it names the current broker epoch.");
-        expectPartition("led", 3, List.of(3), "Broker 1 has left. It may join again before the controller looks, and would "
-            + "still lead then. So the elections belong in the same list.");
-        expectPartition("followed", 3, List.of(3), "Broker 1 has left, so it is no longer in sync.");
-        expectPartition("careful", LeaderElection.NOBODY, List.of(1), "uncleanAllowed is false for this topic.");
-        expectPartition("unclean", 3, List.of(3), "uncleanAllowed is true for this topic, and broker 1 has left.");
+            .toBe(true, "Broker 1 was available, in the broker epoch " + (EPOCH + 7) + ".");
+        partition("led").ifGot(state(1, List.of(1, 3)), "the list has no elections that follow from the fencing.")
+            .toBe(state(3, List.of(3)), "Broker 1 has left. It may join again before the controller looks, so the elections "
+                + "belong in the same list.");
+        partition("followed").toBe(state(3, List.of(3)), "Broker 1 has left, so it is no longer in sync.");
+        partition("careful").toBe(state(LeaderElection.NOBODY, List.of(1)), "uncleanAllowed is false for this topic.");
+        partition("unclean").toBe(state(3, List.of(3)), "uncleanAllowed is true for this topic, and broker 1 has left.");
     }
 
     @Test
@@ -112,10 +117,14 @@ class RegistrationCheck {
         records.forEach(record -> image = image.with(record));
     }
 
-    private void expectPartition(String topic, int leader, List<Integer> isr, String suspicion) {
+    private Expect<String> partition(String topic) {
         var now = image.topic(topic).orElseThrow().partitions().get(0);
-        expect("the partition of the topic \"" + topic + "\", with the replicas " + now.replicas(),
-            "leader " + now.leader() + ", isr " + now.isr()).toBe("leader " + leader + ", isr " + isr, suspicion);
+        return expect("the partition of the topic \"" + topic + "\", with the replicas " + now.replicas(),
+            state(now.leader(), now.isr()));
+    }
+
+    private static String state(int leader, List<Integer> isr) {
+        return "leader " + leader + ", isr " + isr;
     }
 
     @RandomCheck

@@ -2,6 +2,7 @@ package minibroker.controller;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -33,10 +34,14 @@ class SessionsCheck implements Controller.Quorum {
         silent(0, 6_001);
         silent(5, 5_999);
         silent(7, 20);
+        silent(300, 60_000);
+        fenced(6_000).ifGot(List.of(0, 5, 300), "a broker with a connection gets less than timeoutMs.")
+            .toBe(List.of(0, 300), "All brokers are connected, so each of them may be silent for timeoutMs.");
+        fenced(6_001).ifGot(List.of(0, 300), "a silence of exactly timeoutMs counts as too long.")
+            .toBe(List.of(300), "Only broker 300 has been silent for longer than the timeout.");
         silent(300, 1L << 32);
-        expectFenced(6_000, List.of(0, 300),
-            "A broker with a connection gets all of timeoutMs. Several brokers can fail together, and a silence is a long.");
-        expectFenced(6_001, List.of(300), "A silence of exactly timeoutMs is not longer than the timeout.");
+        fenced(6_001).ifGot(List.of(), "the silence is cast to int.")
+            .toBe(List.of(300), "Broker 300 has been silent for 49 days.");
     }
 
     @Test
@@ -49,8 +54,8 @@ class SessionsCheck implements Controller.Quorum {
         silent(4, 3_001);
         silent(5, 20_000);
         closed.addAll(List.of(1, 2, 3, 5));
-        expectFenced(9_000, List.of(1, 5),
-            "A closed connection alone proves nothing: wait for more than LONGEST_RECONNECT_MS. Name each broker once.");
+        fenced(9_000).toBe(List.of(1, 5),
+            "Brokers 1 and 5 have no connection, and have been silent for longer than LONGEST_RECONNECT_MS.");
     }
 
     @Test
@@ -60,19 +65,20 @@ class SessionsCheck implements Controller.Quorum {
         silent(1, 1_500);
         silent(2, 900);
         closed.addAll(List.of(1, 2));
-        expectFenced(1_000, List.of(1), "This timeout is shorter than three seconds, and applies to every broker.");
+        fenced(1_000).toBe(List.of(1), "This timeout is shorter than three seconds, and applies to every broker.");
     }
 
     @Test
     @DisplayName("the controller does not fence itself")
     @Must("spare")
     void itself() {
-        silent(CONTROLLER, 60_000);
         silent(300, 60_000);
+        fenced(9_000).toBe(List.of(300), "Broker 300 has been silent for longer than the timeout.");
+        silent(CONTROLLER, 60_000);
         var why = "Broker 200 is the controller. It sends no requests to itself, but it is running this code.";
-        expectFenced(9_000, List.of(300), why);
+        fenced(9_000).ifGot(List.of(CONTROLLER, 300), "the controller is not left out.").toBe(List.of(300), why);
         closed.add(CONTROLLER);
-        expectFenced(9_000, List.of(300), why);
+        fenced(9_000).toBe(List.of(300), why);
     }
 
     @Test
@@ -82,7 +88,7 @@ class SessionsCheck implements Controller.Quorum {
         List.of(1, 2, 3).forEach(id -> silent(id, 60_000));
         closed.add(2);
         image = image.with(new BrokerRegistrationChangeRecord(1, 4, true)).with(new BrokerRegistrationChangeRecord(2, 4, true));
-        expectFenced(9_000, List.of(3), "Brokers 1 and 2 are fenced already. The metadata log would grow twice a second.");
+        fenced(9_000).toBe(List.of(3), "Brokers 1 and 2 are fenced already, and broker 3 is not.");
     }
 
     void silent(int broker, long ms) {
@@ -90,10 +96,10 @@ class SessionsCheck implements Controller.Quorum {
         silentMs.put(broker, ms);
     }
 
-    private void expectFenced(int timeoutMs, List<Integer> brokers, String suspicion) {
+    private Expect<List<Integer>> fenced(int timeoutMs) {
         var expired = new BrokerSessions(this, CONTROLLER, timeoutMs).expired(image);
-        expect("the brokers to fence with timeoutMs %d, silentMs %s, and no connection to %s"
-            .formatted(timeoutMs, silentMs, closed), expired.stream().sorted().toList()).toBe(brokers, suspicion);
+        return expect("the brokers to fence with timeoutMs %d, silentMs %s, and no connection to %s"
+            .formatted(timeoutMs, silentMs, closed), expired.stream().sorted().toList());
     }
 
     @Override
