@@ -4,5 +4,5 @@ file: ControllerElection.java
 replace: "controller.owner() == zooKeeper.sessionId()"
 with: "Nodes.brokerIdIn(controller) == brokerId"
 caughtBy: ControllerElectionCheck.restarted
-message: "Compare the sessions"
+message: "not the session"
 breaks: "Only the owner decides. A broker that has read /controller acts as the controller exactly if its session owns the node."

@@ -4,5 +4,5 @@ file: BrokerWatch.java
 replace: "alive = null;"
 with: ""
 caughtBy: BrokerWatchCheck.outdated
-message: "your list is out of date"
+message: "the old list is used"
 breaks: "Gone means fenced. The controller fences the brokers without a node, and no others."

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Notice that a broker is gone")
 class BrokerWatchCheck {
     private static final long BROKER_EPOCH = 3_000_000_000L;
-    private static final List<Integer> IDS = List.of(1, 2, 11, 200);
+    private static final List<Integer> IDS = List.of(0, 1, 11, 200);
 
     @AutoClose
     private final Sessions sessions = new Sessions();
@@ -51,16 +51,32 @@ class BrokerWatchCheck {
     @DisplayName("three brokers disappear, one after the other, and each time the controller is told")
     @Must("follows")
     void follows() {
-        var brokers = Stream.of(1, 2, 200).map(this::register).toList();
+        var brokers = Stream.of(0, 1, 200).map(this::register).toList();
         startWith(11);
         for (var broker : brokers) {
             broker.expire();
             controller.settle();
         }
-        expect("the calls of onChange", reports.size()).toBe(4,
-            "There was a first list, and three changes. A watch is called only once: does each read set the next one?");
-        expect("the fenced brokers at the last call", reports.get(3)).toBe(List.of(1, 2, 200),
-            "Only broker 11 is left. Do you store the new list before you call onChange?");
+        expect("the calls of onChange", reports.size())
+            .ifGot(2, "only the first change is noticed. A watch is called only once.")
+            .toBe(4, "There was a first list, and three changes.");
+        expect("the fenced brokers at the last call", reports.get(3))
+            .ifSo(gone().equals(List.of(0, 1, 200)), "onChange is called before the new list is stored.")
+            .toBe(gone(), "The expected brokers are those that fencings() returns after that call. The list is the same.");
+    }
+
+    @Test
+    @DisplayName("the controller is told of each list, also if it equals the one before")
+    @Must("follows")
+    void sameList() {
+        startWith(11, 200);
+        for (int lists = 1; lists <= 12; lists++) {
+            expect("the calls of onChange after list number " + lists, reports.size()).toBe(lists,
+                "Between two lists, a node was created and deleted again. While a list is on its way, fencings() returns "
+                    + "nothing, so the controller must ask again after each one.");
+            sessions.shell().write(Op.create(Nodes.BROKER_IDS + "/5", ""), Op.delete(Nodes.BROKER_IDS + "/5"));
+            controller.settle();
+        }
     }
 
     @Test
@@ -68,40 +84,74 @@ class BrokerWatchCheck {
     @Must("gone")
     void before() {
         startWith(11, 200);
-        expect("the fenced brokers", gone()).toBe(List.of(1, 2),
-            "The nodes are \"11\" and \"200\": texts, not numbers. Compare them with the image, not with the list before.");
-        watch.fencings(image).forEach(record -> image = image.with(record));
-        expect("the available brokers after your records", IDS.stream().filter(image::isAvailable).toList())
-            .toBe(List.of(11, 200), "A record has an effect only with the epoch of that broker, and with fenced = true.");
+        expect("the fenced brokers", gone()).toBe(List.of(0, 1),
+            "The image has the available brokers 0, 1, 11 and 200. The names of the nodes are the texts \"11\" and \"200\".");
+        expect("the fenced brokers, at a second call with the same image", gone()).toBe(List.of(0, 1),
+            "The first records were not written, for example because this broker was not the controller yet.");
+        var records = watch.fencings(image);
+        records.forEach(record -> image = image.with(record));
+        expect("the available brokers after " + records, IDS.stream().filter(image::isAvailable).toList())
+            .toBe(List.of(11, 200), "Broker 0 has the epoch %d, and broker 1 has %d.".formatted(BROKER_EPOCH, BROKER_EPOCH + 1));
+    }
+
+    @Test
+    @DisplayName("a broker that was in an earlier list is fenced when its node disappears")
+    @Must("gone")
+    void later() {
+        var broker = register(200);
+        startWith(0, 1, 11);
+        expect("the fenced brokers", gone()).toBe(List.of(), "Each broker of the image has a node.");
+        broker.expire();
+        controller.settle();
+        expect("the fenced brokers after the session of broker 200 has expired", gone()).toBe(List.of(200),
+            "The new list has the names \"0\", \"1\" and \"11\".");
     }
 
     @Test
     @DisplayName("a broker that is fenced already gets no record")
     @Must("gone")
     void once() {
-        image = image.with(new BrokerRegistrationChangeRecord(2, BROKER_EPOCH + 2, true));
         startWith(11, 200);
-        expect("the fenced brokers", gone()).toBe(List.of(1),
-            "Broker 2 is fenced already. The controller asks again after each change, so it would write for ever.");
+        expect("the fenced brokers", gone()).toBe(List.of(0, 1), "Both are available in the image, and have no node.");
+        image = image.with(new BrokerRegistrationChangeRecord(0, BROKER_EPOCH, true));
+        expect("the fenced brokers, with an image in which broker 0 is fenced", gone()).toBe(List.of(1),
+            "The controller asks again after each change of the image, so a record for broker 0 would be written for ever.");
+        image = image.with(new RegisterBrokerRecord(0, BROKER_EPOCH + 5, Map.of(), null));
+        expect("the fenced brokers, with an image in which broker 0 has registered again", gone()).toBe(List.of(0, 1),
+            "Broker 0 is available in the image, but has no node.");
+    }
+
+    @Test
+    @DisplayName("an empty list is a list, too")
+    @Must("gone")
+    void empty() {
+        startWith();
+        expect("the fenced brokers", gone()).toBe(IDS, "The list has arrived, and no broker has a node.");
     }
 
     @Test
     @DisplayName("nobody is fenced before the first list has arrived")
     @Must("unknown")
     void unknown() {
+        expect("the fenced brokers before watch()", gone()).toBe(List.of(), "There is no list yet.");
         watch.watch();
-        expect("the fenced brokers", gone()).toBe(List.of(), "An unknown list is not an empty one: you would fence all brokers.");
+        expect("the fenced brokers after watch(), before the response", gone()).toBe(List.of(),
+            "There is no list yet, so each broker may have a node.");
     }
 
     @Test
     @DisplayName("a new broker is not fenced because of an old list")
     @Must("unknown")
     void outdated() {
-        startWith(1, 2, 11);
+        startWith(1, 11);
         register(200);
         List<Integer> meanwhile = controller.resultOf(then ->
             controller.zooKeeper().read(Nodes.METADATA, node -> then.accept(gone())));
-        expect("the fenced brokers between the watch and the next list", meanwhile).toBe(List.of(),
-            "Broker 200 has just started. Your watch was called, so you know that your list is out of date.");
+        expect("the fenced brokers between the watch and the next list", meanwhile)
+            .ifGot(List.of(0, 200), "the old list is used until the new one arrives.")
+            .toBe(List.of(), "Broker 200 has just started. The watch was called, and the new list is on its way.");
+        controller.settle();
+        expect("the fenced brokers after the new list has arrived", gone()).toBe(List.of(0),
+            "Now the nodes are \"1\", \"11\" and \"200\".");
     }
 }

@@ -4,6 +4,7 @@ import brokerfromscratch.testkit.zookeeper.SteppedClient;
 import brokerfromscratch.testkit.zookeeper.TemporaryZooKeeper;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The clients of one check, on a real ZooKeeper that has the nodes of a new cluster. */
 final class Sessions implements AutoCloseable {
@@ -28,9 +29,8 @@ final class Sessions implements AutoCloseable {
 
     /** Raises the epoch, as other brokers would with their elections. */
     void raiseEpochTo(int epoch) {
-        for (int last = shell.read(Nodes.CONTROLLER_EPOCH).version(); last < epoch; last++) {
-            shell.write(Op.set(Nodes.CONTROLLER_EPOCH, String.valueOf(last + 1), last));
-        }
+        shell.write(IntStream.range(shell.read(Nodes.CONTROLLER_EPOCH).version(), epoch)
+            .mapToObj(last -> Op.set(Nodes.CONTROLLER_EPOCH, String.valueOf(last + 1), last)).toArray(Op[]::new));
     }
 
     @Override
