@@ -7,8 +7,7 @@ replace: |
 with: |
   votes.add(nodeId);
 caughtBy: VotesCheck.majority
-message: "It begins epoch 1 and votes for itself"
-got: "epoch 1, votedId NOBODY, hasWon false"
+message: "does not set votedId"
 breaks: "One vote. A broker votes for one candidate in each epoch, also if it restarts in between."
 evidence: |
   A candidate has its own vote, and gives one to the other candidate, too.

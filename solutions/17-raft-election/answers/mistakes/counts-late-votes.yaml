@@ -8,8 +8,7 @@ replace: |
 with: |
   votes.add(voterId);
 caughtBy: VotesCheck.late
-message: "The vote is late"
-got: "true"
+message: "counts a vote for an older epoch"
 breaks: "A majority. The controller of an epoch has the votes of more than half of all brokers, given for this epoch."
 evidence: |
   The controller has won with a vote for an older epoch. In its own epoch, only one broker has voted for it.

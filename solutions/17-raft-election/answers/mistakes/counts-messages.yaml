@@ -4,6 +4,5 @@ file: Election.java
 replace: "votes.add(voterId);"
 with: "votes.add(voterId + 100 * votes.size());"
 caughtBy: VotesCheck.majority
-message: "Count brokers, not messages"
-got: "true"
+message: "counted twice"
 breaks: "A majority. The controller of an epoch has the votes of more than half of all brokers, given for this epoch."

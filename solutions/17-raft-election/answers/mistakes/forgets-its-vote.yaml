@@ -3,9 +3,8 @@ step: 1
 file: Election.java
 replace: "this.votedId = votedId;"
 with: "this.votedId = NOBODY;"
-caughtBy: VotesCheck.twoControllers
-message: "Your constructor receives the epoch and the vote that were saved"
-got: "[1, 2]"
+caughtBy: VotesCheck.keepsItsVote
+message: "does not keep the saved vote"
 breaks: "One vote. A broker votes for one candidate in each epoch, also if it restarts in between."
 evidence: |
   One broker gives its vote to a candidate, restarts, and gives it to another candidate of the same epoch.

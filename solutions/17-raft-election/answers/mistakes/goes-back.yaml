@@ -4,6 +4,5 @@ file: Election.java
 replace: "if (otherEpoch > epoch) {"
 with: "if (otherEpoch != epoch) {"
 caughtBy: VotesCheck.higherEpoch
-message: "An epoch never decreases"
-got: "3"
+message: "also takes a lower epoch"
 breaks: "No way back. The epoch of a broker never decreases."

@@ -4,6 +4,5 @@ file: Election.java
 replace: "observeEpoch(candidateEpoch);"
 with: "observeEpoch(epoch);"
 caughtBy: VotesCheck.higherEpoch
-message: "A request for a vote can be the first message of a higher epoch"
-got: "false"
+message: "does not go to the epoch of the candidate"
 breaks: "It ends. If a majority can talk to each other, one of them becomes the controller soon."

@@ -7,6 +7,5 @@ replace: |
 with: |
   votedId = NOBODY;
 caughtBy: VotesCheck.higherEpoch
-message: "It has not voted in epoch 5, and has not won it"
-got: "epoch 5, votedId NOBODY, hasWon true"
+message: "still count in epoch 5"
 breaks: "A majority. The controller of an epoch has the votes of more than half of all brokers, given for this epoch."

@@ -4,6 +4,5 @@ file: OffsetAndEpoch.java
 replace: "Long.compare(offset, other.offset)"
 with: "(int) (offset - other.offset)"
 caughtBy: LogEndCheck.large
-message: "The difference of two offsets does not fit into an int"
-got: "less complete"
+message: "is cast to int"
 breaks: "Nothing is lost. A broker votes only for a candidate whose log is at least as complete as its own."

@@ -5,7 +5,6 @@ replace: "if (candidateEpoch == epoch && votedId == NOBODY) {"
 with: "if (candidateEpoch == epoch) {"
 caughtBy: VotesCheck.twoControllers
 message: "has voted for"
-got: "[2, 3]"
 breaks: "One vote. A broker votes for one candidate in each epoch, also if it restarts in between."
 evidence: |
   One broker gives its vote to both candidates, in the same epoch.

@@ -9,6 +9,5 @@ with: |
           observeEpoch(candidateEpoch);
           if (isHigher) {
 caughtBy: VotesCheck.late
-message: "Broker 1 has heard of epoch 4, but has not voted in it"
-got: "false"
+message: "only a request that brings a higher epoch"
 breaks: "It ends. If a majority can talk to each other, one of them becomes the controller soon."

@@ -20,6 +20,5 @@ with: |
           // lesson::step3[todo="a random time"]
           return backoffMs;
 caughtBy: WaitCheck.soon
-message: "They ask at the same moment, wait equally long, and ask at the same moment again"
-got: "more than a minute"
+message: "all brokers wait equally long"
 breaks: "It ends. If a majority can talk to each other, one of them becomes the controller soon."

@@ -25,10 +25,13 @@ class LogEndCheck {
     @DisplayName("the log with the higher last epoch is more complete, even if it is shorter")
     @Must("newer")
     void newer() {
+        expect("a log that ends at offset 10 in epoch 3, compared with one that ends at offset 8 in epoch 2",
+            compare(log(10, 3), log(8, 2))).toBe("more complete", "It is longer, and its last record is newer.");
         expect("a log that ends at offset 8 in epoch 3, compared with one that ends at offset 10 in epoch 2",
-            compare(log(8, 3), log(10, 2))).toBe("more complete", "The longer log belongs to an old controller. Its last records never reached a majority.");
+            compare(log(8, 3), log(10, 2))).ifGot("less complete", "the offsets decide although the epochs differ.")
+            .toBe("more complete", "The longer log belongs to an old controller. Its last records never reached a majority.");
         expect("the same two logs, compared the other way round", compare(log(10, 2), log(8, 3))).toBe("less complete",
-            "Compare the epochs first.");
+            "The log that ends in epoch 2 belongs to an old controller.");
     }
 
     @Test
@@ -47,9 +50,11 @@ class LogEndCheck {
     @DisplayName("large offsets are compared correctly")
     @Must("longer")
     void large() {
+        expect("a log that ends at offset 3, compared with an empty one", compare(log(3, 1), log(0, 1)))
+            .toBe("more complete", "Both end in the same epoch, and the first one is longer.");
         expect("a log that ends at offset 3,000,000,000, compared with an empty one", compare(log(3_000_000_000L, 1), log(0, 1)))
-            .toBe("more complete", "The difference of two offsets does not fit into an int. With this result, a broker would "
-                + "vote for an empty log, and all records are lost. Long.compare() has no such limit.");
+            .ifGot("less complete", "an offset, or the difference of two, is cast to int. Long.compare() has no such limit.")
+            .toBe("more complete", "Both end in the same epoch, and the first one is longer.");
     }
 
     @RandomCheck

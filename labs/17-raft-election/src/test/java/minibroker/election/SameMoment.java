@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Three brokers start at the same moment. They are equally fast, and so is each message. So only the random times of
@@ -41,8 +42,15 @@ final class SameMoment implements SeededStory<Integer> {
         var hasController = stage.simulation()
             .runUntil(() -> started.brokers.values().stream().anyMatch(QuorumState::isLeader), MINUTE_MS);
         expect("the time until there is a controller", hasController ? "less than a minute" : "more than a minute")
-            .toBe("less than a minute", "In %d epochs, each broker has voted for itself. ".formatted(started.epochs())
-                + "They ask at the same moment, wait equally long, and ask at the same moment again.");
+            .ifSo(isAlwaysEqual(), "all brokers wait equally long, so they ask at the same moment again and again.")
+            .toBe("less than a minute", "The brokers start at the same moment, and are equally fast, so only their waiting "
+                + "times can differ. They have begun %d epochs.".formatted(started.epochs()));
+    }
+
+    private static boolean isAlwaysEqual() {
+        var random = new SplittableRandom(1);
+        return Stream.generate(() -> List.of(TIMEOUTS.randomElectionMs(random), TIMEOUTS.randomBackoffMs(random)))
+            .limit(10).distinct().count() == 1;
     }
 
     /** The brokers that were started, and the network between them. */

@@ -93,7 +93,7 @@ final class TwoControllers implements SeededStory<TwoControllers.Move> {
                         "Only votes of this epoch count, and more than half of all brokers must have voted.");
             }
             expect("the controllers of epoch " + epoch, controllers)
-                .toSatisfy(controllers.size() == 1, "one broker", suspicion(brokers, epoch));
+                .toSatisfy(controllers.size() == 1, "one broker", doubleVote(brokers, epoch));
         });
     }
 
@@ -102,8 +102,8 @@ final class TwoControllers implements SeededStory<TwoControllers.Move> {
             .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Two majorities have a broker in common. It has voted twice; why? */
-    private static String suspicion(VotersByHand brokers, int epoch) {
+    /** Two majorities have a broker in common. Returns the facts about its two votes. */
+    private static String doubleVote(VotersByHand brokers, int epoch) {
         var votes = brokers.votes().stream().filter(vote -> vote.epoch() == epoch).toList();
         for (var first : votes) {
             for (var second : votes) {
@@ -118,7 +118,7 @@ final class TwoControllers implements SeededStory<TwoControllers.Move> {
 
     private static String reason(Vote first, Vote second) {
         if (first.life() != second.life()) {
-            return "It has restarted in between. Your constructor receives the epoch and the vote that were saved.";
+            return "It has restarted in between, with the epoch and the vote that it had saved.";
         }
         return first.candidate() == first.voter() ? "A candidate votes for itself, so it has no vote left for another one."
             : "A broker has one vote in each epoch.";

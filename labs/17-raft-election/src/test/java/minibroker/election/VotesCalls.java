@@ -24,11 +24,11 @@ public final class VotesCalls {
         candidacies.add(election.state().epoch());
     }
 
-    /** Does not ask twice for the same vote, because only the code review says what happens then. */
+    /** Returns false if the voter has this vote already, because only the code review says what the answer is then. */
     public boolean vote(@From(1) @UpTo(3) int voter, @From(-1) @UpTo(2) int epochsAhead) {
         var state = election.state();
-        return voter < voterCount && state.epoch() + epochsAhead > 0 && !(epochsAhead == 0 && state.votedId() == nodeId + voter)
-            && election.vote(nodeId + voter, state.epoch() + epochsAhead);
+        return voter < voterCount && state.epoch() + epochsAhead > 0 && election.vote(nodeId + voter, state.epoch() + epochsAhead)
+            && !(epochsAhead == 0 && state.votedId() == nodeId + voter);
     }
 
     /** Does nothing unless this broker has been a candidate in that epoch since its start. */
