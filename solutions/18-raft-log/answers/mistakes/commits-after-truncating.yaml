@@ -4,7 +4,6 @@ file: FollowerRules.java
 replace: "match.end().offset()));"
 with: "match.end().offset())); log.commit(highWatermark);"
 caughtBy: FollowerCheck.commitsOnlyWhatMatches
-message: "One truncation was not enough"
-got: "(a1 b2)"
+message: "also used after DIVERGING"
 breaks: "The same records. A follower commits only records that its leader has, too."
 evidence: "After DIVERGING, node 2 commits *1. At that offset, the leader has *2."

@@ -4,7 +4,6 @@ file: LogMatch.java
 replace: "ours.epoch() == followerEnd.epoch() && "
 with: ""
 caughtBy: LogMatchCheck.unknownEpoch
-message: "whatever the offsets are"
-got: "MATCHING"
+message: "but not the epoch"
 breaks: "The same records. A follower commits only records that its leader has, too."
 evidence: "Node 2 gets MATCHING although the leader has none of its records. Then it commits *1 and *3."

@@ -4,6 +4,5 @@ file: LeaderState.java
 replace: "Math.max(highWatermark, onMajority)"
 with: "onMajority"
 caughtBy: LeaderStateCheck.neverBack
-message: "cannot be undone"
-got: "15"
+message: "computed anew"
 breaks: "Committed for ever. A new leader has every record that was committed before its election."

@@ -4,6 +4,5 @@ file: LeaderState.java
 replace: "sorted(Comparator.reverseOrder())"
 with: "sorted()"
 caughtBy: LeaderStateCheck.ofAnySize
-message: "More than half of 2 voters"
-got: "45000000000"
+message: "half of the voters count"
 breaks: "A majority. A leader commits only records that more than half of all voters have on disk."

@@ -4,7 +4,6 @@ file: LogMatch.java
 replace: "followerEnd.offset() < log"
 with: "followerEnd.offset() <= log"
 caughtBy: LogMatchCheck.afterSnapshot
-message: "load it for ever"
-got: "SNAPSHOT, offset 5, epoch 3"
+message: "ends exactly at startOffset()"
 breaks: "Progress. A follower that keeps fetching gets all records of its leader, and commits them."
 evidence: "Node 3 gets SNAPSHOT again and again, and never a record."

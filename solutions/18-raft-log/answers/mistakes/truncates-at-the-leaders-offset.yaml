@@ -4,6 +4,5 @@ file: FollowerRules.java
 replace: "Math.min(ours.offset(), match.end().offset())"
 with: "match.end().offset()"
 caughtBy: FollowerCheck.truncates
-message: "epoch 1 ends earlier"
-got: "a1 b1 c2"
+message: "records of a later epoch stay"
 breaks: "Progress. A follower that keeps fetching gets all records of its leader, and commits them."

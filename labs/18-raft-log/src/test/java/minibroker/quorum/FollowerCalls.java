@@ -37,10 +37,10 @@ public final class FollowerCalls {
         }
     }
 
-    /** Returns the snapshots that are loaded. */
-    public List<OffsetAndEpoch> snapshot() throws IOException {
+    /** Returns the snapshots that are loaded. One may end before this log does, if the last records here are of an old epoch. */
+    public List<OffsetAndEpoch> snapshot(@From(-2) @UpTo(3) int recordsAhead) throws IOException {
         loaded.clear();
-        var end = new OffsetAndEpoch(log.end().offset() + 9, log.end().epoch() + 1);
+        var end = new OffsetAndEpoch(Math.max(committedEnd + 1, log.end().offset() + recordsAhead), log.end().epoch() + 1);
         rules.follow(LogMatch.snapshot(end), MemoryLog.bytes(""), end.offset());
         return loaded;
     }

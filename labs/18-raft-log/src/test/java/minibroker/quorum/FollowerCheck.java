@@ -2,6 +2,7 @@ package minibroker.quorum;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -9,6 +10,7 @@ import brokerfromscratch.testkit.quorum.MemoryLog;
 import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.story.Stories;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,13 +30,14 @@ class FollowerCheck {
     @DisplayName("a follower appends the records, and commits what the leader has committed")
     @Must("append")
     void appends() throws IOException {
-        expectLog(LogMatch.matching(), "e3", LeaderState.UNKNOWN, "a1 b1 c2 d2 e3",
-            "Append the records. That you have them does not mean that a majority has them.");
-        expectLog(LogMatch.matching(), "f3 g3", 6, "(a1 b1 c2 d2 e3 f3) g3",
+        logAfter(LogMatch.matching(), "e3", LeaderState.UNKNOWN).toBe("a1 b1 c2 d2 e3",
+            "The follower has e3 now, but the leader has not said that anything is committed.");
+        logAfter(LogMatch.matching(), "f3 g3", 6).toBe("(a1 b1 c2 d2 e3 f3) g3",
             "The high watermark can be among the new records. commit() itself waits until they are on disk.");
-        expectLog(LogMatch.matching(), "", 7, "(a1 b1 c2 d2 e3 f3 g3)",
-            "An answer without records still has a high watermark. Otherwise the last change is never applied.");
-        expectLog(LogMatch.matching(), "h3", 50, "(a1 b1 c2 d2 e3 f3 g3 h3)", "You are far behind: all you have is committed.");
+        logAfter(LogMatch.matching(), "", 7).toBe("(a1 b1 c2 d2 e3 f3 g3)",
+            "An answer without records still has a high watermark, and it may be the last answer for a long time.");
+        logAfter(LogMatch.matching(), "h3", 50).toBe("(a1 b1 c2 d2 e3 f3 g3 h3)",
+            "The leader has committed more than the follower has.");
         expect("the snapshots that were loaded", loaded).toBe(List.of(), "Matching logs need no snapshot.");
     }
 
@@ -42,14 +45,17 @@ class FollowerCheck {
     @DisplayName("a follower removes the records that the leader does not have, and no others")
     @Must("repair")
     void truncates() throws IOException {
-        expectLog(diverging(3, 2), "", 0, "a1 b1 c2", "In the leader's log, epoch 2 ends at 3. Keep the records before that.");
-        expectLog(diverging(5, 1), "", 0, "a1 b1", "The leader has no epoch 2. In your own log, epoch 1 ends earlier than 5.");
+        logAfter(diverging(3, 2), "", 0).toBe("a1 b1 c2",
+            "In the leader's log, epoch 2 ends at 3. Both logs have the records before that.");
+        logAfter(diverging(5, 1), "", 0)
+            .ifGot("a1 b1 c2", "records of a later epoch stay if they are before the leader's offset.")
+            .toBe("a1 b1", "The leader has no epoch 2. In your own log, epoch 1 ends earlier than 5.");
         log = new MemoryLog(LARGE, "a1 b1 c4 d4");
-        expectLog(diverging(LARGE + 3, 3), "", 0, "a1 b1",
+        logAfter(diverging(LARGE + 3, 3), "", 0).toBe("a1 b1",
             "The leader has no epoch 4, and you have no epoch 3. This log begins at " + LARGE + ".");
         log = new MemoryLog(0, "a1 b1 c4");
-        expectLog(diverging(1, 1), "", 0, "a1", "The leader has no epoch 4, and only one record of epoch 1.");
-        expectLog(diverging(0, 0), "", 0, "-", "The leader has none of your records.");
+        logAfter(diverging(1, 1), "", 0).toBe("a1", "The leader has no epoch 4, and only one record of epoch 1.");
+        logAfter(diverging(0, 0), "", 0).toBe("-", "The leader has none of your records.");
         expect("the snapshots that were loaded", loaded).toBe(List.of(), "After truncating, a follower simply fetches again.");
     }
 
@@ -58,9 +64,9 @@ class FollowerCheck {
     @Must("repair")
     void loadsSnapshot() throws IOException {
         var id = new OffsetAndEpoch(90, 7);
-        expectLog(LogMatch.snapshot(id), "", 0, "a1 b1 c2 d2",
-            "Keep the log until the snapshot is there. Its download can fail.");
-        expect("the snapshots that were loaded", loaded).toBe(List.of(id), "Give match.end() to loadSnapshot, once.");
+        logAfter(LogMatch.snapshot(id), "", 0).toBe("a1 b1 c2 d2",
+            "The log stays until the snapshot is there, because its download can fail.");
+        expect("the snapshots that were loaded", loaded).toBe(List.of(id), "The leader has named this one snapshot.");
     }
 
     @Test
@@ -68,10 +74,11 @@ class FollowerCheck {
     @Must("trust")
     void commitsOnlyWhatMatches() throws IOException {
         log = new MemoryLog(0, "a1 b2 c4");
-        expectLog(diverging(3, 3), "", 4, "a1 b2", "The leader has a1 x3 y3 z5. One truncation was not enough: b2 must go, "
-            + "too. The high watermark is true for your log only after MATCHING.");
-        expectLog(LogMatch.snapshot(new OffsetAndEpoch(90, 7)), "", 95, "a1 b2",
-            "The leader could not compare the logs, so your records may be others than those that it has committed.");
+        logAfter(diverging(3, 3), "", 4).ifGot("(a1 b2)", "the high watermark is also used after DIVERGING.")
+            .toBe("a1 b2", "The leader has a1 x3 y3 z5, and no epoch 4. The next answer will remove b2, too.");
+        logAfter(LogMatch.snapshot(new OffsetAndEpoch(90, 7)), "", 95)
+            .ifGot("(a1 b2)", "the high watermark is also used after SNAPSHOT.")
+            .toBe("a1 b2", "The leader could not compare the logs, so it may have committed other records.");
     }
 
     @Test
@@ -82,12 +89,47 @@ class FollowerCheck {
         expect("nextFetch() for the log " + log, rules.nextFetch()).toBe(Optional.of(log.end()), "All of it is on disk.");
         log.replicate(MemoryLog.bytes("e3"));
         for (int i = 0; i < 2; i++) {
-            expect("nextFetch() while e3 is not on disk", rules.nextFetch()).toBe(Optional.empty(),
-                "The leader would count e3 as stored, and a power loss could remove it. force() does not wait for the disk.");
+            expect("nextFetch() while e3 is not on disk", rules.nextFetch())
+                .ifGot(Optional.of(log.end()), "the end is returned while isForced() is false.")
+                .toBe(Optional.empty(), "The leader would count e3 as stored, and a power loss could remove it. "
+                    + "force() only begins to write.");
         }
         log.finishForce();
-        expect("nextFetch() after the disk has finished its work", rules.nextFetch()).toBe(Optional.of(log.end()),
-            "Call force() in nextFetch(). Not all records come from follow(): this node may have been the leader.");
+        expect("nextFetch() after the disk has finished its work", rules.nextFetch())
+            .ifSo(!log.isForced(), "nextFetch() has not called force().")
+            .toBe(Optional.of(log.end()), "e3 has not come from follow(): this node wrote it when it was the leader.");
+    }
+
+    @Test
+    @DisplayName("a follower passes on a failure of its disk when it appends")
+    @Must("append")
+    void failedAppend() {
+        expectFailure(LogMatch.matching(), "e3");
+    }
+
+    @Test
+    @DisplayName("a follower passes on a failure of its disk when it truncates")
+    @Must("repair")
+    void failedTruncation() {
+        expectFailure(diverging(3, 2), "");
+    }
+
+    private void expectFailure(LogMatch match, String records) {
+        var failing = (ReplicatedLog) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ReplicatedLog.class},
+            (proxy, method, arguments) -> {
+                if (List.of(method.getExceptionTypes()).contains(IOException.class)) {
+                    throw new IOException("the disk has failed");
+                }
+                return method.invoke(log, arguments);
+            });
+        var outcome = "no exception";
+        try {
+            new FollowerRules(failing, loaded::add).follow(match, MemoryLog.bytes(records), 0);
+        } catch (IOException e) {
+            outcome = "an IOException";
+        }
+        expect("follow() with " + match.kind() + ", while the disk fails", outcome).toBe("an IOException",
+            "The log could not be changed. Only the exception tells the node that it must not go on with this log.");
     }
 
     @Test
@@ -101,15 +143,14 @@ class FollowerCheck {
         return LogMatch.diverging(new OffsetAndEpoch(offset, epoch));
     }
 
-    private void expectLog(LogMatch match, String records, long highWatermark, String expected, String suspicion)
-            throws IOException {
+    private Expect<String> logAfter(LogMatch match, String records, long highWatermark) throws IOException {
         var content = match.kind() == LogMatch.Kind.MATCHING ? "the records [" + records + "]" : match.end();
         var what = "the log \"%s\" after %s with %s and the high watermark %d (committed records are in parentheses)"
             .formatted(log, match.kind(), content, highWatermark);
         new FollowerRules(log, loaded::add).follow(match, MemoryLog.bytes(records), highWatermark);
         log.force();
         log.finishForce();
-        expect(what, log.toString()).toBe(expected, suspicion);
+        return expect(what, log.toString());
     }
 
     @RandomCheck

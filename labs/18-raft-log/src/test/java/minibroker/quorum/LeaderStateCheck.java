@@ -3,6 +3,7 @@ package minibroker.quorum;
 import static brokerfromscratch.testkit.check.Expect.expect;
 import static minibroker.quorum.LeaderState.UNKNOWN;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -39,53 +40,51 @@ class LeaderStateCheck {
     }
 
     @Test
-    @DisplayName("a node that is no voter does not count")
-    @Must("remember")
-    void strangers() {
-        begin(1, List.of(1, 2, 3), 10);
-        stored(1, 20);
-        stored(2, 12);
-        expectCommitted(12, "Node 3 has not reported yet, so it counts as having nothing. Two of three have reached 12.");
-        for (int stranger : List.of(7, 8)) {
-            stored(stranger, 20);
-            requested(stranger, 5_000);
-        }
-        expectCommitted(12, "Of the voters, two have reached 12. Nodes 7 and 8 do not vote, so their copies protect nothing.");
-        expectMajority(4_000, false, "Nodes 7 and 8 are no voters.");
-    }
-
-    @Test
     @DisplayName("a record is committed when two of three voters have it")
     @Must("majority")
     void ofThree() {
         begin(1, List.of(1, 2, 3), 10);
-        expectCommitted(UNKNOWN, "No voter has reported anything yet.");
+        committed().toBe(at(UNKNOWN), "No voter has reported anything yet.");
         stored(1, 20);
         stored(1, 20);
-        expectCommitted(UNKNOWN, "One of three is no majority. Voters that have not reported yet count as having nothing.");
+        committed().ifGot(at(20), "one voter is enough while the others have not reported.")
+            .toBe(at(UNKNOWN), "One of three is no majority. Voters that have not reported yet count as having nothing.");
         stored(3, 15);
-        expectCommitted(15, "Two of three have everything before 15. Do not wait for node 2: it may be dead.");
+        committed().toBe(at(15), "Two of three have everything before 15. Node 2 is not needed: it may be dead.");
         stored(2, 18);
-        expectCommitted(18, "Nodes 1 and 2 have everything before 18.");
+        committed().toBe(at(18), "Nodes 1 and 2 have everything before 18.");
         stored(2, 25);
-        expectCommitted(20, "Node 2 is faster than the leader's own disk. Only one disk has the records from 20 on.");
+        committed().toBe(at(20), "Node 2 is faster than the leader's own disk. Only one disk has the records from 20 on.");
         stored(3, 25);
-        expectCommitted(25, "Nodes 2 and 3 are a majority. The leader counts like any other voter.");
+        committed().toBe(at(25), "Nodes 2 and 3 are a majority. The leader counts like any other voter.");
     }
 
     @Test
     @DisplayName("a majority is more than half of any number of voters")
     @Must("majority")
     void ofAnySize() {
-        for (int size = 1; size <= 5; size++) {
-            var ids = List.of(300, 0, 200, 7, 5).subList(0, size);
-            begin(300, ids, LARGE);
+        for (int size : List.of(3, 5, 7, 4, 6, 2, 1)) {
+            var ids = List.of(300, 0, 200, 7, 5, 64, 1).subList(0, size);
+            begin(300, ids, 10);
             for (int i = 0; i < size; i++) {
-                stored(ids.get(i), LARGE * (9 - i));
-                expectCommitted(i < size / 2 ? UNKNOWN : LARGE * (9 - size / 2),
-                    "More than half of %d voters are %d. Offsets and their differences need a long."
-                        .formatted(size, size / 2 + 1));
+                stored(ids.get(i), 90 - 10 * i);
+                committed().ifSo(size == 4 && i == 1 && state.highWatermark() == 80, "half of the voters count as a majority.")
+                    .toBe(at(i < size / 2 ? UNKNOWN : 90 - 10 * (size / 2)),
+                        "More than half of %d voters are %d.".formatted(size, size / 2 + 1));
             }
+        }
+    }
+
+    @Test
+    @DisplayName("offsets and their differences can be larger than an int")
+    @Must("majority")
+    void large() {
+        for (long unit : List.of(1L, LARGE, 1L << 32)) {
+            begin(1, List.of(1, 2, 3), unit);
+            stored(1, 9 * unit);
+            stored(2, 2 * unit);
+            stored(3, 5 * unit);
+            committed().toBe(at(5 * unit), "Nodes 1 and 3 have reached this offset.");
         }
     }
 
@@ -96,15 +95,16 @@ class LeaderStateCheck {
         begin(1, List.of(1, 2, 3), 10);
         stored(1, 20);
         stored(2, 20);
-        expectCommitted(20, "Two voters with the same offset are two voters.");
+        committed().toBe(at(20), "Two voters with the same offset are two voters.");
         stored(2, 0);
-        expectCommitted(20, "Node 2 has lost its disk. But the records were applied, and that cannot be undone.");
+        committed().toBe(at(20), "Node 2 has lost its disk. But the records were applied, and that cannot be undone.");
         stored(3, 15);
-        expectCommitted(20, "The records before 20 were applied, and that cannot be undone.");
+        committed().ifGot(at(15), "the high watermark is computed anew, and can decrease.")
+            .toBe(at(20), "The records before 20 were applied, and that cannot be undone.");
         stored(3, 30);
         stored(3, 0);
         stored(1, 30);
-        expectCommitted(20, "Node 3 has lost its disk, too. Only its last report counts.");
+        committed().toBe(at(20), "Node 3 has lost its disk, too. Only its last report counts.");
     }
 
     @Test
@@ -114,11 +114,13 @@ class LeaderStateCheck {
         begin(1, List.of(1, 2, 3), 10);
         stored(1, 14);
         stored(2, 8);
-        expectCommitted(UNKNOWN, "A majority has only records of older epochs. Another leader can still replace them.");
+        committed().ifGot(at(8), "an offset before epochStartOffset is committed.")
+            .toBe(at(UNKNOWN), "A majority has only records of older epochs. Another leader can still replace them.");
         stored(2, 10);
-        expectCommitted(UNKNOWN, "An end is exclusive: a log that ends at 10 does not have the record at offset 10.");
+        committed().ifGot(at(10), "an offset that equals epochStartOffset is committed.")
+            .toBe(at(UNKNOWN), "An end is exclusive: a log that ends at 10 does not have the record at offset 10.");
         stored(2, 11);
-        expectCommitted(11, "Now a majority has the first record of this epoch. That commits all records before it, too.");
+        committed().toBe(at(11), "Now a majority has the first record of this epoch. That commits all records before it, too.");
     }
 
     @Test
@@ -147,6 +149,23 @@ class LeaderStateCheck {
         expectMajority(2_000, true, "Three of four are a majority.");
     }
 
+    @Test
+    @DisplayName("a node that is no voter does not count")
+    @Must("remember")
+    void strangers() {
+        begin(1, List.of(1, 2, 3), 10);
+        stored(1, 20);
+        stored(2, 12);
+        committed().toBe(at(12), "Node 3 has not reported yet, so it counts as having nothing. Two of three have reached 12.");
+        for (int stranger : List.of(7, 8)) {
+            stored(stranger, 20);
+            requested(stranger, 5_000);
+        }
+        committed().toBe(at(12),
+            "Of the voters, two have reached 12. Nodes 7 and 8 do not vote, so their copies do not count.");
+        expectMajority(4_000, false, "No follower has sent a request since then. Nodes 7 and 8 are no voters.");
+    }
+
     private void begin(int leader, List<Integer> voters, long epochStartOffset) {
         calls.clear();
         calls.add("new LeaderState(%d, %s, %d, 1000)".formatted(leader, voters, epochStartOffset));
@@ -163,23 +182,23 @@ class LeaderStateCheck {
         state.requested(node, nowMs);
     }
 
-    private void expectVoter(int id, long endOffset, long lastRequestMs, String suspicion) {
-        expect("voter(" + id + ")" + history(), state.voter(id)).toBe(new LeaderState.Voter(endOffset, lastRequestMs), suspicion);
+    private void expectVoter(int id, long endOffset, long lastRequestMs, String why) {
+        expect("voter(" + id + ")" + history(), state.voter(id)).toBe(new LeaderState.Voter(endOffset, lastRequestMs), why);
     }
 
-    private void expectCommitted(long offset, String suspicion) {
-        expect("highWatermark()" + history(), inWords(state.highWatermark())).toBe(inWords(offset), suspicion);
+    private Expect<String> committed() {
+        return expect("highWatermark()" + history(), at(state.highWatermark()));
     }
 
-    private void expectMajority(long sinceMs, boolean expected, String suspicion) {
-        expect("hasMajoritySince(" + sinceMs + ")" + history(), state.hasMajoritySince(sinceMs)).toBe(expected, suspicion);
+    private void expectMajority(long sinceMs, boolean expected, String why) {
+        expect("hasMajoritySince(" + sinceMs + ")" + history(), state.hasMajoritySince(sinceMs)).toBe(expected, why);
     }
 
     private String history() {
         return " after " + String.join(", ", calls);
     }
 
-    private static String inWords(long offset) {
+    private static String at(long offset) {
         return offset == UNKNOWN ? "UNKNOWN" : Long.toString(offset);
     }
 

@@ -31,8 +31,9 @@ public final class LogMatchCalls {
     }
 
     /** A follower without records has the epoch 0. */
-    public LogMatch compare(@From(-2) @UpTo(5) int recordsBehind, @UpTo(4) int epochsBehind) {
+    public String compare(@From(-2) @UpTo(5) int recordsBehind, @UpTo(4) int epochsBehind) {
         var offset = Math.max(0, log.end().offset() - recordsBehind);
-        return LogMatch.compare(log, new OffsetAndEpoch(offset, offset == 0 ? 0 : Math.max(1, epoch - epochsBehind)));
+        return LogMatchCheck.inWords(
+            LogMatch.compare(log, new OffsetAndEpoch(offset, offset == 0 ? 0 : Math.max(1, epoch - epochsBehind))));
     }
 }

@@ -2,6 +2,7 @@ package minibroker.quorum;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 @Step(2)
 @DisplayName("Answer a fetch")
 class LogMatchCheck {
+    private static final String MATCHING = "MATCHING";
     private static final long LARGE = (1L << 31) - 2;
 
     private MemoryLog log = new MemoryLog(0, "a1 b1 c1 d3 e3 f5 g5");
@@ -23,21 +25,21 @@ class LogMatchCheck {
     @DisplayName("a follower whose last record is in the log gets the next ones")
     @Must("matching")
     void matching() {
-        expectAnswer(7, 5, LogMatch.matching(), "The logs are equal. This fetch tells the leader what the follower has.");
-        expectAnswer(6, 5, LogMatch.matching(), "The follower is only behind.");
-        expectAnswer(2, 1, LogMatch.matching(), "An older epoch is no problem if you have the follower's last record.");
-        expectAnswer(3, 1, LogMatch.matching(), "The follower's last record is c1, at offset 2. An end is exclusive.");
-        expectAnswer(0, 0, LogMatch.matching(), "The follower's log is empty, and you still have all records.");
+        answer(7, 5).toBe(MATCHING, "The logs are equal. This fetch tells the leader what the follower has.");
+        answer(6, 5).toBe(MATCHING, "The follower is only behind.");
+        answer(2, 1).toBe(MATCHING, "An older epoch is no problem if you have the follower's last record.");
+        answer(3, 1).toBe(MATCHING, "The follower's last record is c1, at offset 2. An end is exclusive.");
+        answer(0, 0).toBe(MATCHING, "The follower's log is empty, and you still have all records.");
     }
 
     @Test
     @DisplayName("a follower with more records of an epoch is told where it ends")
     @Must("diverging")
     void longerEpoch() {
-        expectAnswer(4, 1, diverging(3, 1), "At offset 3, the follower has a record of epoch 1, and you have d3.");
-        expectAnswer(9, 3, diverging(5, 3), "Send the end of the epoch in your log, not the end of either log.");
+        answer(4, 1).toBe(diverging(3, 1), "At offset 3, the follower has a record of epoch 1, and you have d3.");
+        answer(9, 3).toBe(diverging(5, 3), "In the leader's log, epoch 3 ends at 5.");
         log = new MemoryLog(LARGE, "a1 b3");
-        expectAnswer(LARGE + 2, 1, diverging(LARGE + 1, 1), "This log begins at " + LARGE + ". Offsets need a long.");
+        answer(LARGE + 2, 1).toBe(diverging(LARGE + 1, 1), "This log begins at " + LARGE + ".");
     }
 
     @Test
@@ -45,9 +47,10 @@ class LogMatchCheck {
     @Must("diverging")
     void unknownEpoch() {
         var why = "You have no record of the follower's last epoch, so the logs differ whatever the offsets are.";
-        expectAnswer(3, 2, diverging(3, 1), why);
-        expectAnswer(2, 2, diverging(3, 1), why);
-        expectAnswer(7, 4, diverging(5, 3), why);
+        answer(7, 4).toBe(diverging(5, 3), why);
+        answer(3, 2).ifGot(MATCHING, "the offsets are compared, but not the epoch that endOf() returns.")
+            .toBe(diverging(3, 1), why);
+        answer(2, 2).toBe(diverging(3, 1), why);
     }
 
     @Test
@@ -55,11 +58,11 @@ class LogMatchCheck {
     @Must("snapshot")
     void tooFarBehind() {
         log.takeSnapshot(6, 5);
-        var newest = LogMatch.snapshot(new OffsetAndEpoch(6, 5));
-        expectAnswer(0, 0, newest, "This node is new, and your log begins at 5. Name the newest snapshot.");
-        expectAnswer(4, 3, newest, "The follower needs the record at offset 4, which you have deleted.");
-        expectAnswer(4, 4, newest, "The follower ends before your log begins. Truncating would not help it.");
-        expectAnswer(6, 2, newest, "endOf(2) is empty: you no longer know where this log begins to differ from yours.");
+        var newest = snapshot(6, 5);
+        answer(0, 0).toBe(newest, "This node is new, and your log begins at 5. The newest snapshot ends at 6.");
+        answer(4, 3).toBe(newest, "The follower needs the record at offset 4, which you have deleted.");
+        answer(4, 4).toBe(newest, "The follower ends before your log begins. Truncating would not help it.");
+        answer(6, 2).toBe(newest, "endOf(2) is empty: you no longer know where this log begins to differ from yours.");
     }
 
     @Test
@@ -67,10 +70,13 @@ class LogMatchCheck {
     @Must("snapshot")
     void afterSnapshot() {
         log.takeSnapshot(5, 5);
-        expectAnswer(5, 3, LogMatch.matching(), "The follower has just loaded your snapshot. It would load it for ever.");
-        expectAnswer(6, 3, diverging(5, 3), "You still know where epoch 3 ends.");
+        answer(6, 5).toBe(MATCHING, "The follower's last record is f5, which is still in the log.");
+        answer(5, 3).ifGot(snapshot(5, 3), "a follower that ends exactly at startOffset() gets the snapshot, again and again.")
+            .toBe(MATCHING, "The follower has just loaded the snapshot, and needs the records from 5 on.");
+        answer(6, 3).toBe(diverging(5, 3), "You still know where epoch 3 ends.");
         log.takeSnapshot(7, 5);
-        expectAnswer(6, 5, LogMatch.matching(), "The newest snapshot ends at 7, but the log still begins at startOffset(), 5.");
+        answer(6, 5).ifGot(snapshot(7, 5), "the follower is compared with the end of the snapshot, not with startOffset().")
+            .toBe(MATCHING, "The newest snapshot ends at 7, but the log still begins at startOffset(), 5.");
     }
 
     @Test
@@ -80,20 +86,24 @@ class LogMatchCheck {
         Stories.check(RandomMoves.RUNS, new RandomMoves());
     }
 
-    private static LogMatch diverging(long offset, int epoch) {
-        return LogMatch.diverging(new OffsetAndEpoch(offset, epoch));
+    private static String diverging(long offset, int epoch) {
+        return inWords(LogMatch.diverging(new OffsetAndEpoch(offset, epoch)));
     }
 
-    private void expectAnswer(long offset, int epoch, LogMatch expected, String suspicion) {
+    private static String snapshot(long offset, int epoch) {
+        return inWords(LogMatch.snapshot(new OffsetAndEpoch(offset, epoch)));
+    }
+
+    private Expect<String> answer(long offset, int epoch) {
         var before = log.toString();
         var answer = LogMatch.compare(log, new OffsetAndEpoch(offset, epoch));
-        expect("the answer of a leader with the log \"%s\" to a follower that ends at offset %d in epoch %d"
-            .formatted(before, offset, epoch), inWords(answer)).toBe(inWords(expected), suspicion);
         expect("the leader's log after compare()", log.toString()).toBe(before, "Only the follower changes its log.");
+        return expect("the answer of a leader with the log \"%s\" to a follower that ends at offset %d in epoch %d"
+            .formatted(before, offset, epoch), inWords(answer));
     }
 
-    private static String inWords(LogMatch match) {
-        return match.kind() == LogMatch.Kind.MATCHING ? "MATCHING"
+    static String inWords(LogMatch match) {
+        return match.kind() == LogMatch.Kind.MATCHING ? MATCHING
             : "%s, offset %d, epoch %d".formatted(match.kind(), match.end().offset(), match.end().epoch());
     }
 

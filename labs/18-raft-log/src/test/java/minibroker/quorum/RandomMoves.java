@@ -45,12 +45,12 @@ final class RandomMoves implements SeededStory<RandomMoves.Move> {
         nodes.settle();
         expectSafe(nodes);
         expect("the three logs after settle()", nodes).toSatisfy(nodes.isSettled(), "equal, and committed to the end",
-            "A follower makes no progress. After these moves, type settle(), and let it fetch: which answer does it get?");
+            "settle() lets each follower fetch many times. You can type it after these moves.");
     }
 
     private static void expectSafe(QuorumByHand nodes) {
         expect("the committed records", nodes.damage().orElse("safe")).toBe("safe",
-            "Find the move in which a record was committed too early: it appears in parentheses.");
+            "Committed records are shown in parentheses. They must be on a majority of the disks, and in each later leader.");
     }
 
     @Override
