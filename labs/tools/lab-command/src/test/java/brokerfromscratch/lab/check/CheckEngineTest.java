@@ -93,9 +93,8 @@ class CheckEngineTest {
         var report = engine.check(lab.job());
 
         assertThat(report.check("CountCheck.zero").orElseThrow().passed()).isTrue();
-        assertThat(report.check("CountCheck.many").orElseThrow().suspicion().lines()).containsExactly(
-            "A likely cause: the static field `calls` keeps its content when the next check begins (Tally.java:5)",
-            "from one on");
+        assertThat(report.check("CountCheck.many").orElseThrow().suspicion().lines()).containsExactly("from one on",
+            "A likely cause: the static field `calls` keeps its content when the next check begins (Tally.java:5)");
     }
 
     @Test
