@@ -9,6 +9,7 @@ import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +105,22 @@ class ExchangeCheck {
                 .toBe(before, "An answer that is rejected changes nothing.");
             expect("isAnswered() of the next request", next.isAnswered()).toBe(false, "Each exchange has its own answer.");
         }));
+    }
+
+    @Test
+    @DisplayName("a request is already answered when the actions of its response run")
+    @Must("once")
+    void insideSend() {
+        var seen = new ArrayList<Boolean>();
+        var response = response(7);
+        response.whenSent(() -> seen.add(exchange.isAnswered()));
+        connection.clientReads = true;
+        exchange.send(response);
+        expect("isAnswered() in an action that the handler has added to the response", List.copyOf(seen))
+            .ifSo(seen.equals(List.of(false)) && exchange.isAnswered(),
+                "the answer is noted only after connection.send() has returned.")
+            .toBe(List.of(true), "The client is fast, so the action runs inside connection.send(). If it fails, the broker asks "
+                + "isAnswered(), and must not send a second response with the error.");
     }
 
     private static void expectRejected(String what, Runnable call) {
