@@ -24,7 +24,7 @@ steps:
       - level: idea
         text: |
           Make a small class for a waiting request: the request, its keys and its timer. A map has the requests of each key. A private method removes one request from all its
-          keys and cancels its timer, and all three events call it. wake goes through a copy of the requests of its key.
+          keys and cancels its timer, and all three events call it. It also removes a key that has no request left. wake goes through a copy of the requests of its key.
       - level: code
         text: |
           fields:          private final Map<K, Set<Parked>> parkedByKey = new LinkedHashMap<>();      Parked has: waiting, keys, deadline

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.ConcurrentModificationException;
 import java.util.List;
+import java.util.stream.Stream;
 import minibroker.simulator.SimNode;
 import minibroker.simulator.Simulation;
 import org.junit.jupiter.api.DisplayName;
@@ -58,6 +59,7 @@ class PurgatoryCheck {
         @Override
         public void expire() {
             calls.add(name + " expired");
+            whenAnswered.run();
         }
     }
 
@@ -241,6 +243,17 @@ class PurgatoryCheck {
     }
 
     @Test
+    @DisplayName("a request that may wait for 0 ms expires, too")
+    @Must("time")
+    void noTime() {
+        add("a", 0, "x");
+        var all = join(calls(), pass(1));
+        expect("how often expire is called within 1 ms", all.stream().filter("a expired"::equals).count()).toBe(1L,
+            "The request cannot be answered, and `maxWaitMs` is 0. So its time is over, and its client waits for a response.");
+        expect("size()", purgatory.size()).toBe(0, "An expired request does not wait.");
+    }
+
+    @Test
     @DisplayName("requests can be added and removed while a key is woken")
     @Must("wake")
     void changesMeanwhile() {
@@ -271,6 +284,46 @@ class PurgatoryCheck {
     }
 
     @Test
+    @DisplayName("an answer can wake another key")
+    @Must("wake")
+    void wakesMeanwhile() {
+        var requests = List.of(add("a", 500, "x", "y"), add("b", 500, "x"), add("c", 500, "x", "y"), add("d", 500, "x"),
+            add("e", 500, "y"));
+        expect("the calls of wake(y)", wake("y")).toBe(List.of("a tried", "c tried", "e tried"), "These three wait for y.");
+        requests.forEach(request -> request.isReady = true);
+        requests.get(1).whenAnswered = () -> purgatory.wake("y");
+        var woken = wake("x");
+        expect("the calls of wake(x), sorted; the answer of b calls wake(y)", woken.stream().sorted().toList())
+            .ifGot(List.of("a answered", "b answered", "c answered", "d answered"), "a wake during another wake is ignored.")
+            .ifSo(woken.indexOf("a answered") != woken.lastIndexOf("a answered"),
+                "an answered request is not removed before the next one is tried.")
+            .toBe(List.of("a answered", "b answered", "c answered", "d answered", "e answered"),
+                "a to d wait for x, and a, c and e wait for y. All can be answered, and each must get one response.");
+        expect("size()", purgatory.size()).toBe(0, "All requests are answered.");
+    }
+
+    @Test
+    @DisplayName("a request does not wait any more while its method expire runs")
+    @Must("gone")
+    void wakesWhileExpiring() {
+        add("a", 100, "x");
+        expect("the calls in 101 ms", pass(101)).toBe(List.of("a expired"), "a may wait for 100 ms.");
+        expect("the calls of wake(x) after a has expired", wake("x")).toBe(List.of(), "a has its response.");
+        add("b", 100, "x").whenAnswered = () -> {
+            purgatory.wake("x");
+            add("new", 500, "x");
+        };
+        add("c", 500, "x");
+        var later = pass(101);
+        expect("the calls in 101 ms; the answer of b calls wake(x) and adds a new request", later)
+            .ifSo(later.indexOf("b expired") == 0 && later.contains("b tried"),
+                "`expire` is called before the request is removed. Remove it first.")
+            .toBe(List.of("b expired", "c tried", "new tried", "new parked"),
+                "b and c wait for x, and the time of b is over. `expire` answers b, and it must not get a second response.");
+        expect("the calls of the next wake(x)", wake("x")).toBe(List.of("c tried", "new tried"), "These two still wait for x.");
+    }
+
+    @Test
     @DisplayName("all requests of a key are answered, however many they are and however often they were tried")
     @Must("wake")
     void many() {
@@ -291,13 +344,36 @@ class PurgatoryCheck {
 
     @Test
     @DisplayName("a key is removed with its last request")
-    @Review
+    @Must("gone")
     void noEmptyKeys() {
-        var key = "a deleted partition";
-        add("a", 500, key).forget.run();
-        expect("whether the purgatory still has a key for which no request waits", References.lead(purgatory, key, this,
-            node.loop()))
-            .toBe(false, "Topics come and go, so such keys would add up for as long as the broker runs.");
+        var answered = add("a", 500, "x", "y");
+        answered.isReady = true;
+        wake("y");
+        expectNoKeys("was answered", answered);
+        var forgotten = add("b", 500, "x", "y");
+        forgotten.forget.run();
+        expectNoKeys("was forgotten", forgotten);
+        var expired = add("c", 100, "x", "y");
+        pass(101);
+        expectNoKeys("has expired", expired);
+    }
+
+    private void expectNoKeys(String how, Request request) {
+        var kept = Stream.of("x", "y").filter(key -> References.lead(purgatory, key, this, node.loop())).toList();
+        expect("the keys to which the purgatory still refers after its only request " + how, kept)
+            .ifSo(purgatory.size() == 0 && !References.lead(purgatory, request, this, node.loop()),
+                "a key stays in a map when its collection of requests has become empty.")
+            .toBe(List.of(), "The request waited under x and y. Topics come and go, so keys without requests would add up for "
+                + "as long as the broker runs.");
+    }
+
+    @Test
+    @DisplayName("a key for which no request waits is not stored when it is woken")
+    @Review
+    void wakeStoresNothing() {
+        wake("x");
+        expect("whether the purgatory refers to x after wake(x)", References.lead(purgatory, "x", this, node.loop()))
+            .toBe(false, "No request has waited for x. Topics come and go, so such keys would add up.");
     }
 
     @RandomCheck
