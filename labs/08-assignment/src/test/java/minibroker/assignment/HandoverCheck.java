@@ -68,7 +68,9 @@ class HandoverCheck {
         var safe = safeNow(wanted, M1, M3);
         expect("the partitions of m1", safe.get("m1")).toBe(readings(0, 1, 2), "m1 owns them, and keeps them.");
         expect("the partitions of m3", safe.get("m3"))
-            .ifGot(List.of(), "a partition without an owner waits, too. But nobody gives it up, so no second rebalance comes.")
+            .ifSo(List.of().equals(safe.get("m3"))
+                && List.of().equals(safeNow(Map.of("m1", M1.owned(), "m3", readings(1_000)), M1, M3).get("m3")),
+                "a partition without an owner waits, too. But nobody gives it up, so no second rebalance comes.")
             .toBe(readings(3, 4, 5), "m2 has left, so nobody owns 3, 4 and 5.");
     }
 

@@ -117,6 +117,17 @@ class RangeCheck {
     }
 
     @Test
+    @DisplayName("an assignment stays as it is when another group gets one")
+    @Must("range-all")
+    void twoGroups() {
+        var first = RangeAssignment.assign(Map.of("readings", 2), List.of(M1, M2));
+        expect("the readers of 2 partitions", Table.readers(first, "readings", 2)).toBe(List.of("m1", "m2"), "Each has one.");
+        RangeAssignment.assign(Map.of("readings", 2), List.of(M3));
+        expect("the readers in the same result, after a call for another group", Table.readers(first, "readings", 2))
+            .toBe(List.of("m1", "m2"), "One program can lead several groups, and each needs its own assignment.");
+    }
+
+    @Test
     @DisplayName("without a topic, all lists are empty")
     @Must("range-empty")
     void noTopic() {

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
@@ -51,7 +52,7 @@ public final class StickyCalls {
     /** Calls the learner's code, and fails unless its result is complete, fair and sticky. */
     static Map<String, List<TopicPartition>> assignByTheRules(Map<String, Integer> counts, List<Member> before) {
         var assignment = StickyAssignment.assign(counts, before);
-        var result = expect("the assignment of " + counts + " to" + before.stream().map(member ->
+        var result = expect("the assignment of " + new TreeMap<>(counts) + " to" + before.stream().map(member ->
             "\n  " + member.id() + ", which subscribes to " + member.topics() + " and owns " + member.owned())
             .collect(Collectors.joining()), RangeCalls.sorted(assignment));
         result.toSatisfy(assignment.keySet().equals(before.stream().map(Member::id).collect(Collectors.toSet())),

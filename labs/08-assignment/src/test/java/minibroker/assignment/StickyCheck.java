@@ -27,6 +27,11 @@ class StickyCheck {
             .owning(Arrays.stream(owned).map(number -> new TopicPartition("readings", number)).toList());
     }
 
+    /** Returns a member that owns the first partitions of one of its topics. */
+    private static Member owner(String id, List<String> topics, String topic, int count) {
+        return new Member(id, topics, IntStream.range(0, count).mapToObj(number -> new TopicPartition(topic, number)).toList());
+    }
+
     private static List<String> readers(int partitions, Member... members) {
         return Table.readers(StickyAssignment.assign(Map.of("readings", partitions), List.of(members)), "readings", partitions);
     }
@@ -54,6 +59,14 @@ class StickyCheck {
             .ifSo(!readers.contains(Table.NOBODY) && readers.equals(readers(7, member("m1"), member("m2"), member("m3"))),
                 "owned() makes no difference to the result. Begin with the partitions that each member owns.")
             .toBe(List.of("m2", "m2", "m3", "m3", "m1", "m1", "m1"), "The members own these partitions, and 3, 2 and 2 is fair.");
+    }
+
+    @Test
+    @DisplayName("a member keeps more than the average if the poorer members cannot take its partitions")
+    @Must("sticky-keep")
+    void keepsMoreThanAverage() {
+        StickyCalls.assignByTheRules(Map.of("readings", 6, "positions", 2), List.of(member("m1", 3, 4, 5), member("m2", 0, 1, 2),
+            owner("m3", List.of("positions"), "positions", 2), Member.of("m4", "deleted")));
     }
 
     @Test
@@ -129,6 +142,15 @@ class StickyCheck {
             .toSatisfy(counts.get("m1") - counts.get("m2") < 2, "m1 has at most one partition more than m2",
                 "m1 owns four partitions of positions, and m2 four of readings. When m2 has given some to m3, it can take one "
                     + "from m1.");
+    }
+
+    @Test
+    @DisplayName("a member that has received partitions may have to pass some on")
+    @Must("sticky-fair")
+    void passesOn() {
+        StickyCalls.assignByTheRules(Map.of("alarms", 10, "positions", 5), List.of(owner("m1", List.of("alarms"), "alarms", 10),
+            Member.of("m2", "alarms"), owner("m3", List.of("alarms", "positions"), "positions", 5), Member.of("m4", "positions"),
+            Member.of("m5", "positions")));
     }
 
     @Test
