@@ -8,9 +8,12 @@ import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import minibroker.record.Record;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -70,6 +73,36 @@ class CleanerCheck {
                 "The first pass reads only the new records, and none of them is of container-7. So this is still its last one.");
         expect("keeps(record 18)", cleaner.keeps(record(18, "container-1", "-19"), false)).toBe(false,
             "container-1 has a newer record at %d.".formatted(FAR));
+    }
+
+    @Test
+    @DisplayName("two keys are the same if all their bytes are")
+    @Must("last")
+    void keysAreBytes() {
+        expectTwoKeys("the bytes 01 and 02", new byte[] {1}, new byte[] {2});
+        expectTwoKeys("the bytes c8 and c9, which are not a text in UTF-8", new byte[] {(byte) 0xc8}, new byte[] {(byte) 0xc9});
+        expectTwoKeys("\"Aa\" and \"BB\"", new byte[] {'A', 'a'}, new byte[] {'B', 'B'});
+        expectTwoKeys("\"a\" and \"A\"", new byte[] {'a'}, new byte[] {'A'});
+        var longKey = new byte[300];
+        longKey[299] = 1;
+        expectTwoKeys("300 bytes each, of which only the last one differs", new byte[300], longKey);
+    }
+
+    private static void expectTwoKeys(String keys, byte[] first, byte[] second) {
+        var cleaner = afterFirstPass(inOneBatch(first, second, first), 0);
+        expect("the offsets of the records that stay, if the two keys are " + keys,
+            kept(cleaner, inOneBatch(first, second, first), false))
+            .toBe(List.of(1L, 2L), "Records 0 and 2 have the first key, and record 1 has the second. As in a batch, each key "
+                + "is a slice of one larger array, and each pass reads new objects.");
+    }
+
+    /** Returns a record for each key. The keys have the same length. */
+    private static List<Record> inOneBatch(byte[]... keys) {
+        var length = keys[0].length;
+        var batch = ByteBuffer.allocate(keys.length * length);
+        Arrays.stream(keys).forEach(batch::put);
+        return IntStream.range(0, keys.length)
+            .mapToObj(i -> new Record(i, 0, batch.slice(i * length, length), ByteBuffer.allocate(1), List.of())).toList();
     }
 
     @Test
