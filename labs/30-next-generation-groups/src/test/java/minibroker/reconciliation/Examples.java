@@ -11,23 +11,23 @@ final class Examples {
     static final Optional<Set<Partition>> NO_REPORT = Optional.empty();
     static final Set<Partition> NOTHING = Set.of();
 
-    private static final Uuid READINGS = Uuid.fromString("readingsAAAAAAAAAAAAAA");
-    private static final Uuid WARNINGS = Uuid.fromString("warningsAAAAAAAAAAAAAA");
+    private static final String READINGS = "readingsAAAAAAAAAAAAAA";
+    private static final String WARNINGS = "warningsAAAAAAAAAAAAAA";
 
     private Examples() {}
 
     static Set<Partition> readings(int... numbers) {
-        return Partition.sorted(IntStream.of(numbers).mapToObj(number -> new Partition(READINGS, number)).toList());
+        return Partition.sorted(IntStream.of(numbers).mapToObj(number -> partition(READINGS, number)).toList());
     }
 
     /** Returns a partition for each character: the digits stand for readings, and a, b, c for warnings-0, 1 and 2. */
     static Set<Partition> of(String text) {
         return Partition.sorted(text.chars()
-            .mapToObj(each -> each < 'a' ? new Partition(READINGS, each - '0') : new Partition(WARNINGS, each - 'a')).toList());
+            .mapToObj(each -> each < 'a' ? partition(READINGS, each - '0') : partition(WARNINGS, each - 'a')).toList());
     }
 
     static Set<Partition> warnings(int... numbers) {
-        return Partition.sorted(IntStream.of(numbers).mapToObj(number -> new Partition(WARNINGS, number)).toList());
+        return Partition.sorted(IntStream.of(numbers).mapToObj(number -> partition(WARNINGS, number)).toList());
     }
 
     static Set<Partition> both(Set<Partition> some, Set<Partition> others) {
@@ -36,5 +36,10 @@ final class Examples {
 
     static Optional<Set<Partition>> owns(Set<Partition> partitions) {
         return Optional.of(partitions);
+    }
+
+    /** Each partition has its own Uuid object, as those from different requests have. */
+    private static Partition partition(String topicId, int number) {
+        return new Partition(Uuid.fromString(topicId), number);
     }
 }

@@ -44,7 +44,7 @@ class HeartbeatFencingCheck {
         expect("the answer to epoch 5 with the report 0 1", error(PREVIOUS, owns(readings(0, 1))))
                 .ifSo(error(7, owns(readings(0, 1))) == Errors.NONE,
                     "the previous epoch is taken to be one less than the current one. Epochs skip numbers.")
-                .ifSo(error(PREVIOUS, owns(CURRENT.assigned())) == Errors.NONE,
+                .ifSo(error(PREVIOUS, owns(readings(0, 1, 3))) == Errors.NONE,
                     "the report must have all assigned partitions. But it can be a part, if the lost response had new ones.")
                 .toBe(Errors.NONE, "The member had epoch 5, and the response with epoch 8 and partition 3 was lost. It reads "
                     + "only partitions that are assigned to it.");

@@ -154,6 +154,21 @@ class ReconcilerCheck {
     }
 
     @Test
+    @DisplayName("a report does not make a member the owner of a partition")
+    @Must("receive")
+    void reportsTooMuch() {
+        var waiting = new Assignment(6, readings(2), NOTHING);
+        var target = new Target(6, readings(2, 5));
+
+        expect("the assignment after a report of 2, while 5 has another owner",
+                next(waiting, target, owns(readings(2)), readings(5))).toBe(waiting, "The target is 2 5, but 5 is not free.");
+        expect("the assignment after a report of 2 5, while 5 has another owner",
+                next(waiting, target, owns(readings(2, 5)), readings(5)))
+                .ifGot(new Assignment(6, readings(2, 5), NOTHING), "a partition is assigned because the member reports it.")
+                .toBe(waiting, "The member was told to read only 2. Whatever it reports, 5 must not have two owners.");
+    }
+
+    @Test
     @DisplayName("a member need not give up what it has never begun to read")
     @Must("never-had")
     void neverHad() {
