@@ -132,6 +132,14 @@ class ProducerBatchesCheck {
     }
 
     @Test
+    @DisplayName("an object can have the epoch -1, which is older than all others")
+    @Must("epoch")
+    void noEpoch() {
+        expect("new ProducerBatches(-1).answerTo(0, 0, 9)", SmallLog.text(new ProducerBatches(-1).answerTo(0, 0, 9)))
+            .toBe(ACCEPTED, "A ProducerEntry has the epoch -1 until its first batch. This batch begins epoch 0.");
+    }
+
+    @Test
     @DisplayName("after 2147483647 comes 0")
     @Must("wrap")
     void wrap() {

@@ -13,8 +13,9 @@ public final class ProducerStateCalls {
         this.firstId = firstId;
     }
 
-    public String send(@UpTo(1) int producer, @UpTo(1) int epoch, @UpTo(2) int sequence) {
-        return log.send(firstId + producer, epoch, sequence, 1);
+    public String send(@UpTo(1) int producer, @UpTo(1) int epoch, @UpTo(2) int sequence, boolean isTransactional) {
+        return isTransactional ? log.sendInTransaction(firstId + producer, epoch, sequence)
+            : log.send(firstId + producer, epoch, sequence, 1);
     }
 
     /** Returns the answer to a batch that is never written. */

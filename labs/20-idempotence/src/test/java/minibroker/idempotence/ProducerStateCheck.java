@@ -50,6 +50,19 @@ class ProducerStateCheck {
     }
 
     @Test
+    @DisplayName("the batches of a transaction are checked and remembered like all others")
+    @Must("ask")
+    void transactional() {
+        log.sendInTransaction(TRUCK, 0, 0);
+        answerTo("the same transactional batch again", log.sendInTransaction(TRUCK, 0, 0))
+            .ifSo(log.send(SHIP, 0, 0, 1).equals(ACCEPTED) && log.send(SHIP, 0, 0, 1).startsWith("a duplicate"),
+                "a transactional batch is treated differently from other batches with a producer id.")
+            .toBe(AT_0, "A client has sent it, and it has a producer id. admit and appended were called for it.");
+        answerTo("a transactional batch with the number 2", log.sendInTransaction(TRUCK, 0, 2))
+            .toBe(GAP, "The log has only the number 0 of this producer.");
+    }
+
+    @Test
     @DisplayName("an unknown producer may begin with any number")
     @Must("ask")
     void unknownProducer() {

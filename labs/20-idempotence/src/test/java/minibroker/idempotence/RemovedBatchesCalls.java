@@ -6,24 +6,28 @@ import java.util.ArrayList;
 import java.util.List;
 import minibroker.record.BatchHeader;
 
-/** The random calls of step 3, with batches of two records. */
+/** The random calls of step 3. Sequence numbers wrap from the largest int to 0. */
 public final class RemovedBatchesCalls {
     private final List<BatchHeader> log = new ArrayList<>();
     private final int epoch;
     private ProducerEntry entry = new ProducerEntry(7);
     private long nextOffset;
+    private int nextSequence;
 
-    public RemovedBatchesCalls(@UpTo(30_000) int epoch, @From(0) long firstOffset) {
+    /** The sequence number counts back from 0, so that 1 stands for the largest int. */
+    public RemovedBatchesCalls(@UpTo(30_000) int epoch, @From(0) long firstOffset, @UpTo(4) int sequenceBeforeZero) {
         this.epoch = epoch;
         this.nextOffset = firstOffset;
+        this.nextSequence = -sequenceBeforeZero & Integer.MAX_VALUE;
     }
 
     /** Appends batches, after some records of other producers. */
-    public void append(@From(1) @UpTo(3) int batches, @UpTo(1) int otherRecords) {
+    public void append(@From(1) @UpTo(3) int batches, @From(1) @UpTo(2) int records, @UpTo(1) int otherRecords) {
         for (int i = 0; i < batches; i++) {
-            log.add(SmallLog.batch(7, epoch, 2 * log.size(), 2, nextOffset + otherRecords));
+            log.add(SmallLog.batch(7, epoch, nextSequence, records, nextOffset + otherRecords));
             entry.appended(log.get(log.size() - 1));
-            nextOffset += otherRecords + 2;
+            nextOffset += otherRecords + records;
+            nextSequence = nextSequence + records & Integer.MAX_VALUE;
         }
     }
 
@@ -34,6 +38,7 @@ public final class RemovedBatchesCalls {
         }
         var asked = lastSeven();
         nextOffset = log.get(log.size() - batches).baseOffset();
+        nextSequence = log.get(log.size() - batches).baseSequence();
         log.subList(log.size() - batches, log.size()).clear();
         return truncateAndAsk(asked);
     }

@@ -58,11 +58,31 @@ class RemovedBatchesCheck {
     }
 
     @Test
+    @DisplayName("a batch of one record is forgotten, too")
+    @Must("removed")
+    void oneRecord() {
+        var single = SmallLog.batch(PRODUCER, EPOCH, 30, 1, 130);
+        entry.appended(single);
+        entry.truncatedTo(130);
+        expect("the answer to the batch 30 to 30, after truncatedTo(130)", SmallLog.text(entry.admit(single)))
+            .toBe("accepted", "Its only record was at offset 130, which is the first offset that was removed.");
+    }
+
+    @Test
     @DisplayName("if no batch is left, the result is false")
     @Must("none")
     void none() {
         expect("truncatedTo(100)", entry.truncatedTo(100)).toBe(false,
             "All three batches were removed. The caller must know, because the log may have older ones.");
+    }
+
+    @Test
+    @DisplayName("the result is also false if the newest epoch had only a marker")
+    @Must("none")
+    void onlyMarker() {
+        entry.appended(SmallLog.marker(PRODUCER, EPOCH + 1, 130));
+        expect("truncatedTo(130)", entry.truncatedTo(130)).toBe(false, "The marker at offset 130 began a new epoch, so the entry "
+            + "remembers no batch. The marker was removed, and the caller must read the older epoch from the log.");
     }
 
     @RandomCheck

@@ -45,7 +45,10 @@ final class SmallLog {
 
     /** Returns the header of a batch with {@code records} records. */
     static BatchHeader batch(long producerId, int epoch, int baseSequence, int records, long baseOffset) {
-        var batch = BatchBuilder.startingAt(baseOffset).producer(producerId, (short) epoch, baseSequence);
+        return header(BatchBuilder.startingAt(baseOffset).producer(producerId, (short) epoch, baseSequence), records);
+    }
+
+    private static BatchHeader header(BatchBuilder batch, int records) {
         for (int i = 0; i < records; i++) {
             batch.append(NOW_MS, null, new byte[1]);
         }
@@ -63,7 +66,16 @@ final class SmallLog {
 
     /** A client sends a batch. It is written if it is accepted. */
     String send(long producerId, int epoch, int baseSequence, int records) {
-        var batch = batch(producerId, epoch, baseSequence, records, endOffset());
+        return send(batch(producerId, epoch, baseSequence, records, endOffset()));
+    }
+
+    /** A client sends one record in a transaction. */
+    String sendInTransaction(long producerId, int epoch, int sequence) {
+        var batch = BatchBuilder.startingAt(endOffset()).producer(producerId, (short) epoch, sequence).transactional();
+        return send(header(batch, 1));
+    }
+
+    private String send(BatchHeader batch) {
         var answer = producers.admit(batch, AppendOrigin.CLIENT);
         if (AppendDecision.ACCEPT.equals(answer)) {
             write(batch);
