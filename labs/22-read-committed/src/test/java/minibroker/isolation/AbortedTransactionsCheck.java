@@ -68,6 +68,19 @@ class AbortedTransactionsCheck {
     }
 
     @Test
+    @DisplayName("a later call does not change an earlier result")
+    @Must("overlap")
+    void resultStays() {
+        add("A", 10, 12);
+        add("B", 20, 22);
+        var first = aborted.overlapping(10, 13);
+        var before = LogInWords.text(first);
+        aborted.overlapping(20, 23);
+        expect("the result of overlapping(10, 13), after a call of overlapping(20, 23)", LogInWords.text(first))
+            .toBe(before, "Each response needs a list of its own.");
+    }
+
+    @Test
     @DisplayName("thousands of transactions are all found")
     @Must("overlap")
     void many() {

@@ -34,6 +34,7 @@ public final class IndexSnapshotCalls {
         var index = new IndexSnapshot(List.copyOf(all)).restore();
         return "open " + new TreeMap<>(index.open()) + ", aborted "
             + TransactionIndexCalls.sorted(index.aborted(0, endOffset + 1)) + ", stable up to "
+            + index.lastStableOffset(Math.max(0, endOffset - 1)) + " before the last offset is replicated, and then up to "
             + index.lastStableOffset(endOffset);
     }
 }

@@ -85,6 +85,8 @@ class TransactionIndexCheck {
     void belowHighWatermark() {
         log.append("- - - A B A:commit");
         stable(2).toBe(2L, "The followers do not have offset 2 yet, so no consumer may read it.");
+        log.index().lastStableOffset(3);
+        stable(1).toBe(1L, "An earlier call had the high watermark 3. The result is at most the high watermark of this call.");
     }
 
     @Test
