@@ -3,7 +3,7 @@ step: 1
 file: mini-broker.yaml
 replace: "kind: Service"
 with: "kind: service"
-caughtBy: IdentityCheck.name
+caughtBy: IdentityCheck.valid
 message: "Kubernetes does not know the kind service. Is it Service?"
 breaks: "Identity. A pod that replaces another one has its name, its node id and its disk."
 evidence: null

@@ -3,7 +3,7 @@ step: 1
 file: mini-broker.yaml
 replace: "kind: Service"
 with: "k\0ind: Service"
-caughtBy: IdentityCheck.name
+caughtBy: IdentityCheck.valid
 message: "mini-broker.yaml is not saved as UTF-8"
 breaks: "Identity. A pod that replaces another one has its name, its node id and its disk."
 evidence: null

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds values for which the API server rejects a manifest. Each check asks only about the places of its step. */
 final class FieldValues {
@@ -35,6 +36,20 @@ final class FieldValues {
             "the container has no port with the name \"" + port.text() + "\". A number needs no quotes.");
     }
 
+    /** Checks the names of the disks, and that the pod has each one that its container mounts. */
+    static void requireVolumes(Manifest manifest) {
+        var claims = manifest.statefulSet().get("volumeClaimTemplates").items();
+        var names = Stream.concat(claims.stream().map(claim -> claim.get("metadata", "name")),
+            manifest.statefulSet().get("template", "spec", "volumes").items().stream().map(volume -> volume.get("name")))
+            .filter(name -> name.text() != null).toList();
+        names.forEach(name -> require(name.text().matches("[a-z0-9]([-a-z0-9]*[a-z0-9])?"), name,
+            "the name of a disk can have only small letters, digits and hyphens."));
+        for (var mount : manifest.container().get("volumeMounts").items()) {
+            require(!manifest.keepsData() || names.stream().anyMatch(name -> name.text().equals(mount.get("name").text())), mount,
+                "the pod has no disk with the name " + mount.get("name").text() + ".");
+        }
+    }
+
     static void requireAccessMode(Value mode) {
         require(ACCESS_MODES.contains(String.valueOf(mode.text())), mode,
             "Kubernetes does not know the access mode " + mode.text() + ".");
@@ -58,7 +73,7 @@ final class FieldValues {
         }
     }
 
-    private static void require(boolean holds, Value at, String message) {
+    static void require(boolean holds, Value at, String message) {
         if (!holds) {
             throw FieldNames.wrong(at, message);
         }

@@ -19,6 +19,15 @@ class IdentityCheck {
     private final Manifest manifest = Manifest.yours();
 
     @Test
+    @DisplayName("Kubernetes accepts the fields and their values")
+    @Must("disk")
+    void valid() {
+        manifest.statefulSet().get("volumeClaimTemplates").items().forEach(IdentityCheck::requireComplete);
+        FieldValues.requireVolumes(manifest);
+        manifest.require("the service that names");
+    }
+
+    @Test
     @DisplayName("the headless service names the pods")
     @Must("name")
     void name() {
@@ -26,6 +35,8 @@ class IdentityCheck {
         var service = manifest.object("Service").get("metadata", "name").text();
         expect("serviceName", manifest.statefulSet().get("serviceName").text()).toBe(service,
             "Only with this name does DNS know mini-broker-0.mini-broker, so that the brokers find each other.");
+        expect("clusterIP of the service", manifest.object("Service").get("spec", "clusterIP").text()).toBe("None",
+            "Only a headless service gives each pod a name in DNS.");
     }
 
     @Test
@@ -49,7 +60,6 @@ class IdentityCheck {
     @Must("disk")
     void disk() throws Exception {
         manifest.require("volumeMounts", "volumeClaimTemplates");
-        manifest.statefulSet().get("volumeClaimTemplates").items().forEach(IdentityCheck::requireComplete);
         expect("readOnly of the disk", manifest.dataMount().get("readOnly").text()).toSatisfy(
             !"true".equals(manifest.dataMount().get("readOnly").text()), "false", "The broker could not write a single record.");
         try (var pods = Pods.of(manifest, Manifest.finished(), Map.of()).startAll(); var clients = pods.clients()) {
@@ -100,6 +110,8 @@ class IdentityCheck {
         expect("podManagementPolicy", manifest.statefulSet().get("podManagementPolicy").text()).toBe("Parallel",
             "With the default, OrderedReady, mini-broker-1 is created when mini-broker-0 is ready. But that is ready when "
                 + "it has found a second broker. Both wait for ever.");
+        expect("publishNotReadyAddresses", manifest.object("Service").get("spec", "publishNotReadyAddresses").text()).toBe("true",
+            "Without it, DNS knows only pods that are ready. But a broker is ready only when it has found a second one.");
     }
 
     @Test

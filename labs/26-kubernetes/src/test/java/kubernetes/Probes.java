@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  * @param container in the manifest
  */
 record Probes(Value container) {
-    private static final Pattern PORT = Pattern.compile("\\d{4,5}");
+    private static final Pattern PORT = Pattern.compile("\\b\\d{4,5}\\b");
 
     /**
      * Returns how often a container is killed within {@code seconds}, if its answers do not change in that time. As long as the
@@ -49,6 +49,12 @@ record Probes(Value container) {
         return seconds(probe, Math.max(probe.get("periodSeconds").number(10), probe.get("timeoutSeconds").number(1)));
     }
 
+    /** The longest time from the start of a container that answers until it is ready. */
+    static long secondsToNoticeReady(Value probe) {
+        return probe.get("initialDelaySeconds").number(0)
+            + (long) probe.get("periodSeconds").number(10) * probe.get("successThreshold").number(1);
+    }
+
     private static int seconds(Value probe, long eachAttempt) {
         var seconds = probe.get("initialDelaySeconds").number(0) + eachAttempt * probe.get("failureThreshold").number(3);
         return (int) Math.max(1, Math.min(Integer.MAX_VALUE, seconds));
@@ -71,7 +77,9 @@ record Probes(Value container) {
 
     /** The command of a probe, as a list in YAML. */
     static String command(Value probe) {
-        return probe.get("exec", "command").items().stream().map(Value::quoted).collect(Collectors.joining(", ", "[", "]"));
+        var command = probe.get("exec", "command");
+        return command.isMissing() ? "missing" : command.text() != null ? "the text " + command.text()
+            : command.items().stream().map(Value::quoted).collect(Collectors.joining(", ", "[", "]"));
     }
 
     /** The port in {@code tcpSocket} or in the command; -1 if there is none. */

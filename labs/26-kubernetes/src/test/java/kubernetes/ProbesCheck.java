@@ -4,6 +4,7 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.Step;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
@@ -14,18 +15,25 @@ import org.junit.jupiter.api.Test;
 class ProbesCheck {
     private static final int START_SECONDS = 20;          // on a busy machine; the defaults of Kubernetes are patient enough
     private static final Pattern COMMAND =
-        Pattern.compile("\\[(\"java\", \"@probe\", \"|\"(/bin/)?(ba)?sh\", \"-c\", \"(exec )?java @probe )\\d+\"]");
+        Pattern.compile("\\[(\"java\", (\"-X[^\"]+\", )*\"@probe\", \"|"
+            + "\"(/bin/)?(ba)?sh\", \"-c\", \"(exec )?java (-X\\S+ )*@probe )\\d+\"]");
 
     private final Manifest manifest = Manifest.yours();
     private final Probes probes = new Probes(manifest.container());
+
+    @Test
+    @DisplayName("Kubernetes accepts the probes, and can run them")
+    @Must("hang")
+    void valid() {
+        manifest.require("livenessProbe");
+        List.of("startupProbe", "livenessProbe", "readinessProbe").forEach(this::requireCommand);
+    }
 
     @Test
     @DisplayName("a broker that checks its log, or waits for the others, is not killed")
     @Must("patient")
     void patient() {
         manifest.require("livenessProbe");
-        requireCommand("startupProbe");
-        requireCommand("livenessProbe");
         expect("restarts of a broker in its first %d seconds".formatted(START_SECONDS),
             probes.killsWithin(START_SECONDS, port -> false)).toBe(0,
             "Its ports are closed until java has started. A probe kills after periodSeconds x failureThreshold.");
@@ -46,7 +54,6 @@ class ProbesCheck {
     @Must("ready")
     void ready() {
         manifest.require("readinessProbe");
-        requireCommand("readinessProbe");
         try (var pods = Pods.of(Manifest.finished(), Manifest.finished(), Map.of())) {
             pods.begin(0);
             pods.await(0, 9093);
@@ -59,6 +66,9 @@ class ProbesCheck {
             expect("mini-broker-0 is ready together with the others", probes.isReady(port -> pods.answers(0, port)))
                 .toBe(true, "Now its ports 9092 and 9093 are open, and no others.");
         }
+        var seconds = Probes.secondsToNoticeReady(manifest.container().get("readinessProbe"));
+        expect("seconds until a broker that clients can use is ready", seconds).toSatisfy(seconds <= 300, "at most 300",
+            "This is initialDelaySeconds, plus successThreshold times periodSeconds. A rolling restart waits for each pod.");
     }
 
     @Test
@@ -91,12 +101,13 @@ class ProbesCheck {
     private void requireCommand(String name) {
         FieldValues.requireProbe(manifest.container(), name);
         var probe = manifest.container().get(name);
-        expect("the " + name + " uses httpGet", !probe.get("httpGet").isMissing())
-            .toBe(false, "The ports of a broker use Kafka's protocol, and not HTTP.");
-        expect("the command of the " + name, Probes.command(probe)).toSatisfy(probe.get("exec").isMissing()
-            || COMMAND.matcher(Probes.command(probe)).matches(), "[\"java\", \"@probe\", \"PORT\"]",
-            "Kubernetes starts the first string as a program, and the others are its arguments. Without quotes, a port is a number, "
-                + "which the API server rejects.");
+        FieldValues.require(probe.get("httpGet").isMissing(), probe.get("httpGet"),
+            "the " + name + " uses httpGet. The ports of a broker use Kafka's protocol, and not HTTP.");
+        var command = probe.get("exec", "command");
+        FieldValues.require(probe.get("exec").isMissing() || COMMAND.matcher(Probes.command(probe)).matches(),
+            command.isMissing() ? probe : command, "the command of the " + name + " is " + Probes.command(probe) + ".\n"
+                + "It must be a list of three strings: [\"java\", \"@probe\", \"PORT\"]. The first is the program, and the "
+                + "others are its arguments.");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package kubernetes;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -33,9 +34,13 @@ record Value(int line, Node node) {
 
     record Entry(String key, Value value) {}
 
-    /** The fields of an object, in their order; none if it is something else. */
+    /** The fields of an object, in their order, and then those that {@code <<} merges into it; none if it is something else. */
     List<Entry> entries() {
-        return node instanceof MappingNode map ? map.getValue().stream().map(Value::entry).toList() : List.of();
+        var written = node instanceof MappingNode map ? map.getValue().stream().map(Value::entry).toList() : List.<Entry>of();
+        var all = new ArrayList<>(written.stream().filter(entry -> !entry.key().equals("<<")).toList());
+        written.stream().filter(entry -> entry.key().equals("<<")).flatMap(entry -> entry.value().entries().stream())
+            .filter(merged -> written.stream().noneMatch(own -> own.key().equals(merged.key()))).forEach(all::add);
+        return all;
     }
 
     private static Entry entry(NodeTuple field) {

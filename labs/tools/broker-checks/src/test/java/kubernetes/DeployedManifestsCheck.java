@@ -30,12 +30,14 @@ class DeployedManifestsCheck {
     @DisplayName("pass the checks of lab 26")
     void passTheLab() throws Exception {
         var identity = new IdentityCheck();
+        identity.valid();
         identity.name();
         identity.id();
         identity.disk();
         identity.together();
         new AddressCheck().reach();
         var probes = new ProbesCheck();
+        probes.valid();
         probes.patient();
         probes.ready();
         probes.hangs();
