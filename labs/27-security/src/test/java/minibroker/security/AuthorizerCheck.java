@@ -103,6 +103,20 @@ class AuthorizerCheck {
     }
 
     @Test
+    @DisplayName("two ACLs that differ in only one part both count")
+    @Must("allow")
+    void nearlyEqual() {
+        var one = READS + " from 10.1.2.3";
+        for (var other : List.of(one.replace("monitor", "ships"), one.replace("READ", "WRITE"), one.replace("topic", "group"),
+                one.replace("topic", "transactional_id"), one.replace("readings", "alarms"), READS + " from 192.168.0.7")) {
+            inBothOrders("ALLOW " + one, "ALLOW " + other).forEach(rules -> rules
+                    .allow(one, "One of the two ACLs allows this.").allow(other, "One of the two ACLs allows this."));
+        }
+        inBothOrders("ALLOW " + READS, "ALLOW monitor READ topics readings")
+                .forEach(rules -> rules.allow(READS + "-2", "One of the two ACLs has a prefix of this name."));
+    }
+
+    @Test
     @DisplayName("a denial wins, wherever it stands and however general it is")
     @Must("deny")
     void denialWins() {
@@ -115,6 +129,18 @@ class AuthorizerCheck {
                 "DENY monitor READ topics r")) {
             inBothOrders("ALLOW " + READS, wide).forEach(rules -> rules.refuse(READS,
                     "The denial is more general than the permission, and it still wins."));
+        }
+    }
+
+    @Test
+    @DisplayName("two denials that differ in only one part both count")
+    @Must("deny")
+    void nearlyEqualDenials() {
+        var one = READS + " from 10.1.2.3";
+        for (var other : List.of(one.replace("monitor", "ships"), one.replace("READ", "WRITE"), one.replace("readings", "alarms"),
+                READS + " from 192.168.0.7")) {
+            closed("ALLOW * ALL topic *", "DENY " + one, "DENY " + other)
+                    .refuse(one, "The first denial applies.").refuse(other, "The second denial applies.");
         }
     }
 
