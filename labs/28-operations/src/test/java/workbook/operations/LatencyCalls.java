@@ -10,9 +10,10 @@ import java.util.stream.IntStream;
 public final class LatencyCalls {
     private final List<Latency.Trip> trips = new ArrayList<>();
 
-    /** Adds a trip whose {@code send} has waited. It takes one more quarter of a millisecond, and is lost if it takes -1. */
-    public void trip(@From(0) long dueMs, @UpTo(1_000) int blockedMs, @From(-1) int tookMs) {
-        trips.add(new Latency.Trip(dueMs, dueMs + blockedMs, tookMs < 0 ? null : dueMs + blockedMs + 0.25 + tookMs));
+    /** Adds a trip whose {@code send} has waited. It is lost if it takes -1. */
+    public void trip(@From(0) long dueMs, @UpTo(1_000) int blockedMs, @From(-1) int tookMs, @UpTo(3) int quartersOfMs) {
+        var sentMs = dueMs + blockedMs;
+        trips.add(new Latency.Trip(dueMs, sentMs, tookMs < 0 ? null : sentMs + tookMs + quartersOfMs / 4.0));
     }
 
     public double percentileMs(@From(1) @UpTo(100) int percent) {

@@ -51,6 +51,17 @@ class LatencyCheck {
     }
 
     @Test
+    @DisplayName("parts of a millisecond count, and so do times of many days")
+    @Must("rank")
+    void smallAndLarge() {
+        expect("the 100th percentile of 0.75, 0.25 and 0.5 ms", Latency.percentileMs(taking(0.75, 0.25, 0.5), 100))
+                .toBe(0.75, "It is the slowest reading.");
+        expect("the 50th percentile of 5,000,000,001, 3,000,000,001 and 2 ms",
+                Latency.percentileMs(taking(5_000_000_001.0, 3_000_000_001.0, 2), 50))
+                .toBe(3_000_000_001.0, "Two of the three readings have arrived within this time.");
+    }
+
+    @Test
     @DisplayName("a reading also waits while the program cannot send it")
     @Must("due")
     void countsFromDue() {

@@ -37,7 +37,12 @@ class SizingCheck {
 
         /** Accepts what is needed, and up to half as much again. */
         void covers(long needed, String facts) {
-            var most = needed + (needed + 1) / 2;
+            covers(needed, needed, facts);
+        }
+
+        /** For a need that cannot be known exactly: the reserve may be added to the highest estimate. */
+        void covers(long needed, long highestEstimate, String facts) {
+            var most = highestEstimate + (highestEstimate + 1) / 2;
             expectation.toSatisfy(found >= needed && found <= most, "from " + needed + " to " + most,
                     facts + (found > most ? " A reserve may add up to half." : ""));
         }
@@ -122,15 +127,17 @@ class SizingCheck {
     void countsBatches() {
         predicted("the buffer for 30 s of 2 MB/s to 1 partition",
                 new Sizing(load(10_000, 200, 2), 3, 3).bufferBytes(1, ofSeconds(30)))
-                .covers(60 * MB, "Nothing leaves the buffer during the outage, and the producer has each record once.");
+                .covers(60 * MB, 66 * MB + Sizing.BATCH_BYTES,
+                        "Nothing leaves the buffer during the outage, and the producer has each record once.");
         predicted("the buffer for 30 s of 2 kB/s to 300 partitions",
                 new Sizing(load(10, 200, 2), 3, 3).bufferBytes(300, ofSeconds(30)))
                 .ifGot(60_000, "only the bytes of the records are counted.")
-                .covers(300L * Sizing.BATCH_BYTES,
+                .covers(300L * Sizing.BATCH_BYTES, 66_000 + 300L * Sizing.BATCH_BYTES,
                         "Each partition gets one record, and so a batch. A batch takes BATCH_BYTES from its first record on.");
         predicted("the buffer for 30 s of 170 kB/s to 300 partitions",
                 new Sizing(load(850, 200, 2), 3, 3).bufferBytes(300, ofSeconds(30)))
-                .covers(600L * Sizing.BATCH_BYTES, "Each partition gets 17,000 bytes. They fill one batch, and begin a second.");
+                .covers(600L * Sizing.BATCH_BYTES, 5_610_000 + 300L * Sizing.BATCH_BYTES,
+                        "Each partition gets 17,000 bytes. They fill one batch, and begin a second.");
     }
 
     @RandomCheck
