@@ -10,7 +10,9 @@ import brokerfromscratch.testkit.story.Stories;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -90,6 +92,18 @@ class FailoverCheck {
     }
 
     @Test
+    @DisplayName("each of a thousand syncs counts")
+    @Must("translate")
+    void manySyncs() {
+        var syncs = LongStream.range(0, 1_000).mapToObj(i -> new OffsetSync("north", 0, 100 * i, 90 * i)).toList();
+        for (long i : new long[] {0, 1, 499, 998}) {
+            expect("offset " + (100 * i + 50) + ", with 1,000 syncs 0→0, 100→90, 200→180 and so on",
+                Failover.translate(syncs, 100 * i + 50))
+                .toBe(OptionalLong.of(90 * i + 1), "The consumer has passed the sync " + 100 * i + "→" + 90 * i + ".");
+        }
+    }
+
+    @Test
     @DisplayName("an offset before the first sync cannot be translated")
     @Must("translate")
     void beforeFirstSync() {
@@ -120,6 +134,21 @@ class FailoverCheck {
             position(partition("readings", 0), 0, AT_NORTH)).toBe(381L, facts);
         expect("the position in readings-1, for offset 25 in the copy, and the sync " + LARGE + "→20",
             position(partition("readings", 1), 0, AT_NORTH)).toBe(LARGE + 1, facts);
+    }
+
+    @Test
+    @DisplayName("the name of one site can be a part of the other's")
+    @Must("copy")
+    void similarSites() {
+        for (var sites : List.of(List.of("eu", "eu-2"), List.of("eu-2", "eu"))) {
+            var from = sites.get(0);
+            var copy = partition(Reading.copyFrom(from), 0);
+            var syncs = List.of(new OffsetSync(from, 0, 350, 100), new OffsetSync(sites.get(1), 0, 380, 310));
+            var consumer = prepared(new MockConsumer<>("latest"), copy, 0);
+            new Failover(from, sites.get(1), AT_NORTH, syncs).resume(consumer, List.of(copy));
+            expect("the position in " + copy + ", for offset 400 and the sync 350→100", consumer.position(copy))
+                .toBe(101L, "The list also has the sync 380→310, which is of the site " + sites.get(1) + ".");
+        }
     }
 
     @Test

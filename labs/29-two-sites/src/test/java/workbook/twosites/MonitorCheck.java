@@ -108,6 +108,17 @@ class MonitorCheck {
     }
 
     @Test
+    @DisplayName("no container is forgotten, however many there are")
+    @Must("once")
+    void manyContainers() {
+        var monitor = new Monitor();
+        var readings = LongStream.range(0, 12_000).mapToObj(n -> new Reading("container-" + n, 1, -18)).toList();
+        readings.forEach(monitor::add);
+        expect("the new ones, if one reading of each of 12,000 containers arrives again",
+            readings.stream().filter(monitor::add).count()).toBe(0L, "All of them have arrived before.");
+    }
+
+    @Test
     @DisplayName("a late reading does not replace a newer one")
     @Must("latest")
     void latest() {
