@@ -22,7 +22,8 @@ public final class PartitionElectionCalls {
             @UpTo(3) int leaderIndex) {
         this.firstId = firstId;
         var ids = ids(replicas);
-        now = new PartitionRecord(new Uuid(1, 5), 2, ids, ids.stream().sorted().toList(), ids.get(leaderIndex % ids.size()), 0, 0);
+        var leader = ids.get(leaderIndex % ids.size());
+        now = new PartitionRecord(new Uuid(1, 5), 2, ids, ids.stream().sorted().toList(), leader, 0, 0);
     }
 
     /** The leader adds a replica to the end of the in-sync replicas. */

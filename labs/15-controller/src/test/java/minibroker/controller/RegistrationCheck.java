@@ -46,8 +46,7 @@ class RegistrationCheck {
                     "the broker registers with its old epoch.")
                 .toSatisfy(after.epoch() > before.epoch(), "more than " + before.epoch(),
                     "Only a higher epoch tells a new request from a late one of the process before.");
-            expect("whether it is fenced, its endpoints and its rack", after.fenced() + " " + after.endpoints() + " "
-                + after.rack()).toBe("false " + ENDPOINTS + " north", "These were the arguments of join().");
+            expect("whether it is fenced after that", after.fenced()).toBe(false, "A broker that has joined is available.");
         }
     }
 
@@ -58,6 +57,18 @@ class RegistrationCheck {
         commit(registration(9).join(ENDPOINTS, null));
         expect("the broker epoch of broker 9, which has never registered before", image.broker(9).map(broker -> broker.epoch()))
             .toBe(Optional.of(0L), "The first broker epoch is 0.");
+    }
+
+    @Test
+    @DisplayName("a broker joins with the given endpoints and rack")
+    @Must("join")
+    void newAddress() {
+        for (int id : List.of(9, 2, 1)) {
+            commit(registration(id).join(ENDPOINTS, "north"));
+            expect("the endpoints and the rack of broker " + id, image.broker(id).map(now -> now.endpoints() + " " + now.rack()))
+                .toBe(Optional.of(ENDPOINTS + " north"), "These were the arguments of join(). Broker 9 is new, and the brokers "
+                    + "1 and 2 had other endpoints before.");
+        }
     }
 
     @Test
