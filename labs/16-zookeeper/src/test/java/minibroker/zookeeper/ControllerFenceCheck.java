@@ -115,6 +115,16 @@ class ControllerFenceCheck {
     }
 
     @Test
+    @DisplayName("the callback of a write can begin the next one")
+    @Must("reason")
+    void fromCallback() {
+        fence.write(EPOCH, DECISION, first -> fence.write(EPOCH, List.of(Op.delete("/alarms")), answers::add));
+        controller.settle();
+        expect("the answers to the second write", answers).toBe(List.of(Errors.NONE),
+            "Both writes are of the latest epoch, and the second one began in the callback of the first.");
+    }
+
+    @Test
     @DisplayName("a large decision is carried out completely or not at all")
     @Must("current")
     void large() {
