@@ -193,7 +193,7 @@ class TextProofsTest {
     }
 
     private void againstCatalogue(int step, String caughtBy, String... lines) throws IOException {
-        var mistake = new Mistake("a reader", step, "Tally.java", "+ 1", "+ 2", caughtBy, "message", null, "invariant", null);
+        var mistake = new Mistake("a reader", step, "Tally.java", "+ 1", "+ 2", caughtBy, "message", "invariant", null);
         var catalogue = new Catalogue(null, Map.of("by-two", mistake), List.of(), List.of());
         assertThat(texts(CHAPTER, CHECKS).catalogueIsComplete(catalogue).against()).containsExactly(lines);
     }

@@ -15,13 +15,11 @@ import java.nio.file.Path;
  * @param with     the text that replaces it
  * @param caughtBy {@code Class.method} of the check
  * @param message  a part of that check's message
- * @param got      the value that this check finds, or its beginning and three dots. If a learner's code fails there with the same
- *                 value, it probably has this mistake, and the check's explanation is shown. May be null
  * @param breaks   the broken invariant, in the words of the chapter
  * @param evidence where the mistake can be seen, for example in a file; null if {@code diagnose} cannot use it
  */
 public record Mistake(String seen, int step, String file, String replace, String with, String caughtBy, String message,
-        String got, String breaks, String evidence) {
+        String breaks, String evidence) {
 
     public static Mistake read(Path yaml) {
         return YamlFile.read(yaml, Mistake.class);

@@ -41,6 +41,6 @@ class DiagnosisTest {
 
     private static CataloguedMistake mistake(String name, String breaks, String evidence) {
         return new CataloguedMistake(Path.of(name + ".yaml"),
-                new Mistake("seen", 1, "A.java", "x", "y", "ACheck.a", "message", null, breaks, evidence));
+                new Mistake("seen", 1, "A.java", "x", "y", "ACheck.a", "message", breaks, evidence));
     }
 }
