@@ -49,6 +49,6 @@ public final class FollowerCalls {
     public String nextFetch() {
         var before = rules.nextFetch();
         log.finishForce();
-        return before + ", and then " + rules.nextFetch() + " for the log " + log;
+        return before + ", and then " + rules.nextFetch() + " for the log " + log + "; parentheses mean committed";
     }
 }
