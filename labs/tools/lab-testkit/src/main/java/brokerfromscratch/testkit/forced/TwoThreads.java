@@ -93,7 +93,8 @@ public final class TwoThreads {
                 second.join();
             }
         } catch (ExecutionException | InterruptedException e) {
-            throw new IllegalStateException("the second thread has failed: " + e.getCause(), e.getCause());
+            throw new IllegalStateException("one thread was stopped before " + stoppedAt + ", and the call of the other one has "
+                + "failed: " + e.getCause(), e.getCause());
         }
     }
 
