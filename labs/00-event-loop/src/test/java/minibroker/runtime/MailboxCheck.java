@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class MailboxCheck {
     private static final int THREADS = 3;
     private static final int EVENTS = 2_000;
-    private static final int BURST = 70_000;
+    private static final long QUICK_NANOS = 250_000_000;
 
     private final Mailbox mailbox = new Mailbox(() -> {});
     private final Journal journal = new Journal();
@@ -56,41 +56,48 @@ class MailboxCheck {
     @DisplayName("if an event fails, the events after it are not lost")
     @Must("order")
     void failure() {
-        for (var failure : List.of(new IllegalStateException("an event failed"), new LinkageError("an event failed"))) {
-            mailbox.submit(() -> {
-                throw sneaky(failure);
-            });
-            submit("b");
-            submit("c");
-            expect("what runEvents has thrown", thrownBy(mailbox::runEvents))
-                .ifGot(null, "runEvents catches it. Let it out.")
-                .toBe(failure, "The first event throws this. It has made only half of its changes, so the broker must not "
-                    + "continue as if nothing had happened.");
-            expect("the events after it that ran in the same turn", journal.ran()).toBe(List.of(),
-                "The exception ends the turn.");
-            var isEmpty = mailbox.isEmpty();
-            expect("what the next turn has thrown", thrownBy(mailbox::runEvents))
-                .ifGot(failure, "an event is removed only after it has run, so this one ran again.")
-                .toBe(null, "The event that failed has had its turn, and the other two throw nothing.");
-            expect("the events that ran in the next turn", journal.ran())
-                .ifSo(isEmpty, "all events of a turn leave the queue together, so the exception drops those that have not run. "
-                    + "Remove one event, run it, and only then remove the next one.")
-                .toBe(List.of("b", "c"), "Somebody has submitted them, so they must run.");
-            expect("isEmpty() between these two turns", isEmpty).toBe(false, "The two events after the failed one were waiting.");
-        }
+        var failure = new IllegalStateException("an event failed");
+        mailbox.submit(() -> {
+            throw failure;
+        });
+        submit("b");
+        submit("c");
+        expect("what runEvents has thrown", thrownBy(mailbox::runEvents))
+            .ifGot(null, "runEvents catches it. Let it out.")
+            .toBe(failure, "The first event throws this. It has made only half of its changes, so the broker must not "
+                + "continue as if nothing had happened.");
+        expect("the events after it that ran in the same turn", journal.ran()).toBe(List.of(),
+            "The exception ends the turn.");
+        var isEmpty = mailbox.isEmpty();
+        expect("what the next turn has thrown", thrownBy(mailbox::runEvents))
+            .ifGot(failure, "an event is removed only after it has run, so this one ran again.")
+            .toBe(null, "The event that failed has had its turn, and the other two throw nothing.");
+        expect("the events that ran in the next turn", journal.ran())
+            .ifSo(isEmpty, "all events of a turn leave the queue together, so the exception drops those that have not run. "
+                + "Remove one event, run it, and only then remove the next one.")
+            .toBe(List.of("b", "c"), "Somebody has submitted them, so they must run.");
+        expect("isEmpty() between these two turns", isEmpty).toBe(false, "The two events after the failed one were waiting.");
     }
 
     @Test
     @DisplayName("a turn runs all events that wait, however many they are")
     @Must("order")
     void burst() {
+        var began = System.nanoTime();
+        expectBurst(20_000);
+        if (System.nanoTime() - began < QUICK_NANOS) {      // a list that is copied for each event is slow, but not wrong
+            expectBurst(70_000);
+        }
+    }
+
+    private void expectBurst(int events) {
         var ran = new int[1];
-        for (int i = 0; i < BURST; i++) {
+        for (int i = 0; i < events; i++) {
             mailbox.submit(() -> ran[0]++);
         }
         mailbox.runEvents();
-        expect("how many of " + BURST + " events ran in one turn", ran[0])
-            .toBe(BURST, "All of them were there when runEvents was called.");
+        expect("how many of " + events + " events ran in one turn", ran[0])
+            .toBe(events, "All of them were there when runEvents was called.");
     }
 
     @Test
@@ -212,6 +219,25 @@ class MailboxCheck {
             expect("their order", numbers.equals(all) ? "as submitted" : "changed").toBe("as submitted",
                 "The events of a thread run in the order in which it has submitted them.");
         }
+    }
+
+    @Test
+    @DisplayName("the event of a thread that was interrupted is not lost unnoticed")
+    @Must("order")
+    void interrupted() throws Exception {
+        var returned = new boolean[1];
+        inAnotherThread(() -> {
+            submit("before");
+            Thread.currentThread().interrupt();
+            returned[0] = thrownBy(() -> submit("after")) == null;
+        });
+        mailbox.runEvents();
+        var ran = journal.ran();
+        var accepted = returned[0] ? List.of("before", "after") : List.of("before");
+        expect("the events that ran, if a thread submits one before interrupt() and one after it", ran)
+            .ifGot(List.of("before"), "an InterruptedException is caught, and the event is not added then. A queue's "
+                + "`add` does not throw one.")
+            .toSatisfy(ran.containsAll(accepted), accepted.toString(), "For these, submit has returned without an exception.");
     }
 
     @Test

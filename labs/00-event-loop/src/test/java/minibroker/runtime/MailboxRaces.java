@@ -3,6 +3,7 @@ package minibroker.runtime;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.forced.TwoThreads;
+import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
@@ -14,7 +15,7 @@ final class MailboxRaces implements Runnable {
 
     @Override
     public void run() {
-        for (var waiting : List.of(List.<String>of(), List.of("a", "b"))) {
+        for (var waiting : List.of(List.<String>of(), List.of("a", "y"))) {
             for (var pair : PAIRS) {
                 var point = 0;
                 while (race(waiting, pair.get(0), point, pair.get(1))) {
@@ -29,10 +30,12 @@ final class MailboxRaces implements Runnable {
         var mailbox = new Mailbox(() -> {});
         var ran = new CopyOnWriteArrayList<String>();
         var submitted = new CopyOnWriteArrayList<>(waiting);
-        waiting.forEach(name -> mailbox.submit(() -> ran.add(name)));
+        var events = new HashMap<String, Runnable>();       // "y" can be submitted while the same object waits
+        List.of("a", "x", "y").forEach(name -> events.put(name, () -> ran.add(name)));
+        waiting.forEach(name -> mailbox.submit(events.get(name)));
         BiFunction<String, String, Runnable> call = (method, name) -> method.equals("runEvents") ? mailbox::runEvents : () -> {
             submitted.add(name);
-            mailbox.submit(() -> ran.add(name));
+            mailbox.submit(events.get(name));
         };
         var stoppedAt = TwoThreads.interrupt(call.apply(first, "x"), point, call.apply(second, "y"));
         if (stoppedAt.isEmpty()) {
@@ -42,7 +45,7 @@ final class MailboxRaces implements Runnable {
         expect("isEmpty() after " + story, mailbox.isEmpty()).toBe(ran.size() >= submitted.size());
         mailbox.runEvents();
         expect("the events that have run one turn after " + story, ran.stream().sorted().toList())
-            .toBe(submitted.stream().sorted().toList());
+            .toBe(submitted.stream().sorted().toList(), "The same name means that the same object was submitted again.");
         return true;
     }
 }
