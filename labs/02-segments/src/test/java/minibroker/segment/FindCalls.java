@@ -1,6 +1,7 @@
 package minibroker.segment;
 
 import brokerfromscratch.testkit.random.From;
+import brokerfromscratch.testkit.random.OneOf;
 import brokerfromscratch.testkit.random.UpTo;
 import java.io.IOException;
 import java.util.List;
@@ -21,8 +22,9 @@ public final class FindCalls {
     }
 
     /** Appends a batch after a gap in the offsets. The index gets its last offset as a key. */
-    public void append(@UpTo(1_000_000) int gap, @From(1) @UpTo(3) int records) throws IOException {
-        var batch = Readings.batch(segment.nextOffset() + gap, records);
+    public void append(@UpTo(1_000_000) int gap, @From(1) @UpTo(3) int offsets,
+            @OneOf({"ordinary", "compacted", "without records", "control"}) String kind) throws IOException {
+        var batch = Readings.batch(kind, segment.nextOffset() + gap, offsets);
         segment.append(batch.duplicate(), List.of(Readings.header(batch)));
         index.add(segment.nextOffset() - 1, (int) segment.sizeBytes());
     }

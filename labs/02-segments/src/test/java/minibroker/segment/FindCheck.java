@@ -170,6 +170,18 @@ class FindCheck {
     }
 
     @Test
+    @DisplayName("a batch can have fewer records than offsets")
+    @Must("find-batch")
+    void compacted() throws IOException {
+        var segment = Segment.create(disk, DIRECTORY, 0, SPARSE);
+        var compacted = batch("compacted", 0, 5);
+        segment.append(compacted.duplicate(), List.of(header(compacted)));
+        append(segment, 5, 1);
+        expect("positionOf(4), if the first batch has the last offset 4 and one record", positionOrError(segment, 4))
+            .toBe("0", "Compaction (lab 11) removes records from a batch, but its last offset stays.");
+    }
+
+    @Test
     @DisplayName("an offset is found however far it is from an entry of the index")
     @Must("find-batch")
     void longWalk() throws IOException {

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import minibroker.record.BatchBuilder;
+import minibroker.record.BatchFormat;
 import minibroker.record.BatchHeader;
+import minibroker.record.BatchStamp;
 import minibroker.runtime.Storage;
 import minibroker.runtime.StorageFile;
 
@@ -34,6 +36,19 @@ final class Readings {
 
     static ByteBuffer batch(long baseOffset, int readings) {
         return batch(baseOffset, readings, 1_000 + baseOffset);
+    }
+
+    /** Returns a batch with so many offsets. Compaction leaves fewer records than offsets, or none; the header keeps them all. */
+    static ByteBuffer batch(String kind, long baseOffset, int offsets) {
+        var batch = batch(baseOffset, kind.equals("ordinary") ? offsets : 1).putInt(BatchFormat.LAST_OFFSET_DELTA, offsets - 1);
+        if (kind.equals("without records")) {
+            batch.limit(BatchFormat.HEADER_BYTES).putInt(BatchFormat.RECORD_COUNT, 0)
+                .putInt(BatchFormat.BATCH_LENGTH, BatchFormat.HEADER_BYTES - BatchFormat.UNCOUNTED_BYTES);
+        } else if (kind.equals("control")) {
+            batch.putShort(BatchFormat.ATTRIBUTES, (short) (BatchFormat.CONTROL_BIT | BatchFormat.TRANSACTIONAL_BIT));
+        }
+        BatchStamp.crc(batch, 0, batch.limit());
+        return batch;
     }
 
     static BatchHeader header(ByteBuffer batch) {

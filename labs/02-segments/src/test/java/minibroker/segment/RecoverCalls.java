@@ -1,6 +1,7 @@
 package minibroker.segment;
 
 import brokerfromscratch.testkit.random.From;
+import brokerfromscratch.testkit.random.OneOf;
 import brokerfromscratch.testkit.random.UpTo;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,9 +21,10 @@ public final class RecoverCalls {
     }
 
     /** Adds a batch after a gap in the offsets. With a gap of -1, it repeats an offset. */
-    public void batch(@From(-1) @UpTo(8) int gap, @From(1) @UpTo(3) int records) {
-        parts.add(Readings.batch(Math.max(0, nextOffset + gap), records));
-        nextOffset += gap + records;
+    public void batch(@From(-1) @UpTo(8) int gap, @From(1) @UpTo(3) int offsets,
+            @OneOf({"ordinary", "compacted", "without records", "control"}) String kind) {
+        parts.add(Readings.batch(kind, Math.max(0, nextOffset + gap), offsets));
+        nextOffset += gap + offsets;
     }
 
     /** Adds a batch of 85 bytes in which one bit has changed. */

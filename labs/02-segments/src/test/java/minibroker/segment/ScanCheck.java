@@ -44,9 +44,21 @@ class ScanCheck {
     @DisplayName("a batch that has a header and no records is visited, too")
     @Must("scan-all")
     void visitsHeaderAlone() throws IOException {
-        var header = batch(2, 1).limit(BatchFormat.HEADER_BYTES).putInt(BatchFormat.BATCH_LENGTH, BatchFormat.HEADER_BYTES - 12);
+        var header = batch("without records", 2, 1);
         expect("offset@position of the batches", scan(scanOf(together(three[0], header)))).toBe(List.of("0@0", "2@" + batchBytes),
             "Exactly 61 bytes are left, and that is enough for a header. Compaction (lab 11) leaves such batches.");
+    }
+
+    @Test
+    @DisplayName("compacted batches and control batches are visited, too")
+    @Must("scan-all")
+    void visitsEachKind() throws IOException {
+        expect("offset@position of the batches", scan(scanOf(together(three[0], three[1]))))
+            .toBe(List.of("0@0", "2@" + batchBytes), "The file has two ordinary batches.");
+        for (var kind : List.of("compacted", "control")) {
+            expect("offset@position of the batches", scan(scanOf(together(three[0], batch(kind, 2, 3)))))
+                .toBe(List.of("0@0", "2@" + batchBytes), "The second one is a " + kind + " batch, and all its bytes are there.");
+        }
     }
 
     @Test
@@ -150,6 +162,8 @@ class ScanCheck {
             .ifGot(false, "next() catches the exception of headerAt.")
             .toBe(true,
                 "The disk cannot read the first header. If that counts as the end, recovery deletes batches that are complete.");
+        expect("the next call of next() threw it, too", WatchedReads.thrownBy(scan::next) != null)
+            .toBe(true, "The disk still cannot read the first header, and the scan has not reached its end.");
     }
 
     @RandomCheck
