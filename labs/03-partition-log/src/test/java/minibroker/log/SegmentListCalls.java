@@ -24,7 +24,7 @@ public final class SegmentListCalls {
 
     /** Adds a segment that begins anywhere. */
     public void add(@From(0) long baseOffset) throws IOException, IllegalStateException {
-        if (!segments.active().isEmpty()) {
+        if (!segments.active().isEmpty() || baseOffset != segments.active().nextOffset()) {
             segments.add(Headers.segment(baseOffset, 100, 1, 0));
         }
     }
