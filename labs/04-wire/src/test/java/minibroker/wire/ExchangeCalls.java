@@ -1,7 +1,5 @@
 package minibroker.wire;
 
-import brokerfromscratch.testkit.random.OneOf;
-
 /** The random calls of step 1. One object is one connection, and the calls go to the exchange of its last request. */
 public final class ExchangeCalls {
     private final SlowConnection connection = new SlowConnection();
@@ -26,8 +24,8 @@ public final class ExchangeCalls {
         exchange.sendNothing();
     }
 
-    public void closeConnection(@OneOf({"no such topic", "too large"}) String why) throws IllegalStateException {
-        exchange.close(why);
+    public void closeConnection() throws IllegalStateException {
+        exchange.close("no such topic");
     }
 
     public void clientReads() {

@@ -72,9 +72,9 @@ class ExchangeCheck {
     void nothing() {
         exchange.sendNothing();
         expect("the connection after sendNothing()", connection.state())
-            .ifGot("0 responses, 0 times resume, closed: null", "sendNothing does not call resume(), and nothing else will.")
-            .toBe("0 responses, 1 times resume, closed: null", "No bytes will be sent. Without resume(), a producer with acks=0 "
-                + "sends one batch, and the broker never reads the second one.");
+            .ifGot("0 responses, 0 times resume, 0 times close", "sendNothing does not call resume(), and nothing else will.")
+            .toBe("0 responses, 1 times resume, 0 times close", "No bytes will be sent. Without resume(), a producer with "
+                + "acks=0 sends one batch, and the broker never reads the second one.");
     }
 
     @Test
@@ -82,8 +82,11 @@ class ExchangeCheck {
     @Must("once")
     void close() {
         exchange.close("no such topic");
-        expect("the connection after close()", connection.state()).toBe("0 responses, 0 times resume, closed: no such topic",
-            "The reason is for the broker's log. A closed connection has no next request.");
+        expect("the connection after close()", connection.state()).toBe("0 responses, 0 times resume, 1 times close",
+            "A closed connection has no next request.");
+        var reason = String.valueOf(connection.closedBecause);
+        expect("the reason that the connection has got", reason)
+            .toSatisfy(reason.contains("no such topic"), "one with \"no such topic\"", "The handler has given this reason.");
     }
 
     @Test

@@ -13,6 +13,7 @@ final class SlowConnection implements Connection {
     final List<OutgoingFrame> sent = new ArrayList<>();
     boolean clientReads;                           // all bytes are sent before send() returns
     int resumed;
+    int closed;
     String closedBecause;                          // null while it is open
 
     private final Queue<OutgoingFrame> waiting = new ArrayDeque<>();
@@ -27,7 +28,7 @@ final class SlowConnection implements Connection {
 
     /** Everything that a call can change. */
     String state() {
-        return "%d responses, %d times resume, closed: %s".formatted(sent.size() + waiting.size(), resumed, closedBecause);
+        return "%d responses, %d times resume, %d times close".formatted(sent.size() + waiting.size(), resumed, closed);
     }
 
     @Override
@@ -45,6 +46,7 @@ final class SlowConnection implements Connection {
 
     @Override
     public void close(String why) {
+        closed++;
         closedBecause = why;
     }
 

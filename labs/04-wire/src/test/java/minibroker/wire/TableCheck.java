@@ -111,8 +111,19 @@ class TableCheck {
                     IntStream.rangeClosed(-1, 30).filter(version -> accepts(own, api, version)).boxed().toList())
                     .toBe(IntStream.rangeClosed(range.oldest(), range.latest()).boxed().toList(),
                         "supportedVersions(api) returns this range.");
-                expect("the lines of advertised(), with a handler for " + api.name, own.advertised().size())
-                    .toBe(1, "The table has no other handler.");
+            }
+        }
+    }
+
+    @Test
+    @DisplayName("any kind of request is advertised if it has a handler")
+    @Must("advertised")
+    void advertisesAllKinds() {
+        for (var api : ApiKeys.values()) {
+            var range = RequestTable.supportedVersions(api);
+            if (api != ApiKeys.API_VERSIONS && range.oldest() <= range.latest()) {
+                expect("the lines of advertised(), with a handler for " + api.name,
+                    new RequestTable().put(api, metadata).advertised().size()).toBe(1, "The table has no other handler.");
             }
         }
     }
