@@ -79,7 +79,8 @@ record ClassRun(CheckPlan.CheckClass checks, RunnerRequest request, RunLoaders l
     }
 
     private static CheckResult naming(List<Place> places, CheckResult check) {
-        var causes = places.stream().map(place -> Explanations.FITS + place.inWords()).distinct().collect(Collectors.joining("\n"));
+        var causes = places.stream().map(place -> Explanations.FITS + place.inWords()).distinct()
+            .collect(Collectors.joining("\n"));
         return check.suspecting((check.suspicion() + "\n" + causes).strip());
     }
 
