@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 class MailboxCheck {
     private static final int THREADS = 3;
     private static final int EVENTS = 2_000;
-    private static final long QUICK_NANOS = 250_000_000;
 
     private final Mailbox mailbox = new Mailbox(() -> {});
     private final Journal journal = new Journal();
@@ -83,14 +82,7 @@ class MailboxCheck {
     @DisplayName("a turn runs all events that wait, however many they are")
     @Must("order")
     void burst() {
-        var began = System.nanoTime();
-        expectBurst(20_000);
-        if (System.nanoTime() - began < QUICK_NANOS) {      // a list that is copied for each event is slow, but not wrong
-            expectBurst(70_000);
-        }
-    }
-
-    private void expectBurst(int events) {
+        var events = 40_000;                                // not more: a list that is copied for each event is slow, but right
         var ran = new int[1];
         for (int i = 0; i < events; i++) {
             mailbox.submit(() -> ran[0]++);
