@@ -9,12 +9,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.record.TimestampType;
 
 /** The random calls of step 2. They write a changelog, and {@link #read} returns its table. */
 public final class TableCalls {
@@ -24,8 +27,10 @@ public final class TableCalls {
     private long end;
 
     /** Appends a record after a gap in the offsets. The count -1 stands for a tombstone. */
-    public void change(@From(0) long gap, @OneOf({"to", "be", "", "To"}) String word, @From(-1) long count) {
-        changes.add(new ConsumerRecord<>(CHANGELOG.topic(), CHANGELOG.partition(), end + gap, word, count < 0 ? null : count));
+    public void change(@From(0) long gap, @OneOf({"to", "be", "", "To"}) String word, @From(-1) long count,
+            @UpTo(2) int timestampMs) {
+        changes.add(new ConsumerRecord<>(CHANGELOG.topic(), CHANGELOG.partition(), end + gap, timestampMs,
+            TimestampType.CREATE_TIME, -1, -1, word, count < 0 ? null : count, new RecordHeaders(), Optional.empty()));
         end += gap + 1;
     }
 
@@ -63,7 +68,7 @@ public final class TableCalls {
         @Override
         public void run() {
             var changelog = new TableCalls();
-            changelog.change(0, "to", 1);
+            changelog.change(0, "to", 1, 0);
             var table = changelog.read(1, 50_000);
             expect("the table, if the only record arrives after several hours, and 50000 empty polls", table)
                 .ifGot(Map.of(), "the loop gives up after some time, or after a number of polls.")

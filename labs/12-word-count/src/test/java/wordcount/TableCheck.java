@@ -7,22 +7,29 @@ import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.forced.FastClock;
+import brokerfromscratch.testkit.forced.ShortSleeps;
 import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.Failures;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.MockConsumer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.WakeupException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 @Step(2)
 @DisplayName("Rebuild the table")
+@ExtendWith(ShortSleeps.class)
 class TableCheck {
     private static final TopicPartition CHANGELOG = new TopicPartition("word-count-counts-store-changelog", 0);
 
@@ -86,7 +93,9 @@ class TableCheck {
 
         @Override
         public synchronized ConsumerRecords<String, Long> poll(Duration timeout) {
-            if (++polls > 20) {
+            if (Thread.interrupted()) {
+                throw new InterruptException("poll is interrupted");
+            } else if (++polls > 20) {
                 expect("calls of poll()", "more than 20; the position is " + position + ", and `end` is " + end)
                     .toBe("as many as it takes to reach the end", whyItEnds());
             }
@@ -198,15 +207,23 @@ class TableCheck {
     }
 
     @Test
-    @DisplayName("a poll that fails does not lead to half a table")
+    @DisplayName("a failure or an interrupt does not lead to half a table")
     @Must("table-end")
     void pollFails() {
-        var failure = new TimeoutException("no response");
-        changelog.endsAt(2).then(0, "to", 1L).schedulePollTask(() -> changelog.setPollException(failure));
+        for (var failure : List.of(new TimeoutException("no response"), new WakeupException(), new KafkaException("damaged"))) {
+            Failures.isPassedOn(failure, () -> new TableCheck().expectComplete("one poll throws a "
+                + failure.getClass().getSimpleName(), () -> {
+                    throw failure;
+                }));
+        }
+        Failures.mayBeInterrupted(() -> expectComplete("the thread is interrupted", Thread.currentThread()::interrupt));
+    }
+
+    private void expectComplete(String event, Runnable inSecondPoll) {
+        changelog.endsAt(2).then(0, "to", 1L).schedulePollTask(inSecondPoll);
         changelog.then(1, "be", 1L);
-        Failures.isPassedOn(failure, () -> expect("the table", table()).toBe(new TreeMap<>(Map.of("to", 1L, "be", 1L)),
-            "Between to=1 and be=1, one poll throws a TimeoutException. read may pass it on, but a table that it returns "
-                + "must be complete."));
+        expect("the table", table()).toBe(new TreeMap<>(Map.of("to", 1L, "be", 1L)), "Between to=1 and be=1, " + event
+            + ". read may throw an exception, but a table that it returns must be complete.");
     }
 
     @Test
@@ -228,6 +245,6 @@ class TableCheck {
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(FastClock.withoutSleeps(TableCalls.class), 60);
+        RandomCalls.compare(TableCalls.class, 60);
     }
 }

@@ -6,14 +6,18 @@ import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.forced.ShortSleeps;
+import brokerfromscratch.testkit.forced.SlowResponse;
 import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.BufferedProducer;
 import brokerfromscratch.testkit.streams.Failures;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.MockConsumer;
@@ -29,9 +33,11 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 @Step(3)
 @DisplayName("Commit in the right order")
+@ExtendWith(ShortSleeps.class)
 class AtLeastOnceCheck {
     final List<String> events = new ArrayList<>();
     final BufferedProducer<String> producer = new SlowProducer();
@@ -48,6 +54,28 @@ class AtLeastOnceCheck {
         send("a", "b");
         expect("what has happened", events).toBe(List.of("sent a", "sent b"),
             "send was called with a and b. This producer stores a record only when somebody waits for it.");
+        IntStream.range(0, 12_000).forEach(number -> send("a"));
+        expect("the records that are stored after 12002 calls of send", producer.stored().size()).toBe(0,
+            "The buffer has room for all of them, and commit was not called yet.");
+    }
+
+    @Test
+    @DisplayName("the producer gets each record as it is")
+    @Must("commit-send")
+    void keepsRecord() {
+        var records = List.of(new ProducerRecord<>("changelog", 2, 7L, "a", "1"), new ProducerRecord<>("output", "a", "1"),
+            new ProducerRecord<String, String>("output", null, 0L, null, "1"),
+            new ProducerRecord<String, String>("changelog", 2, "a", null));
+        records.forEach(delivery::send);
+        delivery.commit(nextOffsets());
+        producer.flush();
+        expect("the records that are stored", describe(producer.stored())).toBe(describe(records),
+            "send has got these four. Only the task knows the partition and the timestamp, and the value null deletes a row.");
+    }
+
+    private static List<String> describe(List<ProducerRecord<String, String>> records) {
+        return records.stream().map(record -> record.topic() + "-" + record.partition() + ": " + record.key() + " = "
+            + record.value() + " at " + record.timestamp()).toList();
     }
 
     @Test
@@ -59,9 +87,33 @@ class AtLeastOnceCheck {
         send("b", "c");
         expectCommit(List.of("sent b", "sent c", "stored b", "stored c", "committed"), "The second turn sends b and c.");
         expectCommit(List.of("committed"), "The third turn has offsets, but no results.");
+    }
+
+    @Test
+    @DisplayName("nothing is committed too early if the broker is slow")
+    @Must("commit-order")
+    void slowBroker() {
         producer.respondAfter(119_000);
-        send("d");
-        expectCommit(List.of("sent d", "stored d", "committed"), "The broker needs 119 seconds for d, and the producer waits.");
+        expectNoEarlyCommit();
+        SlowResponse.run(Duration.ofSeconds(110), SlowBroker.class);
+    }
+
+    /** An answer may give up with an exception, because that loses nothing. */
+    private void expectNoEarlyCommit() {
+        send("a");
+        var thrown = commit();
+        var happened = List.copyOf(events);
+        expect("what has happened", happened).toSatisfy(
+            thrown == null ? happened.equals(List.of("sent a", "stored a", "committed")) : !happened.contains("committed"),
+            "[sent a, stored a, committed], or an exception and no commit",
+            "The broker needs almost two minutes for a, and the producer waits that long. Until then, a crash loses a.");
+    }
+
+    static final class SlowBroker implements Runnable {
+        @Override
+        public void run() {
+            new AtLeastOnceCheck().expectNoEarlyCommit();
+        }
     }
 
     private void expectCommit(List<String> expected, String turn) {
@@ -83,6 +135,15 @@ class AtLeastOnceCheck {
             + "producer's last retry. flush returns normally even if a record has failed.");
         new AtLeastOnceCheck().expectNoCommit("too large", "Its callback gets a RecordTooLargeException before send returns.");
         new AtLeastOnceCheck().expectNoCommit("send throws", "producer.send throws a KafkaException, and calls no callback.");
+        try {
+            send("times out");
+            IntStream.range(0, 12_000).forEach(number -> send("a"));
+            delivery.commit(nextOffsets());
+        } catch (KafkaException expected) {
+            // the program ends
+        }
+        expect("whether the offsets are committed", events.contains("committed")).toBe(false,
+            "The first record of the turn is not stored, and 12000 others follow it.");
     }
 
     private void expectNoCommit(String failing, String how) {
@@ -104,16 +165,10 @@ class AtLeastOnceCheck {
     @Must("commit-order")
     void interrupted() {
         send("a");
-        producer.interruptNextWait();
-        try {
-            delivery.commit(nextOffsets());
-        } catch (RuntimeException permitted) {
-            // the program ends
-        } finally {
-            Thread.interrupted();
-        }
+        Thread.currentThread().interrupt();
+        Failures.mayBeInterrupted(() -> delivery.commit(nextOffsets()));
         expect("what has happened", events).toSatisfy(!List.of("sent a", "committed").equals(events),
-            "no commit before a is stored", "The first flush or get was interrupted, so a is still in the buffer.");
+            "no commit before a is stored", "The thread was interrupted before its first wait, so a is still in the buffer.");
     }
 
     @Test
@@ -161,15 +216,15 @@ class AtLeastOnceCheck {
         @Override
         protected RuntimeException refusal(ProducerRecord<String, String> record) {
             events.add("sent " + record.value());
-            if (record.value().equals("send throws")) {
+            if ("send throws".equals(record.value())) {
                 throw new KafkaException("the producer has failed");
             }
-            return record.value().equals("too large") ? new RecordTooLargeException() : null;
+            return "too large".equals(record.value()) ? new RecordTooLargeException() : null;
         }
 
         @Override
         protected RuntimeException response(ProducerRecord<String, String> record) {
-            var isLost = record.value().equals("times out");
+            var isLost = "times out".equals(record.value());
             events.add((isLost ? "gave up " : "stored ") + record.value());
             return isLost ? new TimeoutException("not acknowledged within delivery.timeout.ms") : null;
         }

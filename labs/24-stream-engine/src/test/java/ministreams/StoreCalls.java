@@ -16,7 +16,7 @@ public final class StoreCalls {
         store = new Store(changelog, topics);
     }
 
-    public void put(@OneOf({"a", "A", ""}) String key, @OneOf({"1", "null", "0", ""}) String value) {
+    public void put(@OneOf({"a", "A", ""}) String key, @OneOf({"x", "null", "X", "0", ""}) String value) {
         store.put(key, value);
     }
 

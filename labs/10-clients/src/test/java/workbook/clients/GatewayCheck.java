@@ -6,8 +6,11 @@ import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.forced.ShortSleeps;
+import brokerfromscratch.testkit.forced.SlowResponse;
 import brokerfromscratch.testkit.random.RandomCalls;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
 import java.util.HashMap;
@@ -17,15 +20,18 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 @Step(1)
 @DisplayName("Keep a reading until it is acknowledged")
+@ExtendWith(ShortSleeps.class)
 class GatewayCheck {
     private static final List<String> SIX = List.of("c1", "a2", "b3", "a4", "c5", "b6");
 
@@ -78,6 +84,8 @@ class GatewayCheck {
             expect("the topic", record.topic()).toBe(Reading.TOPIC, "The consumers read Reading.TOPIC.");
             expect("the key", record.key()).toBe(record.value().container(),
                 "With the container as the key, its readings go to one partition, and keep their order.");
+            expect("the partition that the record names", record.partition()).toBe(null,
+                "The producer chooses the partition by the key only if the record names none.");
         }
         expect("whether the producer is closed", producer.closed()).toBe(false, "The next upload needs it, too.");
     }
@@ -172,10 +180,26 @@ class GatewayCheck {
     void slowBroker() throws Exception {
         var producer = new ScriptedProducer(SmallTopic.reading("c1"));
         producer.respondAfter(19_000);
-        expect("the pending readings, if the results arrive after 19 seconds, and only c1 has failed",
+        expectToWait(producer, 19);
+        SlowResponse.run(Duration.ofSeconds(16), SlowBroker.class);
+    }
+
+    private static void expectToWait(ScriptedProducer producer, int seconds) throws InterruptedException {
+        expect("the pending readings, if the results arrive after " + seconds + " seconds, and only c1 has failed",
             pendingAfterUpload(gateway(), producer)).toBe(List.of("c1"),
-            "When a wait ends with a timeout, the reading has neither failed nor succeeded: the producer still tries to deliver "
-                + "it. Each future has its result after delivery.timeout.ms at the latest.");
+            "Until then, a reading has neither failed nor succeeded: the producer still tries to deliver it. Each future and "
+                + "each callback has its result after delivery.timeout.ms at the latest.");
+    }
+
+    static final class SlowBroker implements Runnable {
+        @Override
+        public void run() {
+            try {
+                expectToWait(new ScriptedProducer(SmallTopic.reading("c1")), 16);
+            } catch (InterruptedException e) {
+                throw new InterruptException(e);
+            }
+        }
     }
 
     @Test
@@ -184,7 +208,7 @@ class GatewayCheck {
     void interrupted() {
         var gateway = gateway();
         var producer = new ScriptedProducer(SIX.stream().map(SmallTopic::reading).toArray(Reading[]::new));
-        producer.interruptNextWait();
+        Thread.currentThread().interrupt();
         try {
             gateway.upload(producer);
         } catch (InterruptedException | RuntimeException permitted) {
@@ -193,7 +217,7 @@ class GatewayCheck {
             Thread.interrupted();
         }
         expect("the pending readings", SmallTopic.names(gateway.pending())).toBe(SIX,
-            "The first flush() or get() was interrupted, and none of the six readings was acknowledged.");
+            "The thread was interrupted before its first wait, and none of the six readings was acknowledged.");
     }
 
     @Test

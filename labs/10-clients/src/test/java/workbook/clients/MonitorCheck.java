@@ -5,6 +5,7 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
+import brokerfromscratch.testkit.forced.ShortSleeps;
 import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.Failures;
 import java.util.ArrayList;
@@ -20,9 +21,11 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 @Step(2)
 @DisplayName("Commit before or after the work")
+@ExtendWith(ShortSleeps.class)
 class MonitorCheck {
     private static List<String> missingIn(List<String> processed) {
         return SmallTopic.ALL.stream().filter(name -> !processed.contains(name)).toList();

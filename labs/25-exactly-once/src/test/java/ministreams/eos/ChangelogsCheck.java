@@ -6,15 +6,20 @@ import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.forced.FastClock;
+import brokerfromscratch.testkit.forced.ShortSleeps;
 import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.Failures;
 import java.util.List;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.WakeupException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 @Step(2)
 @DisplayName("Restore what was committed")
+@ExtendWith(ShortSleeps.class)
 class ChangelogsCheck {
     private static final String MARKER = TransactionalChangelog.MARKER;
 
@@ -43,13 +48,24 @@ class ChangelogsCheck {
     }
 
     @Test
-    @DisplayName("a poll that fails does not end the replay as if it were complete")
+    @DisplayName("a failure or an interrupt does not end the replay as if it were complete")
     @Must("restore-all")
     void pollFails() {
-        changelog.secondPollFailure = new TimeoutException("no response");
-        Failures.isPassedOn(changelog.secondPollFailure, () -> expect("the changes", replay("100", MARKER, "120", MARKER))
-            .toBe(List.of("100", "120"), "The second poll throws a TimeoutException. replay may pass it on, but if it returns "
-                + "normally, the task takes its store for complete."));
+        for (var failure : List.of(new TimeoutException("no response"), new WakeupException(), new KafkaException("damaged"))) {
+            Failures.isPassedOn(failure, () -> expectComplete("The second poll throws a " + failure.getClass().getSimpleName(),
+                () -> {
+                    throw failure;
+                }));
+        }
+        Failures.mayBeInterrupted(() -> expectComplete("The thread is interrupted at the end of the second poll",
+            Thread.currentThread()::interrupt));
+    }
+
+    private static void expectComplete(String event, Runnable inSecondPoll) {
+        var failing = new TransactionalChangelog();
+        failing.inSecondPoll = inSecondPoll;
+        expect("the changes", failing.replay(0, 12, List.of("100", MARKER, "120", MARKER))).toBe(List.of("100", "120"),
+            event + ". replay may throw an exception, but if it returns normally, the task takes its store for complete.");
     }
 
     @Test
@@ -76,6 +92,6 @@ class ChangelogsCheck {
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(FastClock.withoutSleeps(ChangelogsCalls.class), 23);
+        RandomCalls.compare(ChangelogsCalls.class, 23);
     }
 }

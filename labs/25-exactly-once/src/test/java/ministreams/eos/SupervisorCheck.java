@@ -6,6 +6,7 @@ import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.forced.FastClock;
+import brokerfromscratch.testkit.forced.ShortSleeps;
 import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.Failures;
 import brokerfromscratch.testkit.streams.MemoryTopics;
@@ -30,9 +31,11 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 @Step(3)
 @DisplayName("Start again after a failure")
+@ExtendWith(ShortSleeps.class)
 class SupervisorCheck {
     private static final TopicPartition INPUT = new TopicPartition("input", 0);
 
@@ -186,6 +189,6 @@ class SupervisorCheck {
 
     @RandomCheck
     void randomCalls() {
-        RandomCalls.compare(FastClock.withoutSleeps(SupervisorCalls.class), 80);
+        RandomCalls.compare(SupervisorCalls.class, 80);
     }
 }

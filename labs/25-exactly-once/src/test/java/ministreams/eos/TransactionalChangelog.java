@@ -17,6 +17,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
 
 /**
  * A changelog without a broker, and consumers for it. An entry is a value, or {@link #MARKER}. A value can begin with "aborted"
@@ -29,7 +30,7 @@ final class TransactionalChangelog {
     int offsetsInAPoll = 1;
     boolean openOneAborts;
     boolean hasAskedUncommitted;
-    RuntimeException secondPollFailure;                     // null if no poll fails
+    Runnable inSecondPoll = () -> {};
     private final CommittedChangelogs changelogs = new CommittedChangelogs(new Reader(true), new Reader(false));
     private final List<List<String>> logs = List.of(new ArrayList<>(), new ArrayList<>());
     private final int[] stableEntries = new int[2];         // of each partition: those before the first open one
@@ -94,13 +95,16 @@ final class TransactionalChangelog {
         public ConsumerRecords<String, String> poll(Duration timeout) {
             expect("the partitions of a consumer that polls", assignment()).toSatisfy(!assignment().isEmpty(), "the changelog",
                 "Without a partition, Kafka's consumer throws an IllegalStateException in poll.");
-            if (++polls == 2 && secondPollFailure != null) {
-                throw secondPollFailure;
+            if (Thread.interrupted()) {
+                throw new InterruptException("poll is interrupted");
+            } else if (++polls == 2) {
+                inSecondPoll.run();
             }
             var records = new HashMap<TopicPartition, List<ConsumerRecord<String, String>>>();
             var next = new HashMap<TopicPartition, OffsetAndMetadata>();
             endOffsets(assignment()).forEach((partition, end) -> {
                 var first = Math.max(start(partition), position(partition));
+                seek(partition, first);                     // as with auto.offset.reset=earliest
                 for (var offset = first; offset < Math.min(end, first + offsetsInAPoll) && !isPaused(partition); offset++) {
                     var entry = logs.get(partition.partition()).get((int) (offset - start(partition)));
                     if (!entry.equals(MARKER) && !(readCommitted && entry.startsWith("aborted"))) {

@@ -19,7 +19,6 @@ public final class FastClock {
     private static final AtomicLong NOW_MS = new AtomicLong();
     private static final long JUMP_MS = 600_000;
     private static final String SELF = Type.getInternalName(FastClock.class);
-    private static final Set<String> SLEEPS = Set.of("java/lang/Thread.sleep(J)V", "java/util/concurrent/TimeUnit.sleep(J)V");
     private static final Set<String> READINGS = Set.of("java/lang/System.nanoTime()J", "java/lang/System.currentTimeMillis()J",
         "java/time/Clock.millis()J", "java/time/Clock.instant()Ljava/time/Instant;");
 
@@ -27,21 +26,13 @@ public final class FastClock {
 
     /** Runs a new object of this class. All classes of its package read this clock in place of the system's. */
     public static void run(Class<? extends Runnable> scenario) {
-        new RewrittenPackage(scenario, any -> true, (type, next) -> new SkipsSleeps(new ReadsFastClock(next))).run();
+        new RewrittenPackage(scenario, any -> true, (type, next) -> ShortSleeps.skipping(new ReadsFastClock(next))).run();
     }
 
-    /** Returns a copy of a class whose package does not sleep, but has the system's clock. Random calls need it for speed. */
-    public static Class<?> withoutSleeps(Class<?> calls) {
-        try {
-            return new RewrittenPackage(calls, any -> true, (type, next) -> new SkipsSleeps(next)).loadClass(calls.getName());
-        } catch (ClassNotFoundException e) {
-            throw new IllegalStateException("broken invariant: " + calls + " was loaded before", e);
-        }
-    }
-
-    /** Takes the place of {@link System#currentTimeMillis}. */
+    /** Takes the place of {@link System#currentTimeMillis}. In a {@link SlowResponse}, only waits make it jump. */
     public static long currentTimeMillis() {
-        return NOW_MS.addAndGet(JUMP_MS);
+        var skippedMs = SlowResponse.skippedMs();
+        return skippedMs.isPresent() ? System.currentTimeMillis() + skippedMs.getAsLong() : NOW_MS.addAndGet(JUMP_MS);
     }
 
     /** Takes the place of {@link System#nanoTime}. */
@@ -64,7 +55,7 @@ public final class FastClock {
         return Clock.fixed(Instant.ofEpochMilli(currentTimeMillis()), ZoneOffset.UTC);
     }
 
-    private static final class ReadsFastClock extends MethodVisitor {
+    static final class ReadsFastClock extends MethodVisitor {
         ReadsFastClock(MethodVisitor next) {
             super(Opcodes.ASM9, next);
         }
@@ -84,21 +75,6 @@ public final class FastClock {
             } else {
                 super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
             }
-        }
-    }
-
-    private static final class SkipsSleeps extends MethodVisitor {
-        SkipsSleeps(MethodVisitor next) {
-            super(Opcodes.ASM9, next);
-        }
-
-        @Override
-        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-            if (SLEEPS.contains(owner + "." + name + descriptor)) {
-                super.visitInsn(Opcodes.POP2);
-                super.visitInsn(Opcodes.LCONST_0);
-            }
-            super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
         }
     }
 }

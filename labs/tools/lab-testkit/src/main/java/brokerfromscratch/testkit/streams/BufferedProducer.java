@@ -1,6 +1,7 @@
 package brokerfromscratch.testkit.streams;
 
 import brokerfromscratch.testkit.check.CheckFailure;
+import brokerfromscratch.testkit.forced.ShortSleeps;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,8 +31,8 @@ public abstract class BufferedProducer<V> extends MockProducer<String, V> {
     private final List<Thread> ownThreads = new ArrayList<>();
     private boolean hasOwnThread;
     private long responseTimeMs;
-    private boolean interruptsWait;
     private boolean hasSentSinceWait;
+    private int interruptedSleeps;
     private volatile int roundTrips;
 
     /** Returns the error of a future that has failed when {@code send} returns it, or null. It can also throw the error. */
@@ -51,11 +52,6 @@ public abstract class BufferedProducer<V> extends MockProducer<String, V> {
     /** Calls of {@code get} with a timeout fail until their timeouts add up to this time. No real time passes. */
     public void respondAfter(long timeMs) {
         responseTimeMs = timeMs;
-    }
-
-    /** The next {@code flush} or {@code get} that has to wait is interrupted. */
-    public void interruptNextWait() {
-        interruptsWait = true;
     }
 
     /** Returns the records that are stored, in the order in which they were sent. */
@@ -85,6 +81,7 @@ public abstract class BufferedProducer<V> extends MockProducer<String, V> {
         } else {
             if (!hasSentSinceWait) {
                 respondWhenWaiting(Thread.currentThread(), roundTrips);
+                ShortSleeps.duringNext(this::respondDuringSleep);
             }
             hasSentSinceWait = true;
             buffer.add(result);
@@ -94,16 +91,10 @@ public abstract class BufferedProducer<V> extends MockProducer<String, V> {
 
     @Override
     public void flush() {
-        if (buffered() > 0 && isInterrupted()) {
+        if (buffered() > 0 && Thread.interrupted()) {
             throw new InterruptException("flush is interrupted");
         }
         respond(any -> true);
-    }
-
-    private boolean isInterrupted() {
-        var isInterrupted = interruptsWait;
-        interruptsWait = false;
-        return isInterrupted;
     }
 
     private synchronized void respond(Predicate<Result> isDue) {
@@ -113,6 +104,15 @@ public abstract class BufferedProducer<V> extends MockProducer<String, V> {
         var due = buffer.stream().filter(isDue).sorted(Comparator.comparing(Result::key).reversed()).toList();
         buffer.removeIf(isDue);
         due.forEach(result -> result.end(response(result.record)));
+    }
+
+    /** The first sleep that is interrupted takes no time. A loop that continues after it waits long enough. */
+    private void respondDuringSleep() {
+        if (!Thread.currentThread().isInterrupted() || ++interruptedSleeps > 1) {
+            respond(any -> true);
+        } else {
+            ShortSleeps.duringNext(this::respondDuringSleep);
+        }
     }
 
     /** Looks at the sender every two milliseconds, until this round trip has begun. */
@@ -209,7 +209,7 @@ public abstract class BufferedProducer<V> extends MockProducer<String, V> {
         @Override
         public RecordMetadata get() throws InterruptedException, ExecutionException {
             if (!super.isDone()) {
-                if (isInterrupted()) {
+                if (Thread.interrupted()) {
                     throw new InterruptedException();
                 }
                 respond(other -> other.key().equals(key()));

@@ -21,6 +21,17 @@ public final class Failures {
         }
     }
 
+    /** Runs a call that gets an interrupt. It may end with any unchecked exception. The interrupt does not outlast it. */
+    public static void mayBeInterrupted(Runnable call) {
+        try {
+            call.run();
+        } catch (RuntimeException permitted) {
+            // the program ends
+        } finally {
+            Thread.interrupted();
+        }
+    }
+
     /** Fails unless the call throws this failure. */
     public static void expectPassedOn(String what, RuntimeException failure, Runnable call, String facts) {
         if (!isPassedOn(failure, call)) {
