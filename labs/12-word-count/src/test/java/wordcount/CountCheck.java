@@ -1,6 +1,7 @@
 package wordcount;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
@@ -10,6 +11,7 @@ import brokerfromscratch.testkit.streams.StreamDriver;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.streams.TopologyDescription;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -110,6 +112,16 @@ class CountCheck {
                 "Each partition of the input would have its own count of a word. Kafka Streams adds a repartition topic if a "
                     + "new key is set before the records are grouped, as groupBy does.");
         }
+        driver.send(WordCountApplication.INPUT, "ship-1", "storm", Instant.EPOCH);
+        driver.send(WordCountApplication.INPUT, "ship-2", "Storm!", Instant.EPOCH);
+        driver.longs(WordCountApplication.OUTPUT).toEndWith(Map.of("storm", 2), "ship-1 and ship-2 have each sent this word.");
+        var keys = driver.topics().stream()
+            .filter(topic -> !topic.equals(WordCountApplication.OUTPUT) && !topic.endsWith("-changelog"))
+            .map(topic -> driver.bytes(topic).stream().map(record -> record.key == null ? null : new String(record.key, UTF_8))
+                .toList()).toList();
+        expect("the keys in the topics between the lines and the store", keys).toSatisfy(
+            keys.stream().anyMatch(ofTopic -> !ofTopic.contains(null) && Set.copyOf(ofTopic).size() == 1), "[[storm, storm]]",
+            "ship-1 has sent \"storm\", and ship-2 \"Storm!\". Only records with the same key are sure to reach one instance.");
     }
 
     private void send(String... lines) {

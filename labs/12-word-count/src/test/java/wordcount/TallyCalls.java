@@ -3,17 +3,17 @@ package wordcount;
 import static brokerfromscratch.testkit.check.Expect.expect;
 
 import brokerfromscratch.testkit.random.From;
-import brokerfromscratch.testkit.random.UpTo;
+import brokerfromscratch.testkit.random.OneOf;
 
 /** The random calls of step 3. */
 public final class TallyCalls {
     private Tally tally = Tally.NONE;
 
     /** Returns the new tally. */
-    public String plus(@From(1) int times, @From(1) @UpTo(3) int ship, @From(0) long line) {
+    public String plus(@From(1) int times, @OneOf({"ship-1", "ship-10", "Ship-1"}) String sender, @From(0) long line) {
         var before = tally;
         var text = before.toString();
-        tally = tally.plus(new Occurrences(times, "ship-" + ship, line));
+        tally = tally.plus(new Occurrences(times, sender, line));
         expect("the old tally", before.toString()).toBe(text);
         return tally.toString();
     }

@@ -10,8 +10,10 @@ import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.StreamDriver;
 import brokerfromscratch.testkit.streams.StreamOutput;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.streams.StreamsBuilder;
@@ -33,6 +35,20 @@ class AveragesCheck {
         expectAverages(10, List.of("c-1 10:00 -18", "c-2 10:05 4.5", "c-1 10:20 -17", "c-1 10:30 -16", "c-1 10:59:59.999 -9",
             "c-1 11:00 -20"),
             Map.of("c-1" + TEN, -15.0, "c-2" + TEN, 4.5, "c-1" + ELEVEN, -20.0), "An hour contains its start, but not its end.");
+    }
+
+    @Test
+    @DisplayName("the clock of the computer does not matter")
+    @Must("average-hour")
+    void usesEventTime() {
+        try (var driver = new StreamDriver("fleet", topology(10))) {
+            for (var time : List.of("1999-12-31T23:20:00Z", "2026-01-01T10:20:00Z", "2200-01-01T00:20:00Z")) {
+                driver.send(ReadingsApplication.READINGS, "c-1", "-18", Instant.parse(time));
+            }
+            driver.texts(ReadingsApplication.AVERAGES).toHaveKeys(
+                Set.of("c-1 1999-12-31T23:00:00Z", "c-1" + TEN, "c-1 2200-01-01T00:00:00Z"),
+                "c-1 sends one reading in each of these hours, the oldest one first. Only their timestamps decide.");
+        }
     }
 
     @Test

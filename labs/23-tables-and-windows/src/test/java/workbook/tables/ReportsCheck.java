@@ -43,9 +43,10 @@ class ReportsCheck {
     @Must("report-missing")
     void reportsMissing() {
         expectReports(10, List.of("c-1 10:00 -18", "c-1 10:40 -18", "c-2 10:00 4", "c-2 10:20 4", "c-2 10:30 8", "c-2 10:40 4",
-            "c-3 10:00 0", "c-2 11:10 4"),
-            List.of("c-1" + TEN + " = incomplete", "c-2" + TEN + " = 5.0", "c-3" + TEN + " = incomplete"),
-            "In the hour of 10:00, c-1 has two readings, c-2 has four, and c-3 has one.");
+            "c-3 10:00 0", "c-4 10:01 0", "c-4 10:02 0", "c-4 10:03 0", "c-2 11:10 4"),
+            List.of("c-1" + TEN + " = incomplete", "c-2" + TEN + " = 5.0", "c-3" + TEN + " = incomplete",
+                "c-4" + TEN + " = 0.0"),
+            "In the hour of 10:00, c-1 has two readings, c-2 has four, c-3 has one, and c-4 has three.");
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -162,13 +163,22 @@ public final class StreamDriver implements AutoCloseable {
         return new TreeSet<>(driver.producedTopicNames());
     }
 
-    /** Fails unless each store of a program has a changelog. Kafka's description of a topology does not tell that. */
+    /** Fails unless each store of a program has a changelog that keeps its rows. A description does not tell that. */
     public static void expectChangelogs(Topology program) {
         var builder = (InternalTopologyBuilder) field(Topology.class, program, "internalTopologyBuilder");
         var without = builder.stateStores().entrySet().stream().filter(store -> !store.getValue().loggingEnabled())
                 .map(Map.Entry::getKey).sorted().toList();
         expect("the stores without a changelog", without).toBe(List.of(), "The next instance restores a store from its "
                 + "changelog, and without one, it begins empty. A store has one unless withLoggingDisabled() is called.");
+        new TreeMap<>(builder.stateStores()).forEach((name, store) -> {
+            var policy = store.logConfig().getOrDefault("cleanup.policy", "compact");
+            var deletes = policy.contains("delete") || store.isWindowStore();
+            var keptMs = Long.parseLong(store.logConfig().getOrDefault("retention.ms", store.isWindowStore() ? "-1" : "0"));
+            var losesRows = deletes && keptMs >= 0 && (!store.isWindowStore() || keptMs < store.retentionPeriod());
+            expect("the settings for the changelog of " + name, new TreeMap<>(store.logConfig())).toSatisfy(!losesRows,
+                    "none that delete a row of the store", "The broker deletes records by their age, even if they are the last "
+                            + "ones of their keys. Such a row is missing after the next restore.");
+        });
     }
 
     /** Fails if a store, or the buffer of a {@code suppress}, has a maximum size. Filling it would take too long. */
