@@ -18,8 +18,10 @@ public final class DivergingCalls {
         log.append(elections, records);
     }
 
+    /** Returns an empty result without a call if no follower can end like this. */
     public Optional<EpochEnd> diverging(@From(-1) @UpTo(4) int epochsBehind, @From(-2) long recordsBehind) {
-        return EpochComparison.diverging(log.epochs, log.end, Math.max(0, log.epoch - epochsBehind),
-            Math.max(1, log.end - recordsBehind));
+        var epoch = Math.max(0, log.epoch - epochsBehind);
+        var end = Math.max(Math.max(1, log.start), log.end - recordsBehind);
+        return log.allowsEnd(epoch, end) ? EpochComparison.diverging(log.epochs, log.end, epoch, end) : Optional.empty();
     }
 }

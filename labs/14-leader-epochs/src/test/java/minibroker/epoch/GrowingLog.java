@@ -24,6 +24,12 @@ final class GrowingLog {
         end += records;
     }
 
+    /** Returns false if this log has the epoch, but begins it too late: an epoch begins at the same offset in all logs. */
+    boolean allowsEnd(int otherEpoch, long otherEnd) {
+        return !batches.containsValue(otherEpoch) || batches.headMap(otherEnd).containsValue(otherEpoch)
+            || otherEnd <= start && batches.firstEntry().getValue() == otherEpoch;
+    }
+
     /** The next batch may have a smaller epoch than the removed ones, because it comes from another leader. */
     void truncate(long records) {
         end = Math.max(start, end - records);

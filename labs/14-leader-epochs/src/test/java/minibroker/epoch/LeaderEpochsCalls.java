@@ -3,7 +3,6 @@ package minibroker.epoch;
 import brokerfromscratch.testkit.random.From;
 import brokerfromscratch.testkit.random.UpTo;
 import java.util.List;
-import minibroker.epoch.LeaderEpochs.Batch;
 import minibroker.epoch.LeaderEpochs.EpochEnd;
 
 /** The random calls of step 1. */
@@ -27,7 +26,8 @@ public final class LeaderEpochsCalls {
         return log.epochs.endOf(Math.max(0, log.epoch - epochsAgo), log.end);
     }
 
-    public List<Batch> firstBatches() {
-        return log.epochs.firstBatches();
+    /** Leaves out the last offsets, which may or may not be lowered when a part of a batch is removed. */
+    public List<String> firstBatches() {
+        return log.epochs.firstBatches().stream().map(batch -> "epoch " + batch.epoch() + " from " + batch.baseOffset()).toList();
     }
 }

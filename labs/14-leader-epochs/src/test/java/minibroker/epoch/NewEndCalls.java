@@ -23,7 +23,9 @@ public final class NewEndCalls {
      * keep all of the epoch before, because the next answer removes the rest.
      */
     public long newEnd(@UpTo(4) int epochsBack, @From(-2) long recordsBack) {
-        var leaders = new EpochEnd(Math.max(0, log.epoch - epochsBack), Math.max(0, log.end - recordsBack));
+        var epoch = Math.max(0, log.epoch - epochsBack);
+        var back = epoch == log.epoch ? Math.max(1, recordsBack) : recordsBack;       // a leader answers only if the logs differ
+        var leaders = new EpochEnd(epoch, Math.max(0, log.end - back));
         var ours = log.epochs.endOf(leaders.epoch(), log.end);
         var newEnd = EpochTruncation.newEnd(log.epochs, log.end, leaders);
         return ours.epoch() < leaders.epoch() && newEnd == ours.endOffset() ? Math.min(newEnd, leaders.endOffset()) : newEnd;
