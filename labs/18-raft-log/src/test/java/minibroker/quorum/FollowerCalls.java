@@ -29,20 +29,21 @@ public final class FollowerCalls {
         rules.follow(LogMatch.matching(), MemoryLog.bytes(record.repeat(records).strip()), Math.max(-1, highWatermark));
     }
 
-    /** Does nothing if a committed record would have to go, because no leader asks for that. */
+    /** Does nothing if no record or a committed one would have to go, because no leader asks for that. */
     public void diverging(@From(-2) @UpTo(3) int recordsBack, @UpTo(3) int epochsBack) throws IOException {
         var end = new OffsetAndEpoch(log.end().offset() - recordsBack, Math.max(0, log.end().epoch() - epochsBack));
-        if (Math.min(end.offset(), log.endOf(end.epoch()).orElseThrow().offset()) >= committedEnd) {
+        var newEnd = Math.min(end.offset(), log.endOf(end.epoch()).orElseThrow().offset());
+        if (newEnd >= committedEnd && newEnd < log.end().offset()) {
             rules.follow(LogMatch.diverging(end), MemoryLog.bytes(""), log.end().offset());
         }
     }
 
     /** Returns the snapshots that are loaded. One may end before this log does, if the last records here are of an old epoch. */
-    public List<OffsetAndEpoch> snapshot(@From(-2) @UpTo(3) int recordsAhead) throws IOException {
+    public String snapshot(@From(-2) @UpTo(3) int recordsAhead) throws IOException {
         loaded.clear();
         var end = new OffsetAndEpoch(Math.max(committedEnd + 1, log.end().offset() + recordsAhead), log.end().epoch() + 1);
         rules.follow(LogMatch.snapshot(end), MemoryLog.bytes(""), end.offset());
-        return loaded;
+        return "loads " + loaded + ", and the log ends at " + log.end().offset();
     }
 
     /** Asks before and after the disk has done its work, and returns the log, too. */

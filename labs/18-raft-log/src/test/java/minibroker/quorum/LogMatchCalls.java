@@ -30,10 +30,13 @@ public final class LogMatchCalls {
         log.takeSnapshot(log.end().offset(), Math.max(log.startOffset(), log.end().offset() - keptRecords));
     }
 
-    /** A follower without records has the epoch 0. */
+    /** A follower without records has the epoch 0. Its last epoch cannot begin earlier in its log than in the leader's. */
     public String compare(@From(-2) @UpTo(5) int recordsBehind, @UpTo(4) int epochsBehind) {
         var offset = Math.max(0, log.end().offset() - recordsBehind);
-        return LogMatchCheck.inWords(
-            LogMatch.compare(log, new OffsetAndEpoch(offset, offset == 0 ? 0 : Math.max(1, epoch - epochsBehind))));
+        var last = offset == 0 ? 0 : Math.max(1, epoch - epochsBehind);
+        var isTooEarly = offset >= log.startOffset() && log.endOf(last).filter(end -> end.epoch() == last).isPresent()
+            && log.endOf(last - 1).filter(end -> end.offset() >= offset).isPresent();
+        return isTooEarly ? "no follower can end like this"
+            : LogMatchCheck.inWords(LogMatch.compare(log, new OffsetAndEpoch(offset, last)));
     }
 }
