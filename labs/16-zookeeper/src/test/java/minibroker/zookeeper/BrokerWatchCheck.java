@@ -8,6 +8,7 @@ import brokerfromscratch.testkit.zookeeper.SteppedClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
@@ -60,9 +61,12 @@ class BrokerWatchCheck {
         expect("the calls of onChange", reports.size())
             .ifGot(2, "only the first change is noticed. A watch is called only once.")
             .toBe(4, "There was a first list, and three changes.");
-        expect("the fenced brokers at the last call", reports.get(3))
-            .ifSo(gone().equals(List.of(0, 1, 200)), "onChange is called before the new list is stored.")
-            .toBe(gone(), "The expected brokers are those that fencings() returns after that call. The list is the same.");
+        var afterwards = gone();
+        if (afterwards.equals(List.of(0, 1, 200))) {            // otherwise fencings() is wrong, which the next checks show
+            expect("the fenced brokers at the last call", reports.get(3))
+                .ifSo(reports.get(3).size() < afterwards.size(), "onChange is called before the new list is stored.")
+                .toBe(afterwards, "fencings() returns the expected brokers after that call. The list is the same.");
+        }
     }
 
     @Test
@@ -85,7 +89,8 @@ class BrokerWatchCheck {
     void before() {
         startWith(11, 200);
         expect("the fenced brokers", gone()).toBe(List.of(0, 1),
-            "The image has the available brokers 0, 1, 11 and 200. The names of the nodes are the texts \"11\" and \"200\".");
+            "The image has the available brokers 0, 1, 11 and 200. The names of the nodes are the texts \"11\" and \"200\". "
+                + "fencings() is called in onChange and after it, and none of its records has been written.");
         expect("the fenced brokers, at a second call with the same image", gone()).toBe(List.of(0, 1),
             "The first records were not written, for example because this broker was not the controller yet.");
         var records = watch.fencings(image);
@@ -99,12 +104,18 @@ class BrokerWatchCheck {
     @Must("gone")
     void later() {
         var broker = register(200);
-        startWith(0, 1, 11);
+        var next = register(1);
+        startWith(0, 11);
         expect("the fenced brokers", gone()).toBe(List.of(), "Each broker of the image has a node.");
         broker.expire();
         controller.settle();
         expect("the fenced brokers after the session of broker 200 has expired", gone()).toBe(List.of(200),
             "The new list has the names \"0\", \"1\" and \"11\".");
+        register(200);
+        next.expire();
+        controller.settle();
+        expect("the fenced brokers after broker 200 has returned, and the session of broker 1 has expired", gone())
+            .toBe(List.of(1), "The new list has the names \"0\", \"11\" and \"200\", and is as long as the one before.");
     }
 
     @Test
@@ -119,6 +130,24 @@ class BrokerWatchCheck {
         image = image.with(new RegisterBrokerRecord(0, BROKER_EPOCH + 5, Map.of(), null));
         expect("the fenced brokers, with an image in which broker 0 has registered again", gone()).toBe(List.of(0, 1),
             "Broker 0 is available in the image, but has no node.");
+        var records = watch.fencings(image);
+        records.forEach(record -> image = image.with(record));
+        expect("whether broker 0 is available after " + records, image.isAvailable(0)).toBe(false,
+            "Broker 0 has the epoch " + (BROKER_EPOCH + 5) + " now.");
+    }
+
+    @Test
+    @DisplayName("exactly the brokers without a node are fenced, also in a large cluster")
+    @Must("gone")
+    void many() {
+        var ids = IntStream.rangeClosed(0, 200).boxed().toList();
+        image = MetadataImage.of(
+            ids.stream().<MetadataRecord>map(id -> new RegisterBrokerRecord(id, 0, Map.of(), null)).toList());
+        sessions.shell().write(IntStream.rangeClosed(0, 210).filter(id -> id % 10 != 2)
+            .mapToObj(id -> Op.createEphemeral(Nodes.BROKER_IDS + "/" + id, "")).toArray(Op[]::new));
+        startWith();
+        expect("the fenced brokers", gone()).toBe(ids.stream().filter(id -> id % 10 == 2).toList(),
+            "The image has the available brokers 0 to 200. The nodes are \"0\" to \"210\", except those that end in 2.");
     }
 
     @Test

@@ -87,6 +87,11 @@ class ControllerElectionCheck {
         }
     }
 
+    private String controllerText() {
+        var node = shell.read(Nodes.CONTROLLER);
+        return node.exists() ? node.text() : "no node";
+    }
+
     private boolean hasController() {
         return shell.read(Nodes.CONTROLLER).exists();
     }
@@ -112,8 +117,8 @@ class ControllerElectionCheck {
         for (int epoch = 2; epoch <= ELECTIONS; epoch++) {
             shell.write(Op.delete(Nodes.CONTROLLER));
             alone.settled();
-            expect("the text of /controller after deletion number " + (epoch - 1), shell.read(Nodes.CONTROLLER).text())
-                .toBe(Nodes.controllerText(7, epoch), "Broker 7 was the controller, and is alone. A missing node has no text.");
+            expect("the text of /controller after deletion number " + (epoch - 1), controllerText())
+                .toBe(Nodes.controllerText(7, epoch), "Broker 7 was the controller, and is alone.");
         }
     }
 
@@ -126,7 +131,7 @@ class ControllerElectionCheck {
             IntStream.range(0, roundTrips).forEach(i -> slow.client.step());
             new Candidate(101).settled().client.expire();
             slow.settled();
-            expect("the text of /controller", shell.read(Nodes.CONTROLLER).text())
+            expect("the text of /controller", controllerText())
                 .toBe(Nodes.controllerText(7, shell.read(Nodes.CONTROLLER_EPOCH).version()), "Broker 7 was paused after "
                     + roundTrips + " round trips. Meanwhile, broker 101 started, and its session expired. "
                     + "The expected epoch is the version of /controller_epoch.");
@@ -208,6 +213,20 @@ class ControllerElectionCheck {
             .ifGot(List.of(200, 200), "finding the same node again counts as another win.")
             .toBe(List.of(200), "The watch is also called for a new connection, but there was only one election in epoch 200.");
         expect("epoch() after that", winner.epoch()).toBe(200, "The session is the same, and still owns /controller.");
+    }
+
+    @Test
+    @DisplayName("a broker takes part in the next election after the response to its write was lost")
+    @Must("again")
+    void afterLostResponse() {
+        var alone = new Candidate(7);
+        alone.client.loseNextResult();
+        alone.settled();
+        shell.write(Op.delete(Nodes.CONTROLLER));
+        alone.settled();
+        expect("the text of /controller after its deletion", controllerText())
+            .toBe(Nodes.controllerText(7, 2), "Broker 7 is alone. It had created the node in epoch 1, but the result of that "
+                + "write was CONNECTION_LOST.");
     }
 
     @Test

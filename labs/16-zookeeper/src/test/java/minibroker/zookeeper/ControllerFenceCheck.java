@@ -64,7 +64,14 @@ class ControllerFenceCheck {
         expect("the two nodes after a write in epoch 199", nodes())
             .ifGot("new, new", "the transaction does not demand that /controller_epoch has this epoch as its version.")
             .toBe("old, old", "The controller of epoch 200 was elected before this write.");
-        expect("the answers to the next write, in epoch 200", write(EPOCH, DECISION)).toBe(List.of(Errors.NONE),
+    }
+
+    @Test
+    @DisplayName("a broker whose write was rejected can write again in the latest epoch")
+    @Must("current")
+    void electedAgain() {
+        write(EPOCH - 1, List.of(Op.check("/alarms", 0)));
+        expect("the answers to a write in epoch 200, after one in epoch 199", write(EPOCH, DECISION)).toBe(List.of(Errors.NONE),
             "The same broker can win a later election.");
     }
 
@@ -87,6 +94,8 @@ class ControllerFenceCheck {
     void reason() {
         expect("the answers if the epoch is old", write(EPOCH - 1, DECISION)).toBe(List.of(Errors.NOT_CONTROLLER),
             "The latest epoch is 200, and the decision was made in 199.");
+        expect("the answers if the epoch is old, and there are no operations", write(EPOCH - 1, List.of()))
+            .toBe(List.of(Errors.NOT_CONTROLLER), "The latest epoch is 200, and the decision was made in 199.");
         shell.write(Op.set("/alarms", "other", 0));
         expect("the answers if the second node has changed", write(EPOCH, DECISION)).toBe(List.of(Errors.INVALID_UPDATE_VERSION),
             "This broker is still the controller, and only has to decide again.");
@@ -141,5 +150,7 @@ class ControllerFenceCheck {
         controller.loseNextResult();
         expect("the answers", write(EPOCH, DECISION)).toBe(List.of(Errors.REQUEST_TIMED_OUT),
             "A lost connection is neither a success nor a rejection. This time, ZooKeeper had written both nodes.");
+        expect("the answers to the next write", write(EPOCH, List.of(Op.delete("/alarms")))).toBe(List.of(Errors.NONE),
+            "The client has a new connection, and the latest epoch is still 200.");
     }
 }
