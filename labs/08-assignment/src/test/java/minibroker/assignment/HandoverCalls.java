@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /** The random calls of step 3, for the members m1, m2 and m10, which have the numbers 1 to 3. */
@@ -23,12 +24,15 @@ public final class HandoverCalls {
         partitions.put(new TopicPartition(topic, number), List.of(owner, wanted));
     }
 
-    public Map<String, List<String>> safeNow() {
+    /** With {@code subscribesToBoth} false, a member subscribes only to the topics that it should have, whatever it owns. */
+    public Map<String, List<String>> safeNow(boolean subscribesToBoth) {
         var wanted = new TreeMap<String, List<TopicPartition>>();
         var members = new ArrayList<Member>();
         for (int member = 1; member <= 3; member++) {
             wanted.put(IDS.get(member - 1), partitionsWith(1, member));
-            members.add(Member.of(IDS.get(member - 1), "readings", "positions").owning(partitionsWith(0, member)));
+            var topics = subscribesToBoth ? Stream.of("readings", "positions")
+                : partitionsWith(1, member).stream().map(TopicPartition::topic).distinct();
+            members.add(Member.of(IDS.get(member - 1), topics.toArray(String[]::new)).owning(partitionsWith(0, member)));
         }
         return RangeCalls.sorted(Handover.safeNow(wanted, List.copyOf(members)));
     }
