@@ -200,7 +200,7 @@ final class CheckInProgress {
 
     private String whyItWaits(Thread.State state) {
         if (state != Thread.State.BLOCKED) {
-            return "It slept or waited there. For what? A layer of the broker never needs to wait.";
+            return "It slept or waited there, and the wait did not end.";
         }
         var waiting = ManagementFactory.getThreadMXBean().getThreadInfo(mainThread.getId());
         return "It waited there for a lock%s. Does the owner of the lock wait for this thread?".formatted(
