@@ -5,6 +5,7 @@ import static brokerfromscratch.testkit.check.Expect.expect;
 import brokerfromscratch.testkit.check.CheckFailure;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
+import brokerfromscratch.testkit.check.Review;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
 import java.sql.Connection;
@@ -214,6 +215,21 @@ class TotalsCheck {
             }
             expect("the totals after a failure of " + database.interrupted() + " and a retry", database.totals().toString())
                 .toBe(AFTER_BOTH, "After a1, b1, b2 and c1, store was called twice with a2, a3 and b3.");
+        });
+    }
+
+    @Test
+    @DisplayName("the transaction is also undone after an exception that is no SQLException")
+    @Review
+    void rollsBackAlways() throws SQLException {
+        forEachStatement((database, statement) -> {
+            try {
+                new Totals(database.connect(statement, any -> {
+                    throw new IllegalStateException("a fault of the driver");
+                })).store(SECOND);
+            } catch (IllegalStateException planned) {
+                expectNoLocks(database, "an IllegalStateException in " + database.interrupted());
+            }
         });
     }
 
