@@ -124,7 +124,8 @@ class MonitorCheck {
             expect("the exceptions that the caller has seen", thrown.size()).toBe(1,
                 "The work has thrown one exception, for " + failing + ". The caller needs it to report it, and to wait.");
             expect("the readings that were skipped after an exception for " + failing, missing)
-                .ifGot(List.of("a1", "a2", "b1", "b2", "c1", "c2"), "after the exception, each position is still at the end of the poll.")
+                .ifGot(List.of("a1", "a2", "b1", "b2", "c1", "c2"),
+                    "after the exception, each position is still at the end of the poll.")
                 .ifGot(List.of("b1", "b2", "c1", "c2"), "only the position of the partition of " + failing + " is moved back.")
                 .toBe(List.of(), "A poll continues at the position, and not at the committed offset. It returns two readings of "
                     + "each container, and the offsets of b are 10, 14, 15 and 19.");
