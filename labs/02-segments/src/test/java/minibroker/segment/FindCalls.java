@@ -1,6 +1,7 @@
 package minibroker.segment;
 
 import brokerfromscratch.testkit.random.From;
+import brokerfromscratch.testkit.random.OneOf;
 import brokerfromscratch.testkit.random.UpTo;
 import java.io.IOException;
 import java.util.List;
@@ -13,7 +14,7 @@ public final class FindCalls {
     private final Segment segment;
     private final long baseOffset;
 
-    public FindCalls(@From(0) long baseOffset, @UpTo(400) int indexIntervalBytes) throws IOException {
+    public FindCalls(@From(0) long baseOffset, @UpTo(20_000) int indexIntervalBytes) throws IOException {
         this.baseOffset = baseOffset;
         disk.createDirectory(Readings.DIRECTORY);
         segment = Segment.create(disk, Readings.DIRECTORY, baseOffset, new Segment.Limits(indexIntervalBytes, 100_000));
@@ -21,10 +22,19 @@ public final class FindCalls {
     }
 
     /** Appends a batch after a gap in the offsets. The index gets its last offset as a key. */
-    public void append(@UpTo(1_000_000) int gap, @From(1) @UpTo(3) int records) throws IOException {
-        var batch = Readings.batch(segment.nextOffset() + gap, records);
+    public void append(@UpTo(1_000_000) int gap, @From(1) @UpTo(3) int offsets,
+            @OneOf({"ordinary", "compacted", "without records", "control"}) String kind) throws IOException {
+        var batch = Readings.batch(kind, segment.nextOffset() + gap, offsets);
         segment.append(batch.duplicate(), List.of(Readings.header(batch)));
         index.add(segment.nextOffset() - 1, (int) segment.sizeBytes());
+    }
+
+    /** Removes the last batch, as a follower does whose leader does not have it. */
+    public void removeLast() throws IOException {
+        if (!segment.isEmpty()) {
+            index.truncateTo(segment.nextOffset() - 1);
+            segment.truncateTo(segment.nextOffset() - 1);
+        }
     }
 
     public int floor(@From(-1) long afterBaseOffset) {

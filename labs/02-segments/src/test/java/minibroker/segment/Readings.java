@@ -38,6 +38,19 @@ final class Readings {
         return batch(baseOffset, readings, 1_000 + baseOffset);
     }
 
+    /** Returns a batch with so many offsets. Compaction leaves fewer records than offsets, or none; the header keeps them all. */
+    static ByteBuffer batch(String kind, long baseOffset, int offsets) {
+        var batch = batch(baseOffset, kind.equals("ordinary") ? offsets : 1).putInt(BatchFormat.LAST_OFFSET_DELTA, offsets - 1);
+        if (kind.equals("without records")) {
+            batch.limit(BatchFormat.HEADER_BYTES).putInt(BatchFormat.RECORD_COUNT, 0)
+                .putInt(BatchFormat.BATCH_LENGTH, BatchFormat.HEADER_BYTES - BatchFormat.UNCOUNTED_BYTES);
+        } else if (kind.equals("control")) {
+            batch.putShort(BatchFormat.ATTRIBUTES, (short) (BatchFormat.CONTROL_BIT | BatchFormat.TRANSACTIONAL_BIT));
+        }
+        BatchStamp.crc(batch, 0, batch.limit());
+        return batch;
+    }
+
     static BatchHeader header(ByteBuffer batch) {
         return BatchHeader.read(batch, 0);
     }
@@ -96,7 +109,7 @@ final class Readings {
         while (next(scan)) {
             if (visited.size() == 1_000) {
                 throw new CheckFailure("the scan of a few batches", "it ends", "1,000 batches so far: " + visited.subList(0, 5) + " …",
-                    "next() does not move on: nextPosition must grow by the size of the batch.");
+                    "Each call of next() moves on by one batch, and the file has only a few.");
             }
             visited.add(scan.header().baseOffset() + "@" + scan.position());
         }
@@ -107,8 +120,9 @@ final class Readings {
         try {
             return scan.next();
         } catch (IOException e) {
-            throw new CheckFailure("next()", "true or false", e.toString(), "It has read a header of which only a part is there. Check "
-                + "that 61 bytes are left before you read. Do not catch the exception: it can also mean that the disk is broken.");
+            throw new CheckFailure("next()", "true or false", e.toString(), "The disk can read all bytes of this file.\n"
+                + CheckFailure.FITS + "a header is read where fewer than 61 bytes are left. Compare before you read. Do not "
+                + "catch the exception: it can also mean that the disk is broken.");
         }
     }
 }

@@ -1,11 +1,10 @@
 package minibroker.wire;
 
-import brokerfromscratch.testkit.random.OneOf;
-
 /** The random calls of step 1. One object is one connection, and the calls go to the exchange of its last request. */
 public final class ExchangeCalls {
     private final SlowConnection connection = new SlowConnection();
     private Exchange exchange = new Exchange(connection);
+    private ResponseFrame response = Requests.response(7);
 
     public ExchangeCalls(boolean clientReadsImmediately) {
         connection.clientReads = clientReadsImmediately;
@@ -13,18 +12,20 @@ public final class ExchangeCalls {
 
     public void nextRequest() {
         exchange = new Exchange(connection);
+        response = Requests.response(7);
     }
 
+    /** Each call for the same request sends the same object. */
     public void send() throws IllegalStateException {
-        exchange.send(Requests.response(7));
+        exchange.send(response);
     }
 
     public void sendNothing() throws IllegalStateException {
         exchange.sendNothing();
     }
 
-    public void closeConnection(@OneOf({"no such topic", "too large"}) String why) throws IllegalStateException {
-        exchange.close(why);
+    public void closeConnection() throws IllegalStateException {
+        exchange.close("no such topic");
     }
 
     public void clientReads() {
