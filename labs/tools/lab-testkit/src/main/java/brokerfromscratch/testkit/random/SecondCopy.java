@@ -34,7 +34,8 @@ final class SecondCopy extends ClassLoader {
     }
 
     private Class<?> copyOf(Class<?> type) {
-        if (!LOADED_AGAIN.matcher(type.getName()).matches()) {          // the learner's code would be compared with itself
+        // In an unknown package, the learner's code would be compared with itself.
+        if (!LOADED_AGAIN.matcher(type.getName()).matches() && !type.getPackageName().equals(getClass().getPackageName())) {
             throw new IllegalStateException("broken invariant: SecondCopy does not know the package of " + type);
         }
         try {
