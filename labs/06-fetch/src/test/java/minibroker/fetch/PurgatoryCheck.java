@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.ConcurrentModificationException;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import minibroker.simulator.SimNode;
 import minibroker.simulator.Simulation;
@@ -212,16 +213,21 @@ class PurgatoryCheck {
     @DisplayName("the memory of a request is free as soon as it is answered, has expired, or was forgotten")
     @Must("gone")
     void nothingInMemory() {
+        afterEachEnd(this::expectFree);
+    }
+
+    /** Ends three requests, each in another way, and checks after each one. */
+    private void afterEachEnd(BiConsumer<String, Request> check) {
         var answered = add("a", 500, "x", "y");
         answered.isReady = true;
         wake("y");
-        expectFree("was answered", answered);
+        check.accept("was answered", answered);
         var forgotten = add("b", 500, "x", "y");
         forgotten.forget.run();
-        expectFree("was forgotten", forgotten);
+        check.accept("was forgotten", forgotten);
         var expired = add("c", 100, "x", "y");
         pass(101);
-        expectFree("has expired", expired);
+        check.accept("has expired", expired);
     }
 
     private void expectFree(String how, Request request) {
@@ -346,16 +352,7 @@ class PurgatoryCheck {
     @DisplayName("a key is removed with its last request")
     @Must("gone")
     void noEmptyKeys() {
-        var answered = add("a", 500, "x", "y");
-        answered.isReady = true;
-        wake("y");
-        expectNoKeys("was answered", answered);
-        var forgotten = add("b", 500, "x", "y");
-        forgotten.forget.run();
-        expectNoKeys("was forgotten", forgotten);
-        var expired = add("c", 100, "x", "y");
-        pass(101);
-        expectNoKeys("has expired", expired);
+        afterEachEnd(this::expectNoKeys);
     }
 
     private void expectNoKeys(String how, Request request) {
