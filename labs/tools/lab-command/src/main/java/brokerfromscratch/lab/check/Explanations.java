@@ -9,7 +9,7 @@ import java.util.List;
  * first named check that fails has recognized a cause.
  */
 final class Explanations {
-    /** Begins a line with a cause that the failure was seen to fit. The testkit's {@code CheckFailure} has the same text. */
+    /** Begins a line with a cause that fits the failure. The testkit's {@code CheckFailure} has the same text. */
     static final String FITS = "A likely cause: ";
 
     private Explanations() {}

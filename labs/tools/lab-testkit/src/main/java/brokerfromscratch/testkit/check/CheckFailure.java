@@ -5,7 +5,7 @@ import org.opentest4j.AssertionFailedError;
 
 /** A failed check, with everything that helps to correct the code. In an IDE its message is the same as in {@code lab check}. */
 public final class CheckFailure extends AssertionFailedError {
-    /** Begins a line with a cause that the failure was seen to fit. */
+    /** Begins a line with a cause that fits the failure. */
     public static final String FITS = "A likely cause: ";
 
     private static final long serialVersionUID = 1;

@@ -41,7 +41,7 @@ public final class ShortSleeps implements InvocationInterceptor {
         EVENTS.get().add(event);
     }
 
-    /** Returns the nanoseconds that a sleep really gets: one if it has to notice an interrupt. The changed code calls it. */
+    /** Called by rewritten code. Returns how long to sleep: 0 ns, or 1 ns if the sleep has to notice an interrupt. */
     public static long realNanos(long requested) {
         var events = EVENTS.get();
         EVENTS.remove();

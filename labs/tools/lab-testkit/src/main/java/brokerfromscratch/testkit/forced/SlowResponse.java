@@ -40,7 +40,7 @@ public final class SlowResponse {
         return current == null ? OptionalLong.empty() : OptionalLong.of(TimeUnit.NANOSECONDS.toMillis(current.skippedNanos));
     }
 
-    /** Returns the nanoseconds that a wait with this timeout really gets. The changed code calls it. */
+    /** Called by rewritten code. Returns how many nanoseconds to wait in place of this timeout. */
     public static long realNanos(long timeout, TimeUnit unit) {
         var current = CURRENT.get();
         var nanos = unit.toNanos(timeout);
