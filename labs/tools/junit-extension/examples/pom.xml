@@ -31,7 +31,7 @@
     <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>mini-broker-junit</artifactId>
-      <version>3-SNAPSHOT</version>
+      <version>4-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
     <dependency>

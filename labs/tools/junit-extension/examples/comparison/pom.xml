@@ -67,7 +67,7 @@
         <dependency>
           <groupId>brokerfromscratch</groupId>
           <artifactId>mini-broker-junit</artifactId>
-          <version>3-SNAPSHOT</version>
+          <version>4-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>

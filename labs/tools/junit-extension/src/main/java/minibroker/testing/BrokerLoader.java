@@ -20,7 +20,7 @@ import java.util.zip.ZipFile;
  * messages. There is one instance, because loading the classes takes longer than starting a broker.
  */
 final class BrokerLoader extends ClassLoader {
-    private static final String VERSION = "3-SNAPSHOT";
+    private static final String VERSION = "4-SNAPSHOT";
     private static final List<String> JARS = List.of("mini-broker.jar", "brokers-" + VERSION + ".jar",
         "testkit-" + VERSION + ".jar", "containers-" + VERSION + ".jar");
     private static BrokerLoader instance;

@@ -63,17 +63,17 @@ public record Repository(Path root) {
     }
 
     public Path testkitJar() {
-        return root.resolve("labs/tools/lab-testkit/target/testkit-3-SNAPSHOT.jar");
+        return root.resolve("labs/tools/lab-testkit/target/testkit-4-SNAPSHOT.jar");
     }
 
     /** An empty jar. Its manifest lists all jars that the testkit needs. */
     public Path listOfJars() {
-        return root.resolve("labs/tools/lab-testkit/target/testkit-3-SNAPSHOT-class-path.jar");
+        return root.resolve("labs/tools/lab-testkit/target/testkit-4-SNAPSHOT-class-path.jar");
     }
 
     /** The classes of this command without third-party classes. */
     public Path plainCommandJar() {
-        return root.resolve("labs/tools/lab-command/target/lab-command-3-SNAPSHOT.jar");
+        return root.resolve("labs/tools/lab-command/target/lab-command-4-SNAPSHOT.jar");
     }
 
     /** Contains a folder for each demo. */

@@ -62,7 +62,7 @@ record LabClassPath(List<Path> thirdParty, List<Path> ours) {
     private static Path jarOf(Repository repository, String artifact) {
         var module = artifact.startsWith("solution-") ? "solutions/" + artifact.substring("solution-".length())
             : artifact.equals("mini-broker") ? artifact : "labs/tools/" + TOOL_FOLDERS.getOrDefault(artifact, artifact);
-        return repository.root().resolve(module).resolve("target").resolve(artifact + "-3-SNAPSHOT.jar");
+        return repository.root().resolve(module).resolve("target").resolve(artifact + "-4-SNAPSHOT.jar");
     }
 
     private LabClassPath requireAll() {
