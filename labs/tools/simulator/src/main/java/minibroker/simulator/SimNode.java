@@ -7,6 +7,7 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
@@ -104,6 +105,12 @@ public final class SimNode {
             disks.forEach(SimDisk::kill);
             simulation.network().processDied(end());
         }
+    }
+
+    /** Lets the process stand still, like SIGSTOP or a long garbage collection. Its connections stay open. */
+    public void pause(long virtualMs) {
+        simulation.trace().add(name, "pause", "", virtualMs, 0);
+        running().pause(TimeUnit.MILLISECONDS.toNanos(virtualMs));
     }
 
     /** Switches the machine off without warning. Peers are not told, and data that was not forced may be lost. */

@@ -1,5 +1,7 @@
 package minibroker.simulator;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import minibroker.runtime.Environment;
@@ -15,6 +17,7 @@ final class SimProcess {
     private final EventLoop loop;
     private final Environment env;
     private boolean alive = true;
+    private List<Runnable> postponed;              // the events during a pause; otherwise null
     private boolean inTurn;
     private boolean wakePending;
     private long wakeAtNanos = Long.MAX_VALUE;     // when the earliest timer is due
@@ -52,6 +55,17 @@ final class SimProcess {
         alive = false;
     }
 
+    void pause(long nanos) {
+        if (postponed == null) {
+            postponed = new ArrayList<>(List.of(() -> {}));
+            simulation.schedule(nanos, () -> {
+                var events = postponed;
+                postponed = null;
+                events.forEach(this::perform);
+            });
+        }
+    }
+
     long nowNanos() {
         return simulation.nowNanos();
     }
@@ -72,6 +86,10 @@ final class SimProcess {
     /** Runs an event now, and then turns of the event loop until it has nothing left to do at this moment. */
     void perform(Runnable event) {
         if (!alive) {
+            return;
+        }
+        if (postponed != null) {
+            postponed.add(event);
             return;
         }
         inTurn = true;
