@@ -71,6 +71,29 @@ steps:
           leave:  List.of() unless image.isAvailable(brokerId). Else a BrokerRegistrationChangeRecord with the current epoch
           both:   return LeaderElection.after(List.of(record), image, uncleanAllowed)
 
+  - number: 4
+    title: Survive a power cut
+    kind: stretch
+    minutes: 45
+    file: Eligibility.java
+    member: afterChange
+    yours: true
+    hints:
+      - level: question
+        text: |
+          Sort the replicas into three groups: has all committed records for certain, had them before a crash, has missed some.
+          Which event moves a replica from one group into another?
+      - level: idea
+        text: |
+          The first group is the in-sync replicas together with the eligible ones. It loses a member only by a crash, or when
+          records are committed again. Look at logs only if that group is empty, and compare them as in lab 14.
+      - level: code
+        text: |
+          afterChange:  NONE if isr has minInSyncReplicas members. Else eligible = now.isr() + eligible - isr, lastKnown - isr
+          afterCrash:   if the broker is in now.isr() or eligible, it moves to lastKnown
+          leader:       the first available eligible replica. If now.isr() and eligible are empty and all of lastKnown have
+                        reported: the first available one whose (epoch, offset) is the largest
+
 breaks:
   main: minibroker.controller.ItBreaks
   mistake: null

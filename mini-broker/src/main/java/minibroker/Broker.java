@@ -90,6 +90,7 @@ public final class Broker {
                     .run(broker::listenForClients)
                     .await(broker.membership::register)         // clients can find this broker, and it may lead
                     .run(() -> coordination.watchCluster(broker.partitions))
+                    .run(() -> broker.membership.reportLogEnds(broker.partitions, new EpochTruncation(states.epochs())))
                     .run(() -> broker.reportReady(whenReady))
                     .begin();
             return broker;
@@ -192,7 +193,7 @@ public final class Broker {
      * Lets other brokers lead the partitions of this one, so that their clients can continue immediately. Calls {@code then} when
      * that is committed, or after a few seconds if there is no controller.
      */
-    void leaveCluster(Runnable then) {
+    public void leaveCluster(Runnable then) {
         if (context.settings().get(ControllerSettings.CONTROLLED_SHUTDOWN_ENABLE)) {
             context.loop().schedule(LONGEST_LEAVE_MS, then);
             coordination.leave(then);

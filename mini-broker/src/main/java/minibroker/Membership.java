@@ -5,16 +5,20 @@ import java.util.List;
 import java.util.function.Consumer;
 import minibroker.controller.BrokerLifecycle;
 import minibroker.controller.Controller;
+import minibroker.controller.EligibleLeaders;
 import minibroker.controller.IdConflictException;
 import minibroker.controller.IdOwnership;
+import minibroker.log.LogDirectory;
 import minibroker.log.TopicSettings;
 import minibroker.metadata.ClusterMetadata;
+import minibroker.metadata.LogEnd;
 import minibroker.metadata.MetadataChange;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataJournal;
 import minibroker.metadata.MetadataRecord;
 import minibroker.metadata.MetadataRecord.ClusterIdRecord;
 import minibroker.produce.Partitions;
+import minibroker.replication.Truncation;
 import minibroker.runtime.Environment;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
@@ -36,12 +40,16 @@ final class Membership {
     private final Listeners listeners;
     private final ClusterMetadata metadata;
     private final BrokerLifecycle lifecycle;
+    private final EligibleLeaders eligible;
 
     Membership(BrokerContext context, Listeners listeners, MetadataJournal journal) {
         this.context = context;
         this.listeners = listeners;
         this.metadata = new ClusterMetadata(context.config().nodeId(), journal);
         this.lifecycle = new BrokerLifecycle(context.loop(), metadata, this::mayLoseRecords);
+        this.eligible = new EligibleLeaders(metadata.nodeId(),
+                (image, topic) -> context.config().configuration().topic(image, topic).get(TopicSettings.MIN_INSYNC_REPLICAS));
+        metadata.amendWith(eligible::withCandidates);
     }
 
     ClusterMetadata metadata() {
@@ -105,9 +113,20 @@ final class Membership {
                 partition -> directories.online().stream().anyMatch(each -> each.storage().exists(partition.toString())));
     }
 
-    /** Fences the registration of an earlier process of this broker. */
+    /** Fences the registration of an earlier process of this broker, and tells the cluster if that process has crashed. */
     void forgetLeadership(Runnable then) {
-        untilCommitted(lifecycle::leave, SHORT_PAUSE_MS, then);
+        untilCommitted(lifecycle::leave, SHORT_PAUSE_MS, () -> untilCommitted(this::reportCrash, SHORT_PAUSE_MS, then));
+    }
+
+    private void reportCrash(Consumer<Errors> then) {
+        var wasClean = context.directories().online().stream().allMatch(LogDirectory::wasStoppedCleanly);
+        metadata.change(image -> new MetadataChange(wasClean ? List.of() : eligible.afterCrash(image), then));
+    }
+
+    /** Tells the cluster where a log of this broker ends, whenever the election of a leader depends on that. */
+    void reportLogEnds(Partitions partitions, Truncation epochs) {
+        lifecycle.keepProposing(image -> eligible.due(image, partition -> partitions.find(partition).map(Partitions.Hosted::log)
+                .map(log -> new LogEnd(epochs.lastEpoch(log), log.offsets().logEndOffset()))));
     }
 
     /** Gives the cluster an id, unless another broker has done that. */

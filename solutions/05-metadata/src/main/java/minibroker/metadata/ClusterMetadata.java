@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import minibroker.metadata.MetadataImage.Topic;
 import minibroker.metadata.MetadataRecord.ConfigRecord;
@@ -38,6 +39,7 @@ public final class ClusterMetadata {
     private final List<Runnable> imageListeners = new ArrayList<>();
     private final ArrayDeque<Function<MetadataImage, MetadataChange>> undecided = new ArrayDeque<>();
     private MetadataImage image = MetadataImage.EMPTY;
+    private BiFunction<MetadataImage, List<MetadataRecord>, List<MetadataRecord>> amendment = (before, records) -> records;
     private boolean started;
     private boolean proposing;
 
@@ -106,6 +108,11 @@ public final class ClusterMetadata {
         proposeNext();
     }
 
+    /** Lets a later layer add records to each change of this broker. They are committed together with it. */
+    public void amendWith(BiFunction<MetadataImage, List<MetadataRecord>, List<MetadataRecord>> addRecords) {
+        amendment = addRecords;
+    }
+
     private void proposeNext() {
         while (!proposing && !undecided.isEmpty()) {
             var decide = undecided.remove();
@@ -114,7 +121,8 @@ public final class ClusterMetadata {
                 change.whenCommitted().accept(Errors.NONE);
             } else {
                 proposing = true;
-                journal.propose(journal.epoch(), change.records(), error -> answered(decide, change, error));
+                var records = amendment.apply(image, change.records());
+                journal.propose(journal.epoch(), records, error -> answered(decide, change, error));
             }
         }
     }

@@ -41,6 +41,7 @@ public final class MetadataRecordCodec {
         with(9, RemoveTopicRecord.class);
         with(17, BrokerRegistrationChangeRecord.class);
         with(35, OfflineReplicas.OfflineReplicasRecord.class);
+        with(36, EligibleReplicas.CandidatesRecord.class);
         with(100, ClusterIdRecord.class);
     }
 

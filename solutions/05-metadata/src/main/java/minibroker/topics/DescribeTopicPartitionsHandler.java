@@ -1,10 +1,10 @@
 package minibroker.topics;
 
-import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import minibroker.metadata.ClusterMetadata;
+import minibroker.metadata.EligibleReplicas;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.Responder;
@@ -12,10 +12,10 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
+import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData;
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.Cursor;
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.DescribeTopicPartitionsResponsePartition;
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData.DescribeTopicPartitionsResponseTopic;
-import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -85,14 +85,16 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler {
         return page;
     }
 
-    private static DescribeTopicPartitionsResponseTopic existing(ClusterView view, String name, int first, int limit) {
+    private DescribeTopicPartitionsResponseTopic existing(ClusterView view, String name, int first, int limit) {
         var topic = view.topic(name);
         return new DescribeTopicPartitionsResponseTopic().setName(name).setTopicId(topic.topicId()).setPartitions(
-                topic.partitions().stream().skip(first).limit(limit).map(DescribeTopicPartitionsHandler::partition).toList());
+                topic.partitions().stream().skip(first).limit(limit).map(each -> partition(name, each)).toList());
     }
 
-    /** A partition without a leader is no error here. There are no eligible leader replicas, so both lists of them are empty. */
-    private static DescribeTopicPartitionsResponsePartition partition(MetadataResponsePartition known) {
+    /** A partition without a leader is no error here. */
+    private DescribeTopicPartitionsResponsePartition partition(String topic, MetadataResponsePartition known) {
+        var state = metadata.image().topic(topic).orElseThrow().partitions().get(known.partitionIndex());
+        var candidates = EligibleReplicas.in(metadata.image()).of(state).candidates();
         return new DescribeTopicPartitionsResponsePartition()
                 .setPartitionIndex(known.partitionIndex())
                 .setLeaderId(known.leaderId())
@@ -100,8 +102,8 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler {
                 .setReplicaNodes(known.replicaNodes())
                 .setIsrNodes(known.isrNodes())
                 .setOfflineReplicas(known.offlineReplicas())
-                .setEligibleLeaderReplicas(List.of())
-                .setLastKnownElr(List.of());
+                .setEligibleLeaderReplicas(candidates.eligible())
+                .setLastKnownElr(candidates.lastKnown());
     }
 
     private static DescribeTopicPartitionsResponseTopic missing(String name) {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  *   online ── an append or an open fails ──▶ offline ─ a retry succeeds ─▶ online
  *                                             │   ▲
- *                                             └───┘ retries after 1, 2, 4 … 30 s
+ *                                             └───┘ retries after 1, 2, 4, 4 … s
  * </pre>
  *
  * <p>Kafka takes the whole directory offline after the first such error ({@code LogDirFailureChannel}) until it is restarted, and
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class OfflineLogs {
     private static final Logger LOG = LoggerFactory.getLogger(OfflineLogs.class);
     private static final long FIRST_RETRY_MS = 1_000;
-    private static final long LONGEST_RETRY_MS = 30_000;
+    private static final long LONGEST_RETRY_MS = 4_000;
 
     /** Tries to bring a partition back, and throws if the disk still has an error. */
     @FunctionalInterface

@@ -103,7 +103,8 @@ public final class Partitions implements PartitionListener {
         return offline.partitions();
     }
 
-    boolean isOffline(TopicIdPartition partition) {
+    /** Returns true if the partition is among those that are {@link #offline}. */
+    public boolean isOffline(TopicIdPartition partition) {
         return offline.contains(partition);
     }
 
@@ -142,7 +143,7 @@ public final class Partitions implements PartitionListener {
     }
 
     /** Takes a partition offline after a failed append of {@code bytes} bytes. Nothing of it was written. */
-    void diskRefused(TopicIdPartition partition, int bytes, IOException why) {
+    public void diskRefused(TopicIdPartition partition, int bytes, IOException why) {
         offline.refused(partition, bytes, why);
     }
 

@@ -37,7 +37,6 @@ import org.slf4j.LoggerFactory;
 final class ReplicaFetcher {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcher.class);
     private static final long PAUSE_MS = 100;                  // one of the two brokers has old metadata
-    private static final long PAUSE_AFTER_DISK_ERROR_MS = 1_000;
 
     /** A partition since the beginning of a leader epoch. */
     private static final class Followed {
@@ -46,7 +45,6 @@ final class ReplicaFetcher {
         boolean isTruncated;
         boolean isPaused;
         long lag;                                              // committed records that the log lacked after the last answer
-        boolean isFailing;                                     // a disk error was logged, and no append has succeeded since
 
         Followed(TopicIdPartition partition, int leaderEpoch) {
             this.partition = partition;
@@ -115,7 +113,7 @@ final class ReplicaFetcher {
             }
             return true;
         } catch (IOException e) {
-            diskFailed(each, e);
+            diskFailed(each, 0, e);
             return false;
         }
     }
@@ -183,10 +181,11 @@ final class ReplicaFetcher {
             pause(each, PAUSE_MS);
             return;
         }
+        var bytes = FetchResponse.recordsSize(answer);
         try {
             copy(each, log.get(), answer);
         } catch (IOException e) {
-            diskFailed(each, e);
+            diskFailed(each, bytes, e);
         }
     }
 
@@ -216,20 +215,15 @@ final class ReplicaFetcher {
 
     /** Its turn comes last in the next request, because the response has a limit that the first partitions may use up. */
     private void appended(Followed each) {
-        each.isFailing = false;
         followed.remove(each.partition);
         followed.put(each.partition, each);
     }
 
     // ---- failures ----
 
-    private void diskFailed(Followed each, IOException why) {
-        if (!each.isFailing) {
-            each.isFailing = true;
-            LOG.error("{} cannot be copied from broker {}; trying again until it can: {}", each.partition, leader,
-                    why.toString());
-        }
-        pause(each, PAUSE_AFTER_DISK_ERROR_MS);
+    private void diskFailed(Followed each, int bytes, IOException why) {
+        shared.diskRefused(each.partition, bytes, why);
+        pause(each, PAUSE_MS);
     }
 
     /** Leaves the partition out of the requests for a while. Otherwise the leader would report its error again immediately. */

@@ -1,5 +1,6 @@
 package minibroker.replication;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -116,7 +117,12 @@ public final class ReplicaFetchers implements PartitionListener {
 
     /** Returns the log of a partition, unless it is offline because of a disk error. */
     Optional<PartitionLog> logOf(TopicIdPartition partition) {
-        return partitions.find(partition).map(Partitions.Hosted::log);
+        return partitions.isOffline(partition) ? Optional.empty() : partitions.find(partition).map(Partitions.Hosted::log);
+    }
+
+    /** Takes a partition offline until its disk has room. It is not fetched until then, so no leader takes it for in sync. */
+    void diskRefused(TopicIdPartition partition, int bytes, IOException why) {
+        partitions.diskRefused(partition, bytes, why);
     }
 
     /** Returns where other brokers reach {@code broker}, if it is available. */

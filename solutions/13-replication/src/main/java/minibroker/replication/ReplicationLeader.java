@@ -12,6 +12,7 @@ import minibroker.fetch.FollowerProgress;
 import minibroker.log.AppendOrigin;
 import minibroker.log.PartitionLog;
 import minibroker.metadata.ClusterMetadata;
+import minibroker.metadata.EligibleReplicas;
 import minibroker.metadata.MetadataChange;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
@@ -40,12 +41,14 @@ import org.apache.kafka.common.protocol.Errors;
 public final class ReplicationLeader implements PartitionListener, HighWatermarkRule, FollowerProgress, AppendGate {
     private static final short ACKS_ALL = -1;
     private static final long RETRY_MS = 1_000;
+    private static final long HELD_MS = 50;
 
     private final EventLoop loop;
     private final Clock clock;
     private final long maxLagMs;
     private final Map<TopicIdPartition, LedPartition> led = new LinkedHashMap<>();
     private final Set<TopicIdPartition> due = new LinkedHashSet<>();       // their in-sync replicas should change
+    private final Set<TopicIdPartition> held = new LinkedHashSet<>();      // their high watermark should move, but may not yet
     private ClusterMetadata metadata;
     private Partitions partitions;
     private Consumer<TopicIdPartition> whenFetched = partition -> {};
@@ -121,7 +124,26 @@ public final class ReplicationLeader implements PartitionListener, HighWatermark
     public void advance(PartitionLog log) {
         var isr = led.get(log.partition());
         if (isr != null && isr.leaderEpoch() == partitions.find(log.partition()).orElseThrow().leaderEpoch()) {
-            log.advanceHighWatermark(isr.highWatermark(log.offsets().logEndOffset(), log.settings().minInSyncReplicas()));
+            var next = isr.highWatermark(log.offsets().logEndOffset(), log.settings().minInSyncReplicas());
+            if (next > log.offsets().highWatermark() && hasCandidates(log.partition())) {
+                advanceLater(log.partition());
+            } else {
+                log.advanceHighWatermark(next);
+            }
+        }
+    }
+
+    /** Candidates would miss what is committed now. Enough replicas are in sync, so layer 15 is about to remove them. */
+    private boolean hasCandidates(TopicIdPartition partition) {
+        return EligibleReplicas.in(metadata.image()).hasAny(partition.topicId(), partition.partition());
+    }
+
+    private void advanceLater(TopicIdPartition partition) {
+        if (held.add(partition)) {
+            loop.schedule(HELD_MS, () -> {
+                held.remove(partition);
+                partitions.find(partition).map(Partitions.Hosted::log).ifPresent(this::advance);
+            });
         }
     }
 

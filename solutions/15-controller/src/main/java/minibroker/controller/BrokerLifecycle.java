@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.Endpoint;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Invariant:</b> a process never acts on a leadership that an earlier process had. The earlier one may have lost its last
  * records in a power failure, so the new one is out of the in-sync replicas until it has copied what is missing. If it is the
- * only one that was in sync, it leads again, but in a new epoch.
+ * only one that was in sync, {@link EligibleLeaders} decides whether it leads again, in a new epoch.
  *
  * <p>Loop thread only. Kafka: {@code BrokerLifecycleManager} sends this to the controller. Here each broker proposes the records
  * itself, because the journal accepts them only if nothing has changed since the decision.
@@ -110,8 +111,8 @@ public final class BrokerLifecycle {
     }
 
     /**
-     * Lets others lead the partitions of this broker that its disk rejects new records for. If no other replica is in sync, this
-     * broker remains the leader, because its records can still be read.
+     * Takes the replicas that this broker's disk rejects new records for out of the in-sync replicas, so that others lead and
+     * nobody waits for them. If no other replica is in sync, this broker remains the leader, because its records can be read.
      *
      * @param offline is asked again and again
      */
@@ -130,12 +131,21 @@ public final class BrokerLifecycle {
         var withoutThis = new PartitionElection(replica -> replica != metadata.nodeId() && image.isAvailable(replica));
         for (var partition : offline) {
             var now = image.partition(partition).orElseThrow();
-            var next = withoutThis.clean(now);
-            if (now.leader() == metadata.nodeId() && next.leader() != LeaderElection.NOBODY) {
+            var next = now.isr().contains(metadata.nodeId()) ? withoutThis.clean(now) : now;
+            if (!next.equals(now) && next.leader() != LeaderElection.NOBODY) {
                 records.add(next);
             }
         }
         return records;
+    }
+
+    /** Proposes what {@code due} returns, with the elections that follow from it: now, and then twice a second. */
+    public void keepProposing(Function<MetadataImage, List<MetadataRecord>> due) {
+        metadata.change(image -> {
+            var records = due.apply(image);
+            var all = records.isEmpty() ? records : LeaderElection.after(records, image, registration(image).uncleanAllowed());
+            return new MetadataChange(all, error -> loop.schedule(CHECK_INTERVAL_MS, () -> keepProposing(due)));
+        });
     }
 
     private BrokerRegistration registration(MetadataImage image) {

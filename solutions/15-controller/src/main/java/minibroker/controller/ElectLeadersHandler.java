@@ -70,8 +70,7 @@ public final class ElectLeadersHandler implements ApiHandler {
         if (unclean ? now.leader() != LeaderElection.NOBODY : now.leader() == now.replicas().get(0)) {
             throw Errors.ELECTION_NOT_NEEDED.exception();
         }
-        var election = LeaderElection.of(image, now);
-        var next = unclean ? election.unclean(now) : election.preferred(now);
+        var next = unclean ? LeaderElection.unclean(image, now) : LeaderElection.of(image, now).preferred(now);
         if (next.leader() == now.leader()) {
             throw (unclean ? Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE : Errors.PREFERRED_LEADER_NOT_AVAILABLE).exception();
         }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import minibroker.metadata.EligibleReplicas;
 import minibroker.metadata.Endpoint;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
@@ -52,8 +53,8 @@ public record IdOwnership(int brokerId, String directoryId, Map<String, Endpoint
             return Optional.empty();
         }
         var registered = image.broker(brokerId).orElseThrow().endpoints();
-        var atRisk = replicas(image).filter(now -> now.isr().contains(brokerId) && now.isr().stream()
-                .noneMatch(other -> other != brokerId && image.isAvailable(other))).count();
+        var atRisk = replicas(image).filter(now -> EligibleReplicas.in(image).holders(now).contains(brokerId)
+                && now.isr().stream().noneMatch(other -> other != brokerId && image.isAvailable(other))).count();
         if (atRisk == 0 && registered.equals(endpoints)) {
             return Optional.empty();
         }
@@ -72,21 +73,9 @@ public record IdOwnership(int brokerId, String directoryId, Map<String, Endpoint
         records.add(new ConfigRecord(ResourceKind.BROKER, RESOURCE, Integer.toString(brokerId), directoryId));
         if (isOfAnotherDirectory(image)) {
             replicas(image).filter(now -> now.isr().size() > 1 || !hasLog.test(nameOf(image, now)))
-                    .forEach(now -> outOfSync(now, brokerId).ifPresent(records::add));
+                    .forEach(now -> records.addAll(EligibleLeaders.afterLoss(image, now, brokerId)));
         }
         return records;
-    }
-
-    /**
-     * Returns the state of a partition after a broker has lost its log; empty if nothing changes. If no other replica is in sync,
-     * any of them still has more records than a new disk, so they take its place.
-     */
-    public static Optional<PartitionRecord> outOfSync(PartitionRecord now, int brokerId) {
-        if (!now.isr().contains(brokerId) || now.replicas().size() == 1) {
-            return Optional.empty();
-        }
-        var isr = (now.isr().size() > 1 ? now.isr() : now.replicas()).stream().filter(id -> id != brokerId).toList();
-        return Optional.of(now.leader() == brokerId ? now.withLeader(LeaderElection.NOBODY, isr) : now.withIsr(isr));
     }
 
     private boolean isOfAnotherDirectory(MetadataImage image) {

@@ -6,13 +6,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import minibroker.controller.IdOwnership;
+import minibroker.controller.EligibleLeaders;
 import minibroker.controller.LeaderElection;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataChange;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
-import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.metadata.OfflineReplicas;
 import minibroker.metadata.OfflineReplicas.OfflineReplicasRecord;
 import minibroker.metadata.OfflineReplicas.Replica;
@@ -107,10 +106,10 @@ public final class OfflineReport {
     /** The replicas will begin empty, so they must not count as in sync. */
     private List<MetadataRecord> lostReplicas(MetadataImage image) {
         return withElections(image, List.of(), placement.offline().stream().flatMap(each -> image.partition(each).stream())
-                .flatMap(now -> IdOwnership.outOfSync(now, metadata.nodeId()).stream()).toList());
+                .flatMap(now -> EligibleLeaders.afterLoss(image, now, metadata.nodeId()).stream()).toList());
     }
 
-    private List<MetadataRecord> withElections(MetadataImage image, List<Replica> offline, List<PartitionRecord> outOfSync) {
+    private List<MetadataRecord> withElections(MetadataImage image, List<Replica> offline, List<MetadataRecord> outOfSync) {
         var records = new ArrayList<MetadataRecord>(outOfSync);
         if (!OfflineReplicas.in(image).of(metadata.nodeId()).equals(new LinkedHashSet<>(offline))) {
             records.add(new OfflineReplicasRecord(metadata.nodeId(), offline));

@@ -1,0 +1,8 @@
+seen: "a replica that leaves had all records at that moment, so it stays eligible"
+step: 4
+file: Eligibility.java
+replace: "if (isr.size() >= minInSyncReplicas) {"
+with: "if (isr.size() == now.replicas().size()) {"
+caughtBy: EligibilityCheck.leaving
+message: "although enough others go on without it"
+breaks: "One power cut. A broker that has crashed leads only if no other replica can have more committed records."
