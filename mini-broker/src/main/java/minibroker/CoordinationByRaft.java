@@ -8,12 +8,14 @@ import minibroker.quorum.QuorumConfig;
 import minibroker.quorum.QuorumJournal;
 import minibroker.quorum.QuorumSettings;
 import minibroker.security.ClusterOnlyHandler;
+import minibroker.wire.ApiHandler;
 import minibroker.wire.ApiVersionsHandler;
 import minibroker.wire.ApiVersionsHandler.FinalizedFeatures;
 import minibroker.wire.RequestTable;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.feature.Features;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.FetchRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,6 +92,22 @@ final class CoordinationByRaft implements Coordination {
     @Override
     public void addRequests(RequestTable table) {
         table.put(ApiKeys.DESCRIBE_QUORUM, new ClusterOnlyHandler(AclOperation.DESCRIBE, journal.describeQuorum()));
+        table.advertised().stream().map(line -> ApiKeys.forId(line.apiKey())).filter(api -> api != ApiKeys.API_VERSIONS)
+                .forEach(api -> table.wrap(api, this::unlessLeftBehind));
+    }
+
+    /**
+     * A broker that cannot store the metadata never learns that others lead now, so its clients would wait for their timeouts.
+     * A closed connection makes them ask another broker. Followers may still fetch, which commits what is already written.
+     */
+    private ApiHandler unlessLeftBehind(ApiHandler handler) {
+        return (client, request, reply) -> {
+            if (journal.isLeftBehind() && !(request instanceof FetchRequest fetch && fetch.isFromFollower())) {
+                reply.close("this broker cannot store the metadata");
+            } else {
+                handler.handle(client, request, reply);
+            }
+        };
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 final class Follower {
     private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
     private static final int RETRY_MS = 100;
+    private static final int RETRY_LEFT_BEHIND_MS = 4_000;      // longer than the controller waits before it fences a broker
 
     private final RaftNode node;
     private final QuorumLog log;
@@ -23,6 +24,7 @@ final class Follower {
     private final CommittedMetadata committed;
     private final EventLoop loop;
     private long leaderHighWatermark = LeaderState.UNKNOWN;
+    private boolean isLeftBehind;
     private boolean busy;                               // a request, a pause or a snapshot is in progress
 
     Follower(RaftNode node, QuorumLog log, CommittedMetadata committed, EventLoop loop) {
@@ -35,6 +37,11 @@ final class Follower {
 
     long leaderHighWatermark() {
         return leaderHighWatermark;
+    }
+
+    /** Returns true from when the disk rejects a committed record until the log has all of them. */
+    boolean isLeftBehind() {
+        return isLeftBehind;
     }
 
     /** Sends the next request, if there is a leader and everything received so far is on disk. */
@@ -75,9 +82,9 @@ final class Follower {
         try {
             rules.follow(answer.match(), records, answer.highWatermark());
             leaderHighWatermark = Math.max(leaderHighWatermark, answer.highWatermark());
+            isLeftBehind &= log.end().offset() < answer.highWatermark();
         } catch (IOException e) {
-            LOG.error("cannot store the records of the metadata leader; trying again", e);
-            pause();
+            diskFailed(e, answer.highWatermark());
         }
         // end::answered[]
     }
@@ -107,14 +114,25 @@ final class Follower {
         try {
             committed.install(id, content);
         } catch (IOException e) {
-            LOG.error("cannot store a snapshot of the metadata; trying again", e);
-            pause();
+            diskFailed(e, id.offset());
         }
     }
 
+    /** Fetches are also heartbeats. A broker that cannot learn what the others decide falls silent, so that it is fenced. */
+    private void diskFailed(IOException why, long highWatermark) {
+        isLeftBehind = log.end().offset() < highWatermark;
+        LOG.error("cannot store the metadata{}; trying again: {}", isLeftBehind ? ", so this broker serves no clients" : "",
+                why.toString());
+        pause(isLeftBehind ? RETRY_LEFT_BEHIND_MS : RETRY_MS);
+    }
+
     private void pause() {
+        pause(RETRY_MS);
+    }
+
+    private void pause(long pauseMs) {
         busy = true;
-        loop.schedule(RETRY_MS, () -> {
+        loop.schedule(pauseMs, () -> {
             busy = false;
             fetch();
         });

@@ -138,6 +138,11 @@ public final class QuorumJournal implements MetadataJournal {
         return handler.isWaiting(voter);
     }
 
+    /** Returns true if this node's image is out of date, and stays so until its disk works again. */
+    public boolean isLeftBehind() {
+        return node.isLeftBehind();
+    }
+
     private void reportLeader() {
         var leader = isLeader() || leaderId() != node.nodeId() ? leaderId() : QuorumState.NOBODY;
         if (leader != reportedLeader || epoch() != reportedEpoch) {

@@ -99,6 +99,11 @@ final class RaftNode {
         return leader != null ? leader.state().highWatermark() : follower.leaderHighWatermark();
     }
 
+    /** Returns true if the other nodes go on without this one, because its disk rejects their records or their new epoch. */
+    boolean isLeftBehind() {
+        return leader == null && (follower.isLeftBehind() || !isSaved && state.leaderId() != QuorumState.NOBODY);
+    }
+
     // ---- events ----
 
     /** Brings everything in line with the current state. Must be called after each event. */
