@@ -6,13 +6,8 @@ import minibroker.simulator.SeededRuns.Run;
 import minibroker.simulator.SimNetwork;
 
 /**
- * Random faults, each of which ends after a while. Any broker can be killed at any time, also all of them together. A power loss
- * is limited, because Kafka does not force records to disk before it acknowledges them:
- *
- * <ul>
- *   <li>it happens only while all replicas are in sync, so that the others have what this one loses;
- *   <li>nobody else is killed until this broker runs again. By then it is in sync only if it has copied everything.
- * </ul>
+ * Random faults, each of which ends after a while. Any broker can be killed at any time, also all of them together. Records are
+ * acknowledged before they are forced to disk, so a power loss happens only if all replicas have been in sync since the last one.
  */
 final class ClusterFaults {
     private static final int LONGEST_FAULT_MS = 12_000;
@@ -26,13 +21,19 @@ final class ClusterFaults {
     private final SimulatedCluster cluster;
     private final SplittableRandom random;
     private final SimNetwork network;
-    private ClusterNode withoutPower;                          // lost its power, and does not run again yet
+    private boolean mayLackCopies;                             // while a replica is out of sync, a record may have only one
+    private ClusterNode withoutDisk;                           // was the last one to lose a disk
 
     ClusterFaults(Run run, SimulatedCluster cluster) {
         this.run = run;
         this.cluster = cluster;
         this.random = run.random();
         this.network = cluster.simulation.network();
+    }
+
+    /** Lets even the first power loss wait until all replicas are in sync, because a cancelled move can delete a copy. */
+    void expectMoves() {
+        mayLackCopies = true;
     }
 
     /** Lets something fail. */
@@ -80,14 +81,15 @@ final class ClusterFaults {
         }
     }
 
-    /** Returns true while a broker may count as in sync although it has lost records. The others must keep theirs. */
+    /** Returns true while a broker may count as in sync although it has lost a disk. The others must keep theirs. */
     boolean isRecovering() {
-        return withoutPower != null && !withoutPower.isReady();
+        return withoutDisk != null && !withoutDisk.isReady();
     }
 
-    /** Kills a broker that is about to lose records in another way, and protects the others as after a power loss. */
+    /** Kills a broker that is about to lose a disk. No other broker crashes until it runs again. */
     void killBeforeLoss(ClusterNode node) {
-        withoutPower = node;
+        mayLackCopies = true;
+        withoutDisk = node;
         cluster.nodes.forEach(ClusterFaults::cancelCrash);
         kill(node);
     }
@@ -106,9 +108,8 @@ final class ClusterFaults {
     }
 
     private void losePower(ClusterNode node) {
-        if (cluster.isInSync()) {
-            withoutPower = node;
-            cluster.nodes.forEach(ClusterFaults::cancelCrash);
+        if (!mayLackCopies || cluster.isInSync()) {
+            mayLackCopies = true;
             node.machine.losePower();
             startLater(node);
         } else {

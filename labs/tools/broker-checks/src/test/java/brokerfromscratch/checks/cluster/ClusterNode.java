@@ -1,6 +1,7 @@
 package brokerfromscratch.checks.cluster;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ final class ClusterNode {
     private final Map<String, String> settings;
     private Broker broker;
     private boolean ready;
+    private boolean isStopping;
 
     /** The simulation gives the address 10.0.0.N to its N-th machine, so the brokers must be the first ones. */
     ClusterNode(int id, SimNode machine) {
@@ -43,8 +45,33 @@ final class ClusterNode {
         settings.put(name, value);
     }
 
+    void useDefaultTimeouts() {
+        settings.keySet().removeAll(List.of("broker.session.timeout.ms", "replica.lag.time.max.ms"));
+    }
+
+    /** Stops the broker as SIGTERM does. That takes a moment, or some seconds without a controller. */
+    void stop() {
+        ready = false;
+        isStopping = true;
+        machine.loop().submit(() -> broker.leaveCluster(() -> machine.loop().submit(this::shutdown)));
+    }
+
+    private void shutdown() {
+        try {
+            broker.shutdown();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        machine.kill();
+    }
+
+    boolean isStopping() {
+        return machine.isUp() && isStopping;
+    }
+
     void bootIfDown() {
         if (!machine.isUp()) {
+            isStopping = false;
             ready = false;
             machine.boot(this::start);
         }

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import minibroker.metadata.Candidates;
+import minibroker.metadata.EligibleReplicas;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.simulator.SimNode;
 import minibroker.simulator.Simulation;
@@ -54,12 +57,17 @@ final class SimulatedCluster {
 
     /** With three disks for each broker, the partition is on the second one, and the committed offsets are on the third. */
     SimulatedCluster(Simulation simulation, SplittableRandom random, int disks) {
+        this(simulation, random, disks, node -> {});
+    }
+
+    /** @param prepare changes the settings of each broker before its first start */
+    SimulatedCluster(Simulation simulation, SplittableRandom random, int disks, Consumer<ClusterNode> prepare) {
         this.simulation = simulation;
         this.random = random;
         this.nodes = IntStream.rangeClosed(1, 3).mapToObj(id -> new ClusterNode(id, simulation.addNode("broker-" + id))).toList();
         this.clients = simulation.addNode("clients");
         nodes.forEach(node -> IntStream.range(1, disks).forEach(more -> node.machine.addDisk()));
-        nodes.forEach(ClusterNode::bootIfDown);
+        nodes.forEach(prepare.andThen(ClusterNode::bootIfDown));
         clients.boot(node -> {
             if (disks > 1) {
                 create("on-the-first-disk", this::beginLoad);
@@ -78,7 +86,7 @@ final class SimulatedCluster {
         });
     }
 
-    private void create(String topicName, Runnable then) {
+    void create(String topicName, Runnable then) {
         newClient().askUntil(ApiKeys.CREATE_TOPICS, (short) 7, topic(topicName, 1), CreateTopicsResponse.class::cast,
                 response -> response.errorCounts().containsKey(Errors.NONE)
                         || response.errorCounts().containsKey(Errors.TOPIC_ALREADY_EXISTS), created -> then.run());
@@ -146,6 +154,12 @@ final class SimulatedCluster {
     /** Returns the newest state of the partition that any running broker knows; empty until the topic exists. */
     Optional<PartitionRecord> partition() {
         return newest(PARTITION.topic(), 0);
+    }
+
+    /** Returns the candidates of the partition, as the first running broker knows them. */
+    Candidates candidates() {
+        var image = nodes.stream().filter(ClusterNode::isReady).findFirst().orElseThrow().broker().image();
+        return EligibleReplicas.in(image).of(partition().orElseThrow()).candidates();
     }
 
     private Optional<PartitionRecord> newest(String topicName, int partition) {

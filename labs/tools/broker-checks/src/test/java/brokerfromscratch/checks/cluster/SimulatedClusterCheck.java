@@ -18,7 +18,7 @@ class SimulatedClusterCheck {
     void keepsItsPromises() {
         SeededRuns.of("labs/tools/broker-checks", SimulatedClusterCheck.class).check(SEEDS, run -> {
             var cluster = new SimulatedCluster(run.simulation(), run.random());
-            survivesFaults(run, cluster, () -> {});
+            survivesFaults(run, cluster, new ClusterFaults(run, cluster), () -> {});
         });
     }
 
@@ -27,12 +27,13 @@ class SimulatedClusterCheck {
     void whileReplicasMove() {
         SeededRuns.of("labs/tools/broker-checks", SimulatedClusterCheck.class).check(SEEDS_WITH_MOVES, run -> {
             var cluster = new SimulatedCluster(run.simulation(), run.random());
-            survivesFaults(run, cluster, new RandomMoves(run, cluster)::end);
+            var faults = new ClusterFaults(run, cluster);
+            faults.expectMoves();
+            survivesFaults(run, cluster, faults, new RandomMoves(run, cluster)::end);
         });
     }
 
-    private static void survivesFaults(Run run, SimulatedCluster cluster, Runnable afterFaults) {
-        var faults = new ClusterFaults(run, cluster);
+    private static void survivesFaults(Run run, SimulatedCluster cluster, ClusterFaults faults, Runnable afterFaults) {
         var promises = new ClusterPromises(cluster);
         cluster.run(5_000, promises::check);
         for (int i = 0; i < FAULTS; i++) {
