@@ -89,6 +89,15 @@ record Stage(BrokerCluster cluster, Clients clients, List<Integer> replicas, Lis
         tell(broker, "is started again");
     }
 
+    /** The broker ends, and what it has not forced to disk is gone. */
+    void losePower(int broker) throws IOException, InterruptedException {
+        cluster.broker(broker).kill();
+        for (var writer : writers) {
+            new PowerLoss(cluster.broker(broker).data(), writer.topic()).strike();
+        }
+        tell(broker, "loses its power, and what was not forced to disk");
+    }
+
     /** All three brokers lose their power at the same moment, and are started again. */
     void losePower() throws IOException, InterruptedException {
         for (var writer : writers) {
