@@ -24,6 +24,7 @@ final class Follower {
     private final CommittedMetadata committed;
     private final EventLoop loop;
     private long leaderHighWatermark = LeaderState.UNKNOWN;
+    private long failedAt = -1;                         // where the log ended at the last disk error
     private boolean isLeftBehind;
     private boolean busy;                               // a request, a pause or a snapshot is in progress
 
@@ -120,9 +121,13 @@ final class Follower {
 
     /** Fetches are also heartbeats. A broker that cannot learn what the others decide falls silent, so that it is fenced. */
     private void diskFailed(IOException why, long highWatermark) {
+        var wasLeftBehind = isLeftBehind;
         isLeftBehind = log.end().offset() < highWatermark;
-        LOG.error("cannot store the metadata{}; trying again: {}", isLeftBehind ? ", so this broker serves no clients" : "",
-                why.toString());
+        if (failedAt != log.end().offset() || isLeftBehind != wasLeftBehind) {
+            LOG.error("cannot store the metadata{}; trying again until the disk works: {}",
+                    isLeftBehind ? ", so this broker serves no clients" : "", why.toString());
+        }
+        failedAt = log.end().offset();
         pause(isLeftBehind ? RETRY_LEFT_BEHIND_MS : RETRY_MS);
     }
 
