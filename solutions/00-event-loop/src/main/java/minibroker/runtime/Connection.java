@@ -45,6 +45,11 @@ public interface Connection {
         return true;
     }
 
+    /** Returns how long ago this side last computed for the handshake of TLS: 0 while it does, the maximum if it never has. */
+    default long nanosSinceHandshakeStep() {
+        return Long.MAX_VALUE;
+    }
+
     /** Returns the subject of the peer's TLS certificate, such as {@code CN=alice,O=harbour}, if it has shown a trusted one. */
     default Optional<String> certificateName() {
         return Optional.empty();

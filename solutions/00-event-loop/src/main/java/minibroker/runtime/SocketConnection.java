@@ -149,6 +149,11 @@ final class SocketConnection implements Connection, ReadyHandler {
     }
 
     @Override
+    public long nanosSinceHandshakeStep() {
+        return handshake == null ? Long.MAX_VALUE : handshake.nanosSinceStep();
+    }
+
+    @Override
     public Optional<String> certificateName() {
         return tls == null || connecting ? Optional.empty() : handshake.certificateName();
     }

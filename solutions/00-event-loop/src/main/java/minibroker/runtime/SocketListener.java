@@ -10,11 +10,16 @@ import org.slf4j.LoggerFactory;
 
 import static java.nio.channels.SelectionKey.OP_ACCEPT;
 
-/** Accepts connections on one address. Loop thread only. */
+/**
+ * Accepts connections on one address. While the acceptor has no room, they wait in the order of their arrival: the first one
+ * here, and the others in the kernel's backlog, where they take neither heap nor file descriptors. Loop thread only.
+ */
 final class SocketListener implements Transport.Listening, ReadyHandler {
     private static final Logger LOG = LoggerFactory.getLogger(SocketListener.class);
     private static final int ACCEPTS_PER_TURN = 64;
-    private static final int BACKLOG = 1024;
+    private static final int BACKLOG = 4096;
+    private static final long FULL_PAUSE_MS = 10;
+    private static final long FAILURE_PAUSE_MS = 1_000;
 
     private final SocketTransport transport;
     private final ServerSocketChannel server;
@@ -23,6 +28,7 @@ final class SocketListener implements Transport.Listening, ReadyHandler {
     private final TlsKeys keys;            // null without TLS
     private final InetSocketAddress address;
     private final SelectionKey key;
+    private SocketChannel waiting;         // null unless the acceptor had no room for it
 
     SocketListener(SocketTransport transport, ServerSocketChannel server, InetSocketAddress wanted, int maxFrameBytes,
             Transport.Acceptor acceptor, TlsKeys keys) throws IOException {
@@ -43,10 +49,20 @@ final class SocketListener implements Transport.Listening, ReadyHandler {
 
     @Override
     public void selected(SelectionKey key) {
+        acceptSome();
+    }
+
+    private void acceptSome() {
         try {
             for (int i = 0; i < ACCEPTS_PER_TURN && server.isOpen(); i++) {
-                var channel = server.accept();
+                var channel = waiting == null ? server.accept() : waiting;
+                waiting = null;
                 if (channel == null) {
+                    return;
+                }
+                if (!acceptor.makeRoom()) {
+                    waiting = channel;
+                    pause(FULL_PAUSE_MS);
                     return;
                 }
                 open(channel);
@@ -72,20 +88,25 @@ final class SocketListener implements Transport.Listening, ReadyHandler {
     private void pause(IOException e) {
         if (key.isValid()) {
             LOG.warn("cannot accept connections on {} at the moment: {}", address, e.getMessage());
-            key.interestOps(0);
-            transport.acceptAgainLater(this);
+            pause(FAILURE_PAUSE_MS);
         }
+    }
+
+    private void pause(long delayMs) {
+        key.interestOps(0);
+        transport.acceptAgainLater(this, delayMs);
     }
 
     void acceptAgain() {
         if (key.isValid()) {
             key.interestOps(OP_ACCEPT);
+            acceptSome();
         }
     }
 
     @Override
     public void close() {
-        try {
+        try (var unserved = waiting) {
             server.close();
             transport.forgetCancelled();
         } catch (IOException e) {

@@ -69,6 +69,7 @@ public final class SocketTransport implements Transport {
     private long connectionsOpened;    // makes ids unique
     private long nowNanos;             // read once in each poll, which is precise enough here
     private long nextChoresNanos;
+    private long acceptAgainNanos;     // counts only while a listener is paused
     private long waitedNanos;
 
     // A wake-up costs a system call. It is made only when the loop is waiting, or about to.
@@ -197,7 +198,7 @@ public final class SocketTransport implements Transport {
         }
         logLongTurn();
         var nothingPaused = paused.isEmpty() && closed.isEmpty();
-        var waited = select(nothingPaused ? Math.min(timeoutNanos, nextChoresNanos - clock.nanos()) : 0);
+        var waited = select(nothingPaused ? Math.min(timeoutNanos, nanosUntilOwnWork()) : 0);
         nowNanos = clock.nanos();
         waitedNanos += waited;
         for (var next = results.poll(); next != null; next = results.poll()) {
@@ -209,12 +210,22 @@ public final class SocketTransport implements Transport {
         for (int left = paused.size(); left > 0; left--) {         // a connection that is paused again waits for the next poll
             paused.remove().goOn();
         }
+        if (!pausedListeners.isEmpty() && nowNanos - acceptAgainNanos >= 0) {
+            var listeners = List.copyOf(pausedListeners);
+            pausedListeners.clear();
+            listeners.forEach(SocketListener::acceptAgain);
+        }
         if (nowNanos - nextChoresNanos >= 0) {
             nextChoresNanos = nowNanos + CHORES_INTERVAL_NANOS;
             doChores();
         }
         tellClosed();
         return waited;
+    }
+
+    private long nanosUntilOwnWork() {
+        var now = clock.nanos();
+        return Math.min(nextChoresNanos - now, pausedListeners.isEmpty() ? Long.MAX_VALUE : acceptAgainNanos - now);
     }
 
     @Override
@@ -269,8 +280,6 @@ public final class SocketTransport implements Transport {
 
     /** What has to be looked at once a second. */
     private void doChores() {
-        pausedListeners.forEach(SocketListener::acceptAgain);
-        pausedListeners.clear();
         for (var connection : openConnections()) {
             if (maxIdleNanos > 0 && nowNanos - connection.lastActiveNanos() >= maxIdleNanos) {
                 connection.end("idle");
@@ -369,7 +378,12 @@ public final class SocketTransport implements Transport {
         selector.selectNow(ready::add);
     }
 
-    void acceptAgainLater(SocketListener listener) {
+    /** All paused listeners continue together, when the longest of their pauses is over. */
+    void acceptAgainLater(SocketListener listener, long delayMs) {
+        var wantedNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(delayMs);
+        if (pausedListeners.isEmpty() || wantedNanos - acceptAgainNanos > 0) {
+            acceptAgainNanos = wantedNanos;
+        }
         pausedListeners.add(listener);
     }
 

@@ -33,6 +33,7 @@ final class TlsHandshake {
     private final Runnable whenComputed;
     private boolean computing;
     private boolean hasComputed;           // so the peer speaks TLS, and is not just looking whether the port is open
+    private long computedNanos;
     private boolean failed;
 
     /**
@@ -61,6 +62,14 @@ final class TlsHandshake {
         } catch (SSLPeerUnverifiedException e) {
             return Optional.empty();
         }
+    }
+
+    /** See {@link Connection#nanosSinceHandshakeStep}. */
+    long nanosSinceStep() {
+        if (computing) {
+            return 0;
+        }
+        return hasComputed ? transport.nowNanos() - computedNanos : Long.MAX_VALUE;
     }
 
     /** Continues as far as possible. Returns {@link #DONE}, or the operations of the socket that it must wait for. */
@@ -106,6 +115,7 @@ final class TlsHandshake {
             }
         }, () -> {
             computing = false;
+            computedNanos = transport.nowNanos();
             whenComputed.run();
         });
     }

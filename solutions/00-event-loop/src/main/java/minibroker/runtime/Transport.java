@@ -13,6 +13,14 @@ public interface Transport extends Closeable {
     /** Returns the handler for a connection that a peer has opened. Called before its first frame. */
     interface Acceptor {
         FrameHandler accept(Connection connection);
+
+        /**
+         * Called when a peer waits to be accepted. Returns false if it must wait longer; then the question is repeated a few
+         * milliseconds later. Only the real network asks.
+         */
+        default boolean makeRoom() {
+            return true;
+        }
     }
 
     /** An address on which connections are accepted. */

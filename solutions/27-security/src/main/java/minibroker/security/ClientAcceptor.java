@@ -54,7 +54,12 @@ public final class ClientAcceptor implements Transport.Acceptor {
         this.listener = new ListenerInfo(ListenerName.normalised(security.name()), security.protocol());
         this.table = table;
         this.passwords = new Passwords(security, shared.image());
-        this.unfinished = new UnfinishedLogins(shared.loop(), shared.heapBytes());
+        this.unfinished = new UnfinishedLogins(shared.loop(), shared.clock(), shared.heapBytes());
+    }
+
+    @Override
+    public boolean makeRoom() {
+        return unfinished.makeRoom();
     }
 
     @Override
@@ -112,7 +117,7 @@ public final class ClientAcceptor implements Transport.Acceptor {
         }
 
         private boolean identify(Optional<String> subject) {
-            unfinished.remove(caller);
+            unfinished.finish(caller);
             try {
                 if (subject.isPresent()) {
                     caller.identify(security.userNames().getName(subject.get()));

@@ -55,6 +55,11 @@ abstract class ForwardingConnection implements Connection {
     }
 
     @Override
+    public long nanosSinceHandshakeStep() {
+        return next().nanosSinceHandshakeStep();
+    }
+
+    @Override
     public Optional<String> certificateName() {
         return next().certificateName();
     }

@@ -79,8 +79,10 @@ public final class LoginHandler implements FrameHandler {
         }
         var api = frame.remaining() < Short.BYTES ? -1 : frame.getShort(frame.position());
         if (expectsBareFrames) {
+            acceptor.unfinished().noteStep(caller);
             bareMessage(frame);
         } else if (api == ApiKeys.SASL_HANDSHAKE.id || api == ApiKeys.SASL_AUTHENTICATE.id) {
+            acceptor.unfinished().noteStep(caller);
             logins.frame(connection, frame);
         } else if (api == ApiKeys.API_VERSIONS.id || hasSession()) {
             requests.frame(connection, frame);
@@ -164,7 +166,7 @@ public final class LoginHandler implements FrameHandler {
         expectsBareFrames = false;
         caller.identify(user);
         caller.connection().limitFrames(Integer.MAX_VALUE);
-        acceptor.unfinished().remove(caller);
+        acceptor.unfinished().finish(caller);
     }
 
     /** Responds late, which slows down the guessing of passwords, and then closes the connection. */

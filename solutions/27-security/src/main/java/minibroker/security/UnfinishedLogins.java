@@ -2,37 +2,68 @@ package minibroker.security;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import minibroker.runtime.Clock;
 import minibroker.runtime.EventLoop;
 
 /**
  * Limits the time and the memory of connections that have not finished their TLS handshake or their login. When there are too
- * many, the oldest is closed and not the newest, so that those who never finish cannot keep others out. Loop thread only.
+ * many, new ones wait. So that idle connections cannot keep them out, one that takes too long for its next step loses its place.
+ * Single bytes are no step, and the time in which this broker computes does not count.
+ *
+ * <p>The time for a step shrinks with each connection that loses its place, and grows with each that finishes. So a crowd of slow
+ * clients gets seconds, but a long queue of idle connections passes quickly. Loop thread only.
  */
 final class UnfinishedLogins {
     static final long TIMEOUT_MS = 30_000;
+    static final long LONGEST_STEP_MS = 3_000;
+    static final long SHORTEST_STEP_MS = 250;
     /** The TLS engine, the largest message of a handshake, and an incomplete record. */
     private static final int HEAP_BYTES_EACH = 64 << 10;
 
-    private record Login(BooleanSupplier isFinished, EventLoop.Timer timeout) {}
+    private record Login(BooleanSupplier isFinished, EventLoop.Timer timeout, long lastStepNanos) {}
 
     private final EventLoop loop;
+    private final Clock clock;
     private final long most;
     private final Map<Caller, Login> oldestFirst = new LinkedHashMap<>();
+    private double stepMs = LONGEST_STEP_MS;
 
-    UnfinishedLogins(EventLoop loop, long heapBytes) {
+    UnfinishedLogins(EventLoop loop, Clock clock, long heapBytes) {
         this.loop = loop;
+        this.clock = clock;
         this.most = Math.max(1, heapBytes / HEAP_BYTES_EACH);
+    }
+
+    /** Returns true if one more connection fits. For that, it may close an idle one. */
+    boolean makeRoom() {
+        if (oldestFirst.size() >= most) {
+            var nowNanos = clock.nanos();
+            oldestFirst.keySet().stream().filter(caller -> isFinished(caller) || idleMs(caller, nowNanos) >= stepMs).findFirst()
+                    .ifPresent(caller -> giveUp(caller, "it does not continue its handshake or login, and others wait"));
+        }
+        return oldestFirst.size() < most;
     }
 
     /** @param isFinished asked before the connection is closed, because the end of a handshake is no event */
     void add(Caller caller, BooleanSupplier isFinished) {
-        if (oldestFirst.size() >= most) {
-            giveUp(oldestFirst.keySet().iterator().next(), "it is the oldest of " + most + " unfinished handshakes and logins");
+        if (oldestFirst.isEmpty()) {
+            stepMs = LONGEST_STEP_MS;
         }
         var timeout = loop.schedule(TIMEOUT_MS,
                 () -> giveUp(caller, "it has not finished its handshake or login within " + TIMEOUT_MS + " ms"));
-        oldestFirst.put(caller, new Login(isFinished, timeout));
+        oldestFirst.put(caller, new Login(isFinished, timeout, clock.nanos()));
+    }
+
+    /** Notes that a message of the login has come. */
+    void noteStep(Caller caller) {
+        oldestFirst.computeIfPresent(caller, (same, login) -> new Login(login.isFinished(), login.timeout(), clock.nanos()));
+    }
+
+    void finish(Caller caller) {
+        remove(caller);
+        stepMs = Math.min(LONGEST_STEP_MS, stepMs + (double) LONGEST_STEP_MS / most);
     }
 
     void remove(Caller caller) {
@@ -43,10 +74,21 @@ final class UnfinishedLogins {
     }
 
     private void giveUp(Caller caller, String why) {
-        var isFinished = oldestFirst.get(caller).isFinished().getAsBoolean();
-        remove(caller);
-        if (!isFinished) {
+        if (isFinished(caller)) {
+            finish(caller);
+        } else {
+            remove(caller);
+            stepMs = Math.max(SHORTEST_STEP_MS, stepMs - (double) LONGEST_STEP_MS / most);
             caller.refuse(why);
         }
+    }
+
+    private boolean isFinished(Caller caller) {
+        return oldestFirst.get(caller).isFinished().getAsBoolean();
+    }
+
+    private long idleMs(Caller caller, long nowNanos) {
+        return TimeUnit.NANOSECONDS.toMillis(
+                Math.min(nowNanos - oldestFirst.get(caller).lastStepNanos(), caller.connection().nanosSinceHandshakeStep()));
     }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import minibroker.metadata.MetadataImage;
 import minibroker.simulator.SeededRuns;
 import minibroker.simulator.Simulation;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -98,16 +99,52 @@ class LoginTest {
     }
 
     @Test
-    @DisplayName("that is not finished ends after 30 seconds, or earlier if it is the oldest of too many")
+    @DisplayName("that is not finished ends after 30 seconds")
     void unfinished() {
         var finished = listener.connect().send(ALICE);
-        var stalled = Stream.generate(listener::connect).limit(TestListener.MOST_UNFINISHED + 1).toList();
-        assertThat(stalled).filteredOn(client -> client.isClosed).containsExactly(stalled.get(0));
+        var stalled = listener.connect();
 
         simulation.runFor(UnfinishedLogins.TIMEOUT_MS);
 
-        assertThat(stalled).allMatch(client -> client.isClosed);
+        assertThat(stalled.isClosed).isTrue();
         assertThat(finished.isClosed).isFalse();
+    }
+
+    @Test
+    @DisplayName("keeps its place while it makes steps, and the next connection waits until one is finished")
+    void othersWait() {
+        var slow = fillListener();
+        for (var step : List.of(handshake(1, SCRAM), authenticate("n,,n=alice,r=nonce"))) {
+            simulation.runFor(UnfinishedLogins.LONGEST_STEP_MS * 2 / 3);
+            assertThat(listener.makeRoom()).isFalse();
+            slow.subList(1, slow.size()).forEach(client -> client.send(List.of(step)));
+            slow.get(0).send(List.of(slow.get(0).responses.isEmpty() ? ALICE.get(0) : ALICE.get(1)));
+        }
+
+        assertThat(listener.makeRoom()).isTrue();
+        assertThat(slow).noneMatch(client -> client.isClosed);
+    }
+
+    @Test
+    @DisplayName("that makes no step loses its place to one that waits, and sooner if many before it were idle, too")
+    void idleConnections() {
+        var idle = fillListener();
+        simulation.runFor(UnfinishedLogins.LONGEST_STEP_MS);
+        idle.forEach(client -> client.send(List.of(TestListener.frame(ApiKeys.API_VERSIONS, 0, new ApiVersionsRequestData()))));
+        assertThat(idle).as("while nobody waits").noneMatch(client -> client.isClosed);
+
+        for (int i = 0; i < 5 * TestListener.MOST_UNFINISHED; i++) {
+            simulation.runFor(UnfinishedLogins.SHORTEST_STEP_MS / TestListener.MOST_UNFINISHED);
+            assertThat(listener.makeRoom()).as("room for number %d", i).isTrue();
+            listener.connect();
+        }
+
+        assertThat(idle).allMatch(client -> client.isClosed);
+    }
+
+    private List<TestListener.Client> fillListener() {
+        listener.stepMs = 20;
+        return Stream.generate(listener::connect).limit(TestListener.MOST_UNFINISHED).toList();
     }
 
     @Test

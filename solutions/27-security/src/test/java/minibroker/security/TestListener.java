@@ -31,7 +31,7 @@ import org.apache.kafka.common.utils.Utils;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** A listener with SASL in virtual time. Its only requests are Heartbeat and Produce, which note who has sent them. */
+/** A listener with SASL in virtual time. Its few requests note who has sent them. */
 final class TestListener {
     static final int MOST_UNFINISHED = 10;
     private static final int PORT = 9092;
@@ -39,8 +39,10 @@ final class TestListener {
     final Simulation simulation;
     final List<String> served = new ArrayList<>();
     MetadataImage image = MetadataImage.EMPTY;
+    long stepMs = 500;                     // passes after each action
     private final SimNode server;
     private final SimNode clients;
+    private ClientAcceptor acceptor;
 
     TestListener(Simulation simulation, Map<String, String> more) {
         this.simulation = simulation;
@@ -62,14 +64,23 @@ final class TestListener {
             Optional.ofNullable(response).ifPresentOrElse(reply::reply, reply::noReply);
         };
         var clock = server.env().clock();
-        var table = new RequestTable().put(ApiKeys.HEARTBEAT, note)
+        var table = new RequestTable().put(ApiKeys.HEARTBEAT, note).put(ApiKeys.API_VERSIONS, note)
                 .put(ApiKeys.PRODUCE, new ThrottleHandler(clock, () -> image, 10_000, note));
         var shared = new ClientAcceptor.Shared(server.loop(), clock, () -> image, null, MOST_UNFINISHED << 16);
+        acceptor = new ClientAcceptor(shared, security, table);
         try {
-            server.env().transport().listen(server.address(PORT), 1 << 20, new ClientAcceptor(shared, security, table));
+            server.env().transport().listen(server.address(PORT), 1 << 20, acceptor);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Asks what the real network asks before it accepts a connection. */
+    boolean makeRoom() {
+        var hasRoom = new boolean[1];
+        server.loop().submit(() -> hasRoom[0] = acceptor.makeRoom());
+        simulation.runFor(stepMs);
+        return hasRoom[0];
     }
 
     Client connect() {
@@ -103,7 +114,7 @@ final class TestListener {
 
         Client send(List<byte[]> frames) {
             clients.loop().submit(() -> frames.forEach(each -> connection.send(new BytesFrame(ByteBuffer.wrap(each), () -> {}))));
-            simulation.runFor(500);
+            simulation.runFor(stepMs);
             return this;
         }
 
