@@ -92,7 +92,7 @@ final class Security {
         var burstMs = 1000L * config.settings().get(SecuritySettings.QUOTA_WINDOW_SECONDS)
                 * Math.max(1, config.settings().get(SecuritySettings.QUOTA_WINDOWS) - 1);
         for (var api : List.of(ApiKeys.PRODUCE, ApiKeys.FETCH)) {
-            table.wrap(api, handler -> new ThrottleHandler(env.clock(), image, burstMs, handler));
+            table.wrap(api, handler -> new ThrottleHandler(loop, env.clock(), image, burstMs, handler));
         }
         if (permissions == null) {
             AclsHandler.addRefusalsTo(table);

@@ -19,9 +19,12 @@ public record DenialHandler(ApiHandler next) implements ApiHandler {
     @Override
     public void handle(ApiContext context, AbstractRequest request, Responder reply) {
         var caller = Caller.of(context);
-        next.handle(context, request, new WatchedResponder(reply, response -> caller.takeLastDenial()
-                .filter(denial -> response == null || response.errorCounts().keySet().stream().anyMatch(REFUSALS::contains))
-                .ifPresent(denial -> caller.logRefusal("%s is not allowed %s on %s %s (in a %s request)".formatted(
-                        denial.user(), denial.operation(), denial.resourceType(), denial.name(), request.apiKey().name)))));
+        next.handle(context, request, new WatchedResponder(reply, (response, send) -> {
+            caller.takeLastDenial()
+                    .filter(denial -> response == null || response.errorCounts().keySet().stream().anyMatch(REFUSALS::contains))
+                    .ifPresent(denial -> caller.logRefusal("%s is not allowed %s on %s %s (in a %s request)".formatted(
+                            denial.user(), denial.operation(), denial.resourceType(), denial.name(), request.apiKey().name)));
+            send.run();
+        }));
     }
 }

@@ -8,6 +8,8 @@ final class PausingConnection extends ForwardingConnection {
     private final EventLoop loop;
     private final Connection next;
     private long pauseMs;
+    private boolean hasProduced;
+    private int emptyFetches;
 
     PausingConnection(EventLoop loop, Connection next) {
         this.loop = loop;
@@ -22,6 +24,19 @@ final class PausingConnection extends ForwardingConnection {
     /** Makes the connection pause for this long when the current request is answered. */
     void pauseAfterRequest(long delayMs) {
         pauseMs = delayMs;
+    }
+
+    /** Notes a Produce request that counts for a quota; returns true if it is the first one of this connection. */
+    boolean noteProduce() {
+        var isFirst = !hasProduced;
+        hasProduced = true;
+        return isFirst;
+    }
+
+    /** Notes a Fetch that counts for a quota; returns how many in a row got no records because of a debt. */
+    int noteFetch(boolean hasDebt) {
+        emptyFetches = hasDebt ? emptyFetches + 1 : 0;
+        return emptyFetches;
     }
 
     @Override

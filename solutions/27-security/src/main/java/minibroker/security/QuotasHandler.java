@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.runtime.EventLoop;
@@ -30,6 +31,7 @@ import org.apache.kafka.common.requests.DescribeClientQuotasResponse;
 public final class QuotasHandler {
     private static final String USER = ClientQuotaEntity.USER;
     private static final String CLIENT_ID = ClientQuotaEntity.CLIENT_ID;
+    private static final List<String> KEYS = List.of(Quotas.PRODUCER_RATE, Quotas.CONSUMER_RATE);
 
     private final EventLoop loop;
     private final ClusterMetadata metadata;
@@ -91,13 +93,19 @@ public final class QuotasHandler {
                 });
     }
 
-    private static List<Quotas.QuotaRecord> records(ClientQuotaAlteration change) {
-        var entity = entityOf(change.entity().entries());
-        return change.ops().stream().map(op -> new Quotas.QuotaRecord(entity, checkedKey(op.key()), rateOf(op.value()))).toList();
+    /** Tools remove all of Kafka's quotas that they do not set. That succeeds, even for those that this broker does not have. */
+    static List<Quotas.QuotaRecord> records(ClientQuotaAlteration change) {
+        var names = change.entity().entries();
+        if (names.keySet().equals(Set.of(ClientQuotaEntity.IP)) && change.ops().stream().allMatch(op -> op.value() == null)) {
+            return List.of();
+        }
+        var entity = entityOf(names);
+        return change.ops().stream().filter(op -> op.value() != null || KEYS.contains(op.key()))
+                .map(op -> new Quotas.QuotaRecord(entity, checkedKey(op.key()), rateOf(op.value()))).toList();
     }
 
     private static String checkedKey(String key) {
-        if (!key.equals(Quotas.PRODUCER_RATE) && !key.equals(Quotas.CONSUMER_RATE)) {
+        if (!KEYS.contains(key)) {
             throw new InvalidRequestException("This broker has the quotas %s and %s, but not %s"
                     .formatted(Quotas.PRODUCER_RATE, Quotas.CONSUMER_RATE, key));
         }

@@ -3,11 +3,15 @@ package minibroker.security;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import minibroker.metadata.MetadataImage;
 import minibroker.runtime.Clock;
+import minibroker.runtime.EventLoop;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.Responder;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchRequest;
@@ -18,17 +22,25 @@ import org.apache.kafka.common.requests.ProduceRequest;
  * Slows down clients that write or read more than their quota. A request is never refused for that. Its response says how long
  * the client must wait, and the broker does not read the connection's next request before (KIP-219).
  *
- * <p>Kafka answers a throttled Fetch without records. Here it has them, and the wait comes afterwards. Kafka:
+ * <p>That alone would not slow down a client that opens a new connection for each request. So while there is a debt, a Fetch is
+ * answered without records, as in Kafka, and the response to the first Produce of a connection is delayed. Kafka:
  * {@code ClientQuotaManager}.
  */
 public final class ThrottleHandler implements ApiHandler {
+    // Consumers with one debt would all return at the same moment, and the same one could always be first. So each waits a
+    // little longer, and less for each turn that it has missed.
+    private static final int TURNS = 20;
+    private static final long TURN_MS = 3;
+
+    private final EventLoop loop;
     private final Clock clock;
     private final Supplier<MetadataImage> image;
     private final QuotaAccounts accounts;
     private final ApiHandler next;
 
     /** @param next handles Produce or Fetch */
-    public ThrottleHandler(Clock clock, Supplier<MetadataImage> image, long burstMs, ApiHandler next) {
+    public ThrottleHandler(EventLoop loop, Clock clock, Supplier<MetadataImage> image, long burstMs, ApiHandler next) {
+        this.loop = loop;
         this.clock = clock;
         this.image = image;
         this.accounts = new QuotaAccounts(burstMs);
@@ -43,12 +55,40 @@ public final class ThrottleHandler implements ApiHandler {
         } else if (request instanceof FetchRequest fetch) {
             var mostBytes = accounts.burstBytes(quota.get().bytesPerSecond());
             fetch.data().setMaxBytes((int) Math.min(fetch.maxBytes(), mostBytes));     // or the wait could take hours
-            next.handle(context, request, new WatchedResponder(reply,
-                    response -> charge(context, quota.get(), bytesOf((FetchResponse) response), response)));
+            next.handle(context, request, new WatchedResponder(reply, (response, send) -> {
+                chargeFetch(context, quota.get(), (FetchResponse) response);
+                send.run();
+            }));
         } else {
-            var bytes = bytesOf((ProduceRequest) request);
-            next.handle(context, request, new WatchedResponder(reply, response -> charge(context, quota.get(), bytes, response)));
+            produce(context, quota.get(), (ProduceRequest) request, reply);
         }
+    }
+
+    /** The debt counts when the response is ready, because many requests may have waited for the same records. */
+    private void chargeFetch(ApiContext context, Quotas.Quota quota, FetchResponse responseOrNull) {
+        var hasDebt = charge(quota, 0) > 0;
+        if (hasDebt) {
+            partitionsOf(responseOrNull).forEach(partition -> partition.setRecords(MemoryRecords.EMPTY));
+        }
+        var debtMs = charge(quota, partitionsOf(responseOrNull).mapToLong(FetchResponse::recordsSize).sum());
+        var extraMs = Math.max(0, TURNS - Caller.of(context).connection().noteFetch(hasDebt)) * TURN_MS;
+        pause(context, debtMs == 0 ? 0 : (int) Math.min(Integer.MAX_VALUE, debtMs + extraMs), responseOrNull);
+    }
+
+    /** The delay stays below the request's timeout, or the producer would send the same records again. */
+    private void produce(ApiContext context, Quotas.Quota quota, ProduceRequest request, Responder reply) {
+        var isFirst = Caller.of(context).connection().noteProduce();
+        var delayMs = isFirst && request.acks() != 0 ? Math.max(0, Math.min(request.timeout() / 2, charge(quota, 0))) : 0;
+        charge(quota, bytesOf(request));                        // now, because the client may leave before the response
+        next.handle(context, request, new WatchedResponder(reply, (response, send) -> {
+            pause(context, Math.max(0, charge(quota, 0) - delayMs), response);
+            if (delayMs == 0) {
+                send.run();
+            } else {
+                reply.releaseRequest();
+                reply.whenGone(loop.schedule(delayMs, send)::cancel);
+            }
+        }));
     }
 
     /** Followers have no quota. A client that pretends to be one gets no records if there is an authorizer. */
@@ -61,8 +101,12 @@ public final class ThrottleHandler implements ApiHandler {
                 context.access().principal().getName(), context.request().clientId());
     }
 
-    private void charge(ApiContext context, Quotas.Quota quota, long bytes, AbstractResponse responseOrNull) {
-        var waitMs = accounts.charge(quota, bytes, TimeUnit.NANOSECONDS.toMillis(clock.nanos()));
+    /** Returns the milliseconds until the debt is paid. */
+    private int charge(Quotas.Quota quota, long bytes) {
+        return accounts.charge(quota, bytes, TimeUnit.NANOSECONDS.toMillis(clock.nanos()));
+    }
+
+    private static void pause(ApiContext context, int waitMs, AbstractResponse responseOrNull) {
         Caller.of(context).connection().pauseAfterRequest(waitMs);
         if (responseOrNull != null) {
             responseOrNull.maybeSetThrottleTimeMs(waitMs);
@@ -74,8 +118,8 @@ public final class ThrottleHandler implements ApiHandler {
                 .mapToLong(partition -> partition.records() == null ? 0 : partition.records().sizeInBytes()).sum();
     }
 
-    private static long bytesOf(FetchResponse responseOrNull) {
-        return responseOrNull == null ? 0 : responseOrNull.data().responses().stream()
-                .flatMap(topic -> topic.partitions().stream()).mapToLong(FetchResponse::recordsSize).sum();
+    private static Stream<PartitionData> partitionsOf(FetchResponse responseOrNull) {
+        return responseOrNull == null ? Stream.empty()
+                : responseOrNull.data().responses().stream().flatMap(topic -> topic.partitions().stream());
     }
 }

@@ -1,33 +1,29 @@
 package minibroker.security;
 
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import minibroker.wire.Responder;
 import org.apache.kafka.common.requests.AbstractResponse;
 
-/** Shows a response to {@code watcher} before it is sent. The watcher gets null if the request ends without one. */
-record WatchedResponder(Responder client, Consumer<AbstractResponse> watcher) implements Responder {
+/** Gives {@code watcher} a response, or null if the request ends without one, and the action that sends it. */
+record WatchedResponder(Responder client, BiConsumer<AbstractResponse, Runnable> watcher) implements Responder {
     @Override
     public void reply(AbstractResponse response) {
-        watcher.accept(response);
-        client.reply(response);
+        watcher.accept(response, () -> client.reply(response));
     }
 
     @Override
     public void reply(AbstractResponse response, Runnable whenSent) {
-        watcher.accept(response);
-        client.reply(response, whenSent);
+        watcher.accept(response, () -> client.reply(response, whenSent));
     }
 
     @Override
     public void noReply() {
-        watcher.accept(null);
-        client.noReply();
+        watcher.accept(null, client::noReply);
     }
 
     @Override
     public void close(String why) {
-        watcher.accept(null);
-        client.close(why);
+        watcher.accept(null, () -> client.close(why));
     }
 
     @Override

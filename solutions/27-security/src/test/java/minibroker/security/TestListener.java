@@ -14,15 +14,23 @@ import minibroker.runtime.Connection;
 import minibroker.runtime.FrameHandler;
 import minibroker.simulator.SimNode;
 import minibroker.simulator.Simulation;
+import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.RequestTable;
+import minibroker.wire.Responder;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.apache.kafka.common.requests.SaslAuthenticateResponse;
@@ -31,9 +39,10 @@ import org.apache.kafka.common.utils.Utils;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** A listener with SASL in virtual time. Its few requests note who has sent them. */
+/** A listener with SASL in virtual time. Fetch gets some bytes, and the other requests note who has sent them. */
 final class TestListener {
     static final int MOST_UNFINISHED = 10;
+    static final int FETCHED_BYTES = 4_000;
     private static final int PORT = 9092;
 
     final Simulation simulation;
@@ -65,7 +74,8 @@ final class TestListener {
         };
         var clock = server.env().clock();
         var table = new RequestTable().put(ApiKeys.HEARTBEAT, note).put(ApiKeys.API_VERSIONS, note)
-                .put(ApiKeys.PRODUCE, new ThrottleHandler(clock, () -> image, 10_000, note));
+                .put(ApiKeys.PRODUCE, new ThrottleHandler(server.loop(), clock, () -> image, 10_000, note))
+                .put(ApiKeys.FETCH, new ThrottleHandler(server.loop(), clock, () -> image, 10_000, TestListener::fetch));
         var shared = new ClientAcceptor.Shared(server.loop(), clock, () -> image, null, MOST_UNFINISHED << 16);
         acceptor = new ClientAcceptor(shared, security, table);
         try {
@@ -73,6 +83,12 @@ final class TestListener {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static void fetch(ApiContext context, AbstractRequest request, Responder reply) {
+        var partition = new PartitionData().setRecords(MemoryRecords.readableRecords(ByteBuffer.allocate(FETCHED_BYTES)));
+        reply.reply(FetchResponse.of(new FetchResponseData()
+                .setResponses(List.of(new FetchableTopicResponse().setPartitions(List.of(partition))))));
     }
 
     /** Asks what the real network asks before it accepts a connection. */
