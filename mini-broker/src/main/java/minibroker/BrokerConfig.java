@@ -195,6 +195,17 @@ public final class BrokerConfig {
         return listeners.interBroker(settings);
     }
 
+    /** Returns the addresses under which other nodes connect to this one. There are none if it works alone. */
+    List<ListenerAddress> ownAddressesForNodes() {
+        var addresses = new ArrayList<ListenerAddress>();
+        if (mostBrokers() > 1) {
+            addresses.add(listeners.advertised(interBrokerListener()));
+            quorum.map(nodes -> nodes.voters().get(nodeId)).ifPresent(voter ->
+                    addresses.add(new ListenerAddress(controllerListener().name(), voter.getHostString(), voter.getPort())));
+        }
+        return addresses;
+    }
+
     SecurityConfig security() {
         return security;
     }

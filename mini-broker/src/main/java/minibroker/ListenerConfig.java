@@ -94,6 +94,11 @@ final class ListenerConfig {
         return endpoints;
     }
 
+    /** Returns the advertised address of one listener. Its port may be 0. */
+    ListenerAddress advertised(String listener) {
+        return new ListenerAddress(listener, advertised.get(listener).host(), advertised.get(listener).port());
+    }
+
     /** Returns the name of the listener that brokers use among themselves: by default that of their protocol, or the first. */
     String interBroker(Settings settings) {
         var name = settings.get(NodeSettings.INTER_BROKER_LISTENER_NAME);

@@ -19,6 +19,7 @@ import minibroker.security.AclsHandler;
 import minibroker.security.ClientAcceptor;
 import minibroker.security.ClusterOnlyHandler;
 import minibroker.security.DenialHandler;
+import minibroker.security.ListenerSecurity;
 import minibroker.security.LoginHandler;
 import minibroker.security.LoginTransport;
 import minibroker.security.Permissions;
@@ -32,9 +33,13 @@ import minibroker.wire.ApiHandler;
 import minibroker.wire.RequestTable;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Connects layer 27 to one broker: its listeners, its connections to other nodes, and its requests. Loop thread only. */
 final class Security {
+    private static final Logger LOG = LoggerFactory.getLogger(Security.class);
+
     private final Environment env;
     private final EventLoop loop;
     private final BrokerConfig config;
@@ -42,7 +47,7 @@ final class Security {
     private final Map<String, Transport> transports = new LinkedHashMap<>();         // by listener
     private Supplier<MetadataImage> image = () -> MetadataImage.EMPTY;
 
-    /** @throws IOException if the key of a listener cannot be read */
+    /** @throws IOException if the key of a listener cannot be used */
     Security(Environment env, EventLoop loop, BrokerConfig config) throws IOException {
         this.env = env;
         this.loop = loop;
@@ -55,6 +60,25 @@ final class Security {
             } catch (IOException e) {
                 throw new IOException("the listener %s cannot use its ssl.* settings: %s".formatted(listener, e.getMessage()), e);
             }
+        }
+        for (var own : config.ownAddressesForNodes()) {
+            tryAsOtherNode(config.security().of(own.name()), own.host());
+        }
+    }
+
+    /** Assumes that the other nodes have the same settings. A node that they reject must not let a rolling restart go on. */
+    private void tryAsOtherNode(ListenerSecurity listener, String host) throws IOException {
+        String user;
+        try {
+            user = listener.userOfNode(transports.get(listener.name()).tryTlsWithItself(host));
+        } catch (IOException e) {
+            throw new IOException(("the nodes could not connect to each other on the listener %s, because this node would reject "
+                    + "its own certificate at %s; check it and ssl.truststore.*: %s").formatted(listener, host, e.getMessage()),
+                    e);
+        }
+        if (permissions != null && !config.security().superUsers().contains(user)) {
+            LOG.warn("this node is {} on the listener {}; add that to super.users, or the other nodes may refuse it", user,
+                    listener);
         }
     }
 

@@ -57,6 +57,10 @@ final class TlsHandshake {
 
     /** Returns the subject of the peer's certificate, if it has shown one. Only after the handshake. */
     Optional<String> certificateName() {
+        return certificateName(engine);
+    }
+
+    static Optional<String> certificateName(SSLEngine engine) {
         try {
             return Optional.of(engine.getSession().getPeerPrincipal().getName());
         } catch (SSLPeerUnverifiedException e) {

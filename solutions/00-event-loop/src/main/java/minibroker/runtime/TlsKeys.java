@@ -10,7 +10,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
@@ -24,6 +26,10 @@ import org.slf4j.LoggerFactory;
 final class TlsKeys {
     private static final Logger LOG = LoggerFactory.getLogger(TlsKeys.class);
     private static final int REMEMBERED_SESSIONS = 1_000;      // the JDK's default would take 20 times as much of the heap
+    private static final String PEM_ADVICE = ". A PEM key must be an RSA or EC key in PKCS#8, and not each JDK can decrypt it. "
+            + "\"openssl pkcs8 -topk8 -nocrypt -in OLD.key -out NEW.key\" converts it; then remove ssl.key.password. For any "
+            + "kind of key, and with a password, \"openssl pkcs12 -export -inkey OLD.key -in CHAIN.crt -out NEW.p12\" makes a "
+            + "file for ssl.keystore.type=PKCS12";
 
     private final DefaultSslEngineFactory engines = new DefaultSslEngineFactory();
     private final Clock clock;
@@ -41,12 +47,43 @@ final class TlsKeys {
             newServerEngine().beginHandshake();                // fails for unknown protocols and cipher suites
             this.hostNameCheck = (String) values.get("ssl.endpoint.identification.algorithm");
             this.certificate = ownCertificate(engines.keystore());
+            tryKey();
         } catch (KafkaException | IllegalArgumentException | GeneralSecurityException e) {
-            throw new IOException(causes(e), e);
+            throw new IOException(causes(e) + (isAboutPemKey(e) ? PEM_ADVICE : ""), e);
         }
         if (!isValidNow()) {
             LOG.warn("clients will reject the certificate {}, which {}", certificate.getSubjectX500Principal(), describe());
         }
+    }
+
+    private static boolean isAboutPemKey(Throwable failure) {
+        return failure != null
+                && (String.valueOf(failure.getMessage()).contains("Invalid PEM keystore") || isAboutPemKey(failure.getCause()));
+    }
+
+    /** We do not know which authorities the clients trust, and which certificates they have. So this tries all the rest. */
+    private void tryKey() throws GeneralSecurityException, IOException {
+        var server = newServerEngine();
+        server.setNeedClientAuth(false);
+        try {
+            TlsTrial.run(TlsTrial.trustingClient(), server);
+        } catch (SSLException | RuntimeException e) {
+            throw new IOException(("no handshake can succeed. Either the private key does not belong to the certificate %s, or "
+                    + "ssl.enabled.protocols and ssl.cipher.suites do not fit this key: %s")
+                    .formatted(certificate.getSubjectX500Principal(), causes(e)), e);
+        }
+    }
+
+    /** See {@link Transport#tryTlsWithItself}. */
+    Optional<String> tryWithItself(String host) throws IOException {
+        var server = newServerEngine();
+        try {
+            TlsTrial.run(newClientEngine(InetSocketAddress.createUnresolved(host, 0)), server);
+        } catch (SSLException | RuntimeException e) {
+            throw new IOException("%s. The certificate %s %s".formatted(causes(e), certificate.getSubjectX500Principal(),
+                    describe()), e);
+        }
+        return TlsHandshake.certificateName(server);
     }
 
     private static X509Certificate ownCertificate(KeyStore store) throws GeneralSecurityException, IOException {

@@ -2,6 +2,7 @@ package minibroker.runtime;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 
 /** A view of the real network in which each new connection uses TLS. */
 record TlsTransport(SocketTransport network, TlsKeys keys) implements Transport {
@@ -13,6 +14,11 @@ record TlsTransport(SocketTransport network, TlsKeys keys) implements Transport 
     @Override
     public Connection connect(InetSocketAddress address, int maxFrameBytes, FrameHandler handler) {
         return network.connect(address, maxFrameBytes, handler, keys);
+    }
+
+    @Override
+    public Optional<String> tryTlsWithItself(String host) throws IOException {
+        return keys.tryWithItself(host);
     }
 
     @Override

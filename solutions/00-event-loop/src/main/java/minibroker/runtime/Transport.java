@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Access to the network: receives and sends frames, each with its length before it. Belongs to one {@link EventLoop}: all methods
@@ -50,10 +51,20 @@ public interface Transport extends Closeable {
      * Returns a view of this network whose {@link #listen} and {@link #connect} use TLS. Frames are the same as without it.
      *
      * @param settings Kafka's {@code ssl.*}
-     * @throws IOException if the keys cannot be read, or if this network is a simulated one
+     * @throws IOException if the keys cannot be used, or if this network is a simulated one
      */
     default Transport withTls(Map<String, String> settings) throws IOException {
         throw new IOException("only the real network has TLS");
+    }
+
+    /**
+     * Tries in memory whether a peer with the same settings of TLS could connect to this view under the name {@code host}.
+     *
+     * @return the subject of the certificate that such a peer would show; empty if it shows none, and without TLS
+     * @throws IOException if the handshake fails; the message says why
+     */
+    default Optional<String> tryTlsWithItself(String host) throws IOException {
+        return Optional.empty();
     }
 
     /**

@@ -1,10 +1,12 @@
 package minibroker.security;
 
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import minibroker.runtime.Setting;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
 
@@ -82,6 +84,17 @@ public record ListenerSecurity(String name, SecurityProtocol protocol, Map<Strin
     /** Returns true if nobody can use this listener without a password or a certificate. */
     public boolean authenticates() {
         return usesSasl() || requiresCertificate();
+    }
+
+    /**
+     * Returns who this node is at the same listener of the others, such as {@code User:node}.
+     *
+     * @throws IOException if no mapping rule fits the subject of its certificate
+     */
+    public String userOfNode(Optional<String> subject) throws IOException {
+        var name = userNames != null && subject.isPresent() ? userNames.getName(subject.get())
+                : nodeLogin.map(NodeLogin::user).orElse(KafkaPrincipal.ANONYMOUS.getName());
+        return new KafkaPrincipal(KafkaPrincipal.USER_TYPE, name).toString();
     }
 
     long sessionMs(String mechanism) {
