@@ -86,6 +86,7 @@ public final class Broker {
                     .run(broker.metadata::publish)              // each layer learns which partitions this broker has
                     .await(broker.partitions::whenOpen)         // their logs are recovered, a few in each turn
                     .await(coordination::agreeOnClusterId)
+                    .await(broker.membership::addFirstUsers)
                     .run(broker.logs::tidy)
                     .run(broker::listenForClients)
                     .await(broker.membership::register)         // clients can find this broker, and it may lead

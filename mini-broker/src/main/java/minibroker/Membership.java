@@ -139,6 +139,12 @@ final class Membership {
                 ? List.of() : List.of(new ClusterIdRecord(context.logs().proposedClusterId()));
     }
 
+    /** Adds the users of {@code kafka-storage format --add-scram}, unless another broker has done that. */
+    void addFirstUsers(Runnable then) {
+        untilCommitted(done -> metadata.change(image -> new MetadataChange(context.security().firstUsers(image), done)),
+                LONG_PAUSE_MS, then);
+    }
+
     /** Registers this broker's addresses. A client receives the addresses of the listener that it uses. */
     void register(Runnable then) {
         lifecycle.register(listeners.advertised(), context.config().rack(), error -> {

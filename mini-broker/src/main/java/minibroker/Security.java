@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataImage;
+import minibroker.metadata.MetadataRecord;
 import minibroker.metadata.MetadataRecordCodec;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
@@ -45,6 +46,7 @@ final class Security {
     private final BrokerConfig config;
     private final Permissions permissions;                      // null without an authorizer
     private final Map<String, Transport> transports = new LinkedHashMap<>();         // by listener
+    private final List<ScramUsers.Credential> formattedUsers;
     private Supplier<MetadataImage> image = () -> MetadataImage.EMPTY;
 
     /** @throws IOException if the key of a listener cannot be used */
@@ -54,6 +56,7 @@ final class Security {
         this.config = config;
         this.permissions = !config.security().hasAuthorizer() ? null
                 : new Permissions(config.security().superUsers(), config.settings().get(SecuritySettings.ALLOW_IF_NO_ACL));
+        this.formattedUsers = config.security().usesScram() ? UserFiles.formattedUsers(config.logDirs()) : List.of();
         for (var listener : config.security().listeners()) {
             try {
                 transports.put(listener.name(), listener.usesTls() ? env.transport().withTls(listener.tls()) : env.transport());
@@ -88,6 +91,11 @@ final class Security {
                 .with(43, ScramUsers.SecretRecord.class).with(44, Quotas.QuotaRecord.class);
     }
 
+    /** Returns the records for the users of {@code kafka-storage format --add-scram}, if the cluster still needs them. */
+    List<MetadataRecord> firstUsers(MetadataImage current) {
+        return ScramUsers.in(current).recordsOfFirst(formattedUsers);
+    }
+
     /** Returns the environment for connections to this listener of other nodes. They use its TLS, and log in. */
     Environment towards(String listener) {
         var transport = transports.get(listener);
@@ -111,6 +119,11 @@ final class Security {
     /** Completes the table for clients. The metadata must be up to date, because users and ACLs apply from now on. */
     void addRequests(RequestTable table, ClusterMetadata metadata) {
         image = metadata::image;
+        if (ScramUsers.in(metadata.image()).byMechanism().isEmpty()) {
+            config.security().listeners().stream().filter(ListenerSecurity::needsScramUsers).forEach(listener -> LOG.warn(
+                    "nobody can log in at the listener {}, because SCRAM has no users; add one with kafka-configs on another "
+                    + "listener, or with kafka-storage format --add-scram", listener));
+        }
         new ScramUsersHandler(loop, metadata, config.zooKeeper().isPresent()).addTo(table);
         new QuotasHandler(loop, metadata).addTo(table);
         var burstMs = 1000L * config.settings().get(SecuritySettings.QUOTA_WINDOW_SECONDS)

@@ -41,7 +41,7 @@ final class SecurityConfig {
         this.properties = properties;
         this.settings = settings;
         requireJoinedLines();
-        var forAll = new ListenerProperties("", properties, used);
+        var forAll = new ListenerProperties("", properties, used, UserFiles::loginModules);
         forAll.requireNoPlugin("", SecuritySettings.AUTHORIZER.name(), STANDARD_AUTHORIZER);
         PLUGINS.forEach(name -> forAll.requireNoPlugin("", name, ""));
 
@@ -74,6 +74,10 @@ final class SecurityConfig {
         return !settings.get(SecuritySettings.AUTHORIZER).isEmpty();
     }
 
+    boolean usesScram() {
+        return isAnyListener(each -> each.mechanisms().keySet().stream().anyMatch(name -> !name.equals("PLAIN")));
+    }
+
     Set<String> superUsers() {
         return Stream.of(settings.get(SecuritySettings.SUPER_USERS).split(";")).map(String::trim).filter(user -> !user.isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -97,7 +101,8 @@ final class SecurityConfig {
     }
 
     private void add(String name, ListenerConfig listeners, Setting<String> nodeMechanismOrNull) {
-        byListener.put(name, ListenerSecurity.of(listeners.protocolOf(name), new ListenerProperties(name, properties, used),
+        var seen = new ListenerProperties(name, properties, used, UserFiles::loginModules);
+        byListener.put(name, ListenerSecurity.of(listeners.protocolOf(name), seen,
                 nodeMechanismOrNull == null ? null : settings.get(nodeMechanismOrNull)));
     }
 
@@ -127,8 +132,7 @@ final class SecurityConfig {
 
     /** Our client of ZooKeeper has no login, so anybody who reaches ZooKeeper can write the metadata. */
     private void checkZooKeeper() {
-        var usesScram = isAnyListener(each -> each.mechanisms().keySet().stream().anyMatch(name -> !name.equals("PLAIN")));
-        if (hasAuthorizer() || usesScram) {
+        if (hasAuthorizer() || usesScram()) {
             throw new ConfigException("with coordination=zookeeper, anybody who reaches ZooKeeper could change the "
                     + (hasAuthorizer() ? "ACLs of authorizer.class.name" : "users of SCRAM") + "; use controller.quorum.voters");
         }

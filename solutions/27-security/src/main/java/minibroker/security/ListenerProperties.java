@@ -5,7 +5,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import javax.security.auth.login.AppConfigurationEntry;
 import minibroker.runtime.Setting;
 import minibroker.runtime.Settings;
 import org.apache.kafka.common.config.ConfigException;
@@ -19,9 +21,11 @@ import org.apache.kafka.common.config.ConfigException;
  *   sasl.jaas.config                                  for all listeners
  * </pre>
  *
- * @param used collects the names of the properties that have an effect
+ * @param used     collects the names of the properties that have an effect
+ * @param jaasFile returns the login modules of a listener in the JAAS file; they count if no {@code sasl.jaas.config} does
  */
-public record ListenerProperties(String listener, Map<String, String> all, Set<String> used) {
+public record ListenerProperties(String listener, Map<String, String> all, Set<String> used,
+        Function<String, List<AppConfigurationEntry>> jaasFile) {
     /** Returns the name of the property that is for this listener and this mechanism alone. */
     String ownName(String mechanism, String setting) {
         var prefix = "listener.name." + listener + "." + (mechanism.isEmpty() ? "" : mechanism + ".");

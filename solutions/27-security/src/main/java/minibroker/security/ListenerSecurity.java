@@ -73,6 +73,11 @@ public record ListenerSecurity(String name, SecurityProtocol protocol, Map<Strin
         return !mechanisms.isEmpty();
     }
 
+    /** Returns true if only the users in the metadata can log in here. */
+    public boolean needsScramUsers() {
+        return usesSasl() && !mechanisms.containsKey("PLAIN") && nodeLogin.isEmpty();
+    }
+
     public boolean asksForCertificate() {
         return !"none".equalsIgnoreCase(tls.getOrDefault(SecuritySettings.CLIENT_AUTH.name(), "none"));
     }

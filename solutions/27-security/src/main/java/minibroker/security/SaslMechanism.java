@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import javax.security.auth.login.AppConfigurationEntry;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.types.Password;
@@ -38,10 +40,10 @@ public record SaslMechanism(String name, Map<String, Password> options, long ses
         properties.requireNoPlugin(name, "sasl.login.class", "");
         var jaas = SecuritySettings.JAAS.name();
         var options = properties.text(name, jaas).map(text -> parse(properties.nameOf(name, jaas).orElseThrow(), text))
-                .orElse(Map.of());
+                .orElseGet(() -> fromFile(name, properties));
         if (name.equals("PLAIN") && options.keySet().stream().noneMatch(option -> option.startsWith(USER_PREFIX))) {
-            throw new ConfigException(("PLAIN has no users on the listener %s, and a JAAS file is not read; set %s=%s required "
-                    + "user_NAME=\"PASSWORD\";")
+            throw new ConfigException(("PLAIN has no users on the listener %s; set %s=%s required user_NAME=\"PASSWORD\"; "
+                    + "or write that into the section KafkaServer of the file that -Djava.security.auth.login.config names")
                     .formatted(properties.listener(), properties.ownName(name, jaas), MODULES.get(0)));
         }
         return new SaslMechanism(name, options, Math.max(0, properties.get(name, SecuritySettings.SESSION_MS)));
@@ -52,15 +54,30 @@ public record SaslMechanism(String name, Map<String, Password> options, long ses
             var entry = JaasContext.loadClientContext(Map.of(SecuritySettings.JAAS.name(), new Password(text)))
                     .configurationEntries().get(0);
             if (MODULES.contains(entry.getLoginModuleName())) {
-                var options = new TreeMap<String, Password>();
-                entry.getOptions().forEach((option, value) -> options.put(option, new Password((String) value)));
-                return options;
+                return optionsOf(entry);
             }
         } catch (IllegalArgumentException | KafkaException e) {             // its message may quote a password
             throw new ConfigException(property + " must have the form: MODULE required name=\"value\" name=\"value\"; Look for a "
                     + "missing quote or semicolon, and for a line that continues without a backslash");
         }
         throw new ConfigException(property + " names a login module that this broker does not have; it has " + MODULES);
+    }
+
+    /** A section of the file can have a module for each mechanism. If SCRAM has none, it takes the login of PLAIN's. */
+    private static Map<String, Password> fromFile(String name, ListenerProperties properties) {
+        var entries = properties.jaasFile().apply(properties.listener());
+        var entry = Stream.of(MODULES.get(name.equals("PLAIN") ? 0 : 1), MODULES.get(0))
+                .flatMap(module -> entries.stream().filter(each -> each.getLoginModuleName().equals(module))).findFirst();
+        if (entry.isEmpty() && entries.stream().anyMatch(each -> !MODULES.contains(each.getLoginModuleName()))) {
+            throw new ConfigException("the JAAS file names a login module that this broker does not have; it has " + MODULES);
+        }
+        return entry.map(SaslMechanism::optionsOf).orElse(Map.of());
+    }
+
+    private static Map<String, Password> optionsOf(AppConfigurationEntry entry) {
+        var options = new TreeMap<String, Password>();
+        entry.getOptions().forEach((option, value) -> options.put(option, new Password((String) value)));
+        return options;
     }
 
     Optional<String> passwordOf(String user) {

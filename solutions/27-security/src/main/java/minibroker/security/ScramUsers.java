@@ -59,6 +59,12 @@ public record ScramUsers(TreePMap<String, TreePMap<String, Credential>> byMechan
         return image.part(ScramUsers.class).orElse(NONE);
     }
 
+    /** Returns the records that add the first users; none if the cluster has ever had one, so a deleted user does not return. */
+    public List<MetadataRecord> recordsOfFirst(List<Credential> users) {
+        return users.isEmpty() || !secret.isEmpty() ? List.of()
+                : Stream.<MetadataRecord>concat(Stream.of(ScramHashes.newSecret()), users.stream()).toList();
+    }
+
     TreePMap<String, Credential> of(String mechanism) {
         return byMechanism.getOrDefault(mechanism, TreePMap.empty());
     }

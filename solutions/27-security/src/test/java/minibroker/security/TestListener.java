@@ -61,7 +61,7 @@ final class TestListener {
         properties.put("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256");
         properties.put("sasl.jaas.config", "org.apache.kafka.common.security.plain.PlainLoginModule required "
                 + "user_alice=\"alice-password\" user_bob=\"bob-password\";");
-        var seen = new ListenerProperties("TEST", properties, new TreeSet<>());
+        var seen = new ListenerProperties("TEST", properties, new TreeSet<>(), name -> List.of());
         server.boot(node -> listen(ListenerSecurity.of(SecurityProtocol.SASL_PLAINTEXT, seen, null)));
         clients.boot(node -> {});
     }
