@@ -61,7 +61,8 @@ public final class BrokerConfig {
         ConsumerGroupSettings.validate(settings);
         this.logDirs = checkedLogDirs();
         this.quorum = QuorumSettings.quorum(settings, nodeId);
-        this.listeners = new ListenerConfig(settings, quorum.isPresent(), containerName);
+        this.listeners = new ListenerConfig(settings, quorum.map(nodes -> nodes.voters().get(nodeId)).orElse(null),
+                containerName);
         this.security = new SecurityConfig(properties, settings, listeners, quorum.isPresent() || zooKeeper().isPresent());
         this.unused = UnusedProperties.among(Settings.unknownNames(configuration.brokerSettings(), coordination.others()).stream()
                 .filter(name -> !security.uses(name)).toList());
@@ -178,6 +179,11 @@ public final class BrokerConfig {
     /** Returns the address for the other nodes of the quorum. */
     ListenerAddress controllerListener() {
         return listeners.controller();
+    }
+
+    /** Returns all controller listeners, including that one. */
+    List<ListenerAddress> controllerListeners() {
+        return listeners.controllers();
     }
 
     /** Returns the addresses to listen on, in the order of the file. There is at least one. */

@@ -1,5 +1,6 @@
 package minibroker;
 
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,28 +29,30 @@ final class ListenerConfig {
     private final Map<String, Endpoint> advertised = new LinkedHashMap<>();
     private final Map<String, SecurityProtocol> protocolsInUse = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
-    private ListenerAddress controller;                 // null if there is none
+    private final Map<String, ListenerAddress> controllers = new LinkedHashMap<>();
+    private final ListenerAddress controller;           // null if there is none
 
     /**
-     * @param hasQuorum     whether there are other nodes, which need the controller listener
+     * @param ownVoter      this node in {@code controller.quorum.voters}; null without a quorum
      * @param containerName the host name of this container, for clients; null outside of a container
      */
-    ListenerConfig(Settings settings, boolean hasQuorum, String containerName) {
+    ListenerConfig(Settings settings, InetSocketAddress ownVoter, String containerName) {
         this.containerName = containerName;
         var forControllers = upperCase(settings.get(NodeSettings.CONTROLLER_LISTENER_NAMES));
         var protocols = protocols(settings.get(NodeSettings.LISTENER_SECURITY_PROTOCOL_MAP));
-        forControllers.forEach(name -> protocols.putIfAbsent(name, "PLAINTEXT"));                 // as in Kafka
+        var unmapped = forControllers.stream().filter(name -> !protocols.containsKey(name)).toList();
+        unmapped.forEach(name -> protocols.put(name, "PLAINTEXT"));
         for (var text : settings.get(NodeSettings.LISTENERS)) {
             var listener = ListenerAddress.parse("listeners", text);
-            if (forControllers.contains(listener.name()) && hasQuorum) {
+            if (forControllers.contains(listener.name()) && ownVoter != null) {
                 noteProtocol(listener, protocols, text);
-                controller = listener.orHost(defaultHost());
+                bind(listener, text, controllers);
             } else if (forControllers.contains(listener.name())) {
                 notes.add("the controller listener %s is not opened, because a single broker is its own controller"
                         .formatted(listener));
             } else {
                 noteProtocol(listener, protocols, text);
-                bind(listener, text);
+                bind(listener, text, bound);
             }
         }
         if (bound.isEmpty()) {
@@ -57,14 +60,27 @@ final class ListenerConfig {
                     "All of these are in controller.listener.names, so none is for clients; add one such as PLAINTEXT://"
                             + LOOPBACK + ":9092");
         }
-        if (hasQuorum && controller == null) {
+        if (ownVoter != null && controllers.isEmpty()) {
             throw new ConfigException("controller.listener.names", forControllers, "The other nodes of controller.quorum.voters "
                     + "need such a listener; add CONTROLLER here, and one such as CONTROLLER://" + LOOPBACK
                     + ":9093 to listeners");
         }
+        this.controller = ownVoter == null ? null : chooseController(forControllers, ownVoter);
+        if (protocolsInUse.values().stream().anyMatch(protocol -> protocol != SecurityProtocol.PLAINTEXT)) {
+            unmapped.stream().filter(controllers::containsKey).forEach(name -> notes.add(
+                    "the listener %s is not in listener.security.protocol.map, so it uses PLAINTEXT".formatted(name)));
+        }
         advertise(settings, forControllers);
         checkInterBroker(settings.get(NodeSettings.INTER_BROKER_LISTENER_NAME));
         checkInterBrokerProtocol(settings);
+    }
+
+    /** Kafka takes the first of the names. That must be the listener at the voter's port, so the port counts before the order. */
+    private ListenerAddress chooseController(List<String> names, InetSocketAddress ownVoter) {
+        names.stream().filter(name -> !controllers.containsKey(name))
+                .forEach(name -> notes.add("%s is in controller.listener.names, but not in listeners".formatted(name)));
+        var opened = names.stream().filter(controllers::containsKey).map(controllers::get).toList();
+        return opened.stream().filter(each -> each.port() == ownVoter.getPort()).findFirst().orElse(opened.get(0));
     }
 
     /** Returns the protocol of a listener that is opened. */
@@ -72,7 +88,12 @@ final class ListenerConfig {
         return protocolsInUse.get(listener);
     }
 
-    /** Returns the address for the other nodes of the quorum, or null if this broker works alone. */
+    /** Returns all controller listeners that are opened. */
+    List<ListenerAddress> controllers() {
+        return List.copyOf(controllers.values());
+    }
+
+    /** Returns the controller listener that the nodes use among themselves, or null if this broker works alone. */
     ListenerAddress controller() {
         return controller;
     }
@@ -121,12 +142,14 @@ final class ListenerConfig {
     private static Map<String, String> protocols(String map) {
         var protocols = new LinkedHashMap<String, String>();
         for (var entry : map.split(",")) {
-            var parts = entry.trim().split(":");
+            var parts = entry.trim().toUpperCase(Locale.ROOT).split("\\s*:\\s*");
             if (parts.length != 2) {
                 throw new ConfigException("listener.security.protocol.map", map,
                         "Each entry has the form LISTENER:PROTOCOL, such as PLAINTEXT:PLAINTEXT");
             }
-            protocols.put(parts[0].toUpperCase(Locale.ROOT), parts[1].toUpperCase(Locale.ROOT));
+            if (!protocols.computeIfAbsent(parts[0], name -> parts[1]).equals(parts[1])) {
+                throw new ConfigException("listener.security.protocol.map", map, parts[0] + " has two protocols; remove one");
+            }
         }
         return protocols;
     }
@@ -149,8 +172,8 @@ final class ListenerConfig {
         return containerName == null ? LOOPBACK : ALL_INTERFACES;
     }
 
-    private void bind(ListenerAddress listener, String text) {
-        for (var other : bound.values()) {
+    private void bind(ListenerAddress listener, String text, Map<String, ListenerAddress> into) {
+        for (var other : into.values()) {
             if (other.port() == listener.port() && listener.port() != 0) {
                 throw new ConfigException("listeners", text, "The listener " + other.name()
                         + " already uses this port; each listener needs its own");
@@ -160,7 +183,7 @@ final class ListenerConfig {
             notes.add("%s has no host, so it is bound to %s only; use 0.0.0.0 to accept connections from other machines"
                     .formatted(text.trim(), LOOPBACK));
         }
-        if (bound.put(listener.name(), listener.orHost(defaultHost())) != null) {
+        if (into.put(listener.name(), listener.orHost(defaultHost())) != null) {
             throw new ConfigException("listeners", text, "There are two listeners with this name; each needs its own");
         }
     }
@@ -198,7 +221,10 @@ final class ListenerConfig {
             throw new ConfigException(key, listener, "Clients cannot connect to " + listener.host()
                     + "; set advertised.listeners to the address under which they reach this machine");
         }
-        advertised.put(listener.name(), listener.endpoint());
+        var earlier = advertised.put(listener.name(), listener.endpoint());
+        if (earlier != null && !earlier.equals(listener.endpoint())) {
+            throw new ConfigException(key, listener, "This listener has two addresses; a second one needs a listener of its own");
+        }
     }
 
     private void checkInterBrokerProtocol(Settings settings) {

@@ -26,9 +26,12 @@ final class Listeners {
         }
     }
 
-    /** Opens the listener for the other nodes of the quorum. It is never closed, because they may need a vote to the end. */
+    /** Opens the controller listeners. They are never closed, because the other nodes may need a vote to the end. */
     void openForQuorum(RequestTable requests) throws IOException {
-        security.listen(config.controllerListener(), security.forQuorum(requests));
+        var guarded = security.forQuorum(requests);
+        for (var listener : config.controllerListeners()) {
+            security.listen(listener, guarded);
+        }
     }
 
     /** Returns the address of the first listener for clients. */

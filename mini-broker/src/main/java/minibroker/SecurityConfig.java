@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -44,6 +45,7 @@ final class SecurityConfig {
         var forAll = new ListenerProperties("", properties, used, UserFiles::loginModules);
         forAll.requireNoPlugin("", SecuritySettings.AUTHORIZER.name(), STANDARD_AUTHORIZER);
         PLUGINS.forEach(name -> forAll.requireNoPlugin("", name, ""));
+        checkSuperUsers();
 
         var interBroker = listeners.interBroker(settings);
         for (var listener : listeners.bound()) {
@@ -52,10 +54,12 @@ final class SecurityConfig {
         if (hasPeers) {
             checkBetweenNodes(of(interBroker), SecuritySettings.INTER_BROKER_MECHANISM);
         }
+        for (var listener : listeners.controllers()) {
+            add(listener.name(), listeners, SecuritySettings.CONTROLLER_MECHANISM);
+            checkController(of(listener.name()), listener.equals(listeners.controller()));
+        }
         if (listeners.controller() != null) {
-            add(listeners.controller().name(), listeners, SecuritySettings.CONTROLLER_MECHANISM);
             checkBetweenNodes(of(listeners.controller().name()), SecuritySettings.CONTROLLER_MECHANISM);
-            checkController(of(listeners.controller().name()));
         } else if (hasPeers) {
             checkZooKeeper();
         }
@@ -100,6 +104,15 @@ final class SecurityConfig {
         }
     }
 
+    private void checkSuperUsers() {
+        for (var user : hasAuthorizer() ? superUsers() : Set.<String>of()) {
+            if (!user.matches("User:\\S.*") || user.matches("User:\\*|.*[,\\s]User:.*|.*\\$\\{.*")) {
+                throw new ConfigException(SecuritySettings.SUPER_USERS.name(), user,
+                        "No client is this user. Name each one, with semicolons between them: User:admin;User:node");
+            }
+        }
+    }
+
     private void add(String name, ListenerConfig listeners, Setting<String> nodeMechanismOrNull) {
         var seen = new ListenerProperties(name, properties, used, UserFiles::loginModules);
         byListener.put(name, ListenerSecurity.of(listeners.protocolOf(name), seen,
@@ -115,16 +128,23 @@ final class SecurityConfig {
             throw new ConfigException("the nodes log in at the listener %s; add username=\"NAME\" password=\"PASSWORD\" to its %s"
                     .formatted(listener.name(), "sasl.jaas.config for " + settings.get(mechanism)));
         }
+        if (!listener.usesSasl() && !settings.get(mechanism).equals(mechanism.defaultValue())) {
+            notes.add("%s has no effect: the nodes use the listener %s, which has no SASL".formatted(mechanism.name(), listener));
+        }
+        listener.nodeLogin().filter(login -> login.mechanism().equals("PLAIN"))
+                .filter(login -> !listener.mechanisms().get("PLAIN").passwordOf(login.user())
+                        .equals(Optional.of(login.password().value())))
+                .ifPresent(login -> notes.add(("this node logs in as %s at the listener %s, where it has no user_%1$s with that "
+                        + "password; other nodes with the same users will refuse it").formatted(login.user(), listener)));
     }
 
     /** Users and ACLs are in the metadata log, so everything else is only as safe as this listener. */
-    private void checkController(ListenerSecurity controller) {
-        var isAnonymousSuper = superUsers().contains(KafkaPrincipal.ANONYMOUS.toString());
-        if (!controller.usesSasl() && !controller.asksForCertificate() && hasAuthorizer() && !isAnonymousSuper) {
+    private void checkController(ListenerSecurity controller, boolean isBetweenNodes) {
+        var isProtected = hasAuthorizer() && !superUsers().contains(KafkaPrincipal.ANONYMOUS.toString());
+        if (isBetweenNodes && !controller.usesSasl() && !controller.asksForCertificate() && isProtected) {
             throw new ConfigException(("the nodes would refuse each other, because they are ANONYMOUS on the listener %s; "
                     + "give it SASL or ssl.client.auth=required, and add the nodes to super.users").formatted(controller));
         }
-        var isProtected = hasAuthorizer() && !isAnonymousSuper;
         if (!controller.authenticates() && !isProtected && (hasAuthorizer() || isAnyListener(ListenerSecurity::authenticates))) {
             notes.add("anybody who reaches the listener %s can change the metadata, with users and ACLs".formatted(controller));
         }
@@ -147,10 +167,28 @@ final class SecurityConfig {
         if (!hasAuthorizer() && !superUsers().isEmpty()) {
             notes.add("super.users has no effect without authorizer.class.name: every user may do everything");
         }
-        var wantsCertificates = properties.getOrDefault("ssl.client.auth", "").trim().equalsIgnoreCase("required");
-        if (wantsCertificates && isAnyListener(each -> each.usesTls() && each.usesSasl() && !each.requiresCertificate())) {
+        noteUnless(hasAuthorizer(), "without authorizer.class.name", "allow.everyone.if.no.acl.found");
+        noteUnless(isAnyListener(ListenerSecurity::usesTls), "without a listener with TLS", "ssl.keystore.location",
+                "ssl.keystore.key", "ssl.client.auth");
+        noteUnless(isAnyListener(ListenerSecurity::usesSasl), "without a listener with SASL", "sasl.enabled.mechanisms",
+                "sasl.jaas.config", "connections.max.reauth.ms");
+        noteUnless(isAnyListener(each -> each.asksForCertificate() && !each.usesSasl()),
+                "without an SSL listener that has ssl.client.auth", "ssl.principal.mapping.rules");
+        if (isSet("ssl.client.auth") && isAnyListener(each -> each.usesTls() && each.usesSasl() && !each.asksForCertificate())) {
             notes.add("as in Kafka, ssl.client.auth applies to SASL_SSL only as listener.name.NAME.ssl.client.auth");
         }
+        byListener.values().stream().filter(each -> each.asksForCertificate() && !each.hasTrustStore()).forEach(each -> notes.add(
+                "the listener %s has no ssl.truststore.location, so it accepts clients of each authority that the JDK trusts"
+                        .formatted(each)));
+    }
+
+    private void noteUnless(boolean hasEffect, String when, String... names) {
+        Stream.of(names).filter(name -> !hasEffect && isSet(name)).forEach(name -> notes.add(name + " has no effect " + when));
+    }
+
+    /** Returns true if a property asks for protection. Its default does not, and neither does allowing everyone. */
+    private boolean isSet(String name) {
+        return !properties.getOrDefault(name, "").trim().matches("(?i)|none|GSSAPI|DEFAULT|0|true");
     }
 
     private boolean isAnyListener(Predicate<ListenerSecurity> condition) {

@@ -27,6 +27,8 @@ class SecurityConfigTest {
             "TLS", "listeners=SSL://127.0.0.1:0",
             "ACLS", "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
             "QUORUM", "listeners=PLAINTEXT://h:1,C://h:2 ^ controller.listener.names=C ^ controller.quorum.voters=1@h:2,2@i:2",
+            "NODE", "sasl.mechanism.inter.broker.protocol=PLAIN ^ "
+                    + "sasl.jaas.config=MODULE required username=a password=new user_a=old;",
             "ZOOKEEPER", "coordination=zookeeper ^ zookeeper.connect=127.0.0.1:2181");
 
     @ParameterizedTest(name = "{0}")
@@ -51,6 +53,12 @@ class SecurityConfigTest {
             QUORUM ^ ACLS                                                              | the nodes would refuse each other
             SASL ^ QUORUM ^ listener.security.protocol.map=PLAINTEXT:PLAINTEXT,C:SASL_PLAINTEXT | mechanism.controller.protocol
             ZOOKEEPER ^ SASL ^ sasl.mechanism.inter.broker.protocol=PLAIN              | add username="NAME"
+            ACLS ^ super.users=User:node;admin                                         | value admin for configuration super.users
+            ACLS ^ super.users=User:node,User:admin                                    | with semicolons between them
+            ACLS ^ super.users=User:*                                                  | No client is this user
+            listener.security.protocol.map=PLAINTEXT:SSL,PLAINTEXT:PLAINTEXT           | has two protocols
+            advertised.listeners=PLAINTEXT://a:1,PLAINTEXT://b:1                       | has two addresses
+            QUORUM ^ listeners=PLAINTEXT://h:1,C://h:2,C://h:3                         | two listeners with this name
             """)
     @DisplayName("stop the start if they ask for protection that the broker does not give, and the message has no password")
     void refused(String lines, String advice) {
@@ -64,10 +72,31 @@ class SecurityConfigTest {
             super.users=User:admin                     | super.users has no effect without authorizer.class.name
             sasl.kerberos.service.name=kafka           | without effect: sasl.kerberos.service.name
             SASL ^ listener.name.other.ssl.protocol=x  | without effect: listener.name.other.ssl.protocol
+            allow.everyone.if.no.acl.found=false       | has no effect without authorizer.class.name
+            ssl.client.auth=required                   | has no effect without a listener with TLS
+            sasl.enabled.mechanisms=PLAIN              | has no effect without a listener with SASL
+            TLS ^ ssl.principal.mapping.rules=RULE:a/b/ | has no effect without an SSL listener that has ssl.client.auth
+            TLS ^ ssl.client.auth=required             | each authority that the JDK trusts
+            QUORUM ^ listeners=SSL://h:1,C://h:2       | C is not in listener.security.protocol.map, so it uses PLAINTEXT
+            QUORUM ^ controller.listener.names=D,C     | D is in controller.listener.names, but not in listeners
+            QUORUM ^ sasl.mechanism.controller.protocol=PLAIN | the nodes use the listener C (PLAINTEXT), which has no SASL
+            ZOOKEEPER ^ SASL ^ NODE                    | where it has no user_a with that password
             """)
     @DisplayName("cause a warning if they protect less than they seem to")
     void warned(String lines, String warning) {
         assertThat(config(lines).warning().orElseThrow()).contains(warning);
+    }
+
+    @ParameterizedTest(name = "voter at port {0}")
+    @CsvSource({"2, C", "3, D", "4, D"})
+    @DisplayName("open each controller listener; the nodes use the one at the voter's port, or else the first of the names")
+    void twoControllerListeners(int port, String betweenNodes) {
+        var config = config("listeners=PLAINTEXT://h:1,C://h:2,D://h:3 ^ controller.listener.names=D,C ^ "
+                + "listener.security.protocol.map=PLAINTEXT:PLAINTEXT, C : SSL ^ controller.quorum.voters=2@i:2,1@h:" + port);
+
+        assertThat(config.controllerListeners()).extracting(ListenerAddress::name).containsExactly("C", "D");
+        assertThat(config.controllerListener().name()).isEqualTo(betweenNodes);
+        assertThat(config.security().of("C").usesTls()).isTrue();
     }
 
     @Test

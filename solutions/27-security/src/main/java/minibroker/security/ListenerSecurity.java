@@ -82,6 +82,10 @@ public record ListenerSecurity(String name, SecurityProtocol protocol, Map<Strin
         return !"none".equalsIgnoreCase(tls.getOrDefault(SecuritySettings.CLIENT_AUTH.name(), "none"));
     }
 
+    public boolean hasTrustStore() {
+        return tls.containsKey("ssl.truststore.location") || tls.containsKey("ssl.truststore.certificates");
+    }
+
     public boolean requiresCertificate() {
         return "required".equalsIgnoreCase(tls.get(SecuritySettings.CLIENT_AUTH.name()));
     }

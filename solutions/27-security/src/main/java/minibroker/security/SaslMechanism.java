@@ -80,7 +80,7 @@ public record SaslMechanism(String name, Map<String, Password> options, long ses
         return options;
     }
 
-    Optional<String> passwordOf(String user) {
+    public Optional<String> passwordOf(String user) {
         return Optional.ofNullable(options.get(USER_PREFIX + user)).map(Password::value);
     }
 
