@@ -61,7 +61,8 @@ public final class BrokerConfig {
         ConsumerGroupSettings.validate(settings);
         this.logDirs = checkedLogDirs();
         this.quorum = QuorumSettings.quorum(settings, nodeId);
-        this.listeners = new ListenerConfig(settings, quorum.isPresent(), containerName);
+        this.listeners = new ListenerConfig(settings, quorum.map(nodes -> nodes.voters().get(nodeId)).orElse(null),
+                containerName);
         this.security = new SecurityConfig(properties, settings, listeners, quorum.isPresent() || zooKeeper().isPresent());
         this.unused = UnusedProperties.among(Settings.unknownNames(configuration.brokerSettings(), coordination.others()).stream()
                 .filter(name -> !security.uses(name)).toList());
@@ -180,6 +181,11 @@ public final class BrokerConfig {
         return listeners.controller();
     }
 
+    /** Returns all controller listeners, including that one. */
+    List<ListenerAddress> controllerListeners() {
+        return listeners.controllers();
+    }
+
     /** Returns the addresses to listen on, in the order of the file. There is at least one. */
     List<ListenerAddress> listeners() {
         return listeners.bound();
@@ -193,6 +199,17 @@ public final class BrokerConfig {
     /** Returns the name of the listener that brokers use among themselves. */
     String interBrokerListener() {
         return listeners.interBroker(settings);
+    }
+
+    /** Returns the addresses under which other nodes connect to this one. There are none if it works alone. */
+    List<ListenerAddress> ownAddressesForNodes() {
+        var addresses = new ArrayList<ListenerAddress>();
+        if (mostBrokers() > 1) {
+            addresses.add(listeners.advertised(interBrokerListener()));
+            quorum.map(nodes -> nodes.voters().get(nodeId)).ifPresent(voter ->
+                    addresses.add(new ListenerAddress(controllerListener().name(), voter.getHostString(), voter.getPort())));
+        }
+        return addresses;
     }
 
     SecurityConfig security() {

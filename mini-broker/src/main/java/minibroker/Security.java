@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataImage;
+import minibroker.metadata.MetadataRecord;
 import minibroker.metadata.MetadataRecordCodec;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
@@ -19,6 +20,7 @@ import minibroker.security.AclsHandler;
 import minibroker.security.ClientAcceptor;
 import minibroker.security.ClusterOnlyHandler;
 import minibroker.security.DenialHandler;
+import minibroker.security.ListenerSecurity;
 import minibroker.security.LoginHandler;
 import minibroker.security.LoginTransport;
 import minibroker.security.Permissions;
@@ -32,23 +34,29 @@ import minibroker.wire.ApiHandler;
 import minibroker.wire.RequestTable;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Connects layer 27 to one broker: its listeners, its connections to other nodes, and its requests. Loop thread only. */
 final class Security {
+    private static final Logger LOG = LoggerFactory.getLogger(Security.class);
+
     private final Environment env;
     private final EventLoop loop;
     private final BrokerConfig config;
     private final Permissions permissions;                      // null without an authorizer
     private final Map<String, Transport> transports = new LinkedHashMap<>();         // by listener
+    private final List<ScramUsers.Credential> formattedUsers;
     private Supplier<MetadataImage> image = () -> MetadataImage.EMPTY;
 
-    /** @throws IOException if the key of a listener cannot be read */
+    /** @throws IOException if the key of a listener cannot be used */
     Security(Environment env, EventLoop loop, BrokerConfig config) throws IOException {
         this.env = env;
         this.loop = loop;
         this.config = config;
         this.permissions = !config.security().hasAuthorizer() ? null
                 : new Permissions(config.security().superUsers(), config.settings().get(SecuritySettings.ALLOW_IF_NO_ACL));
+        this.formattedUsers = config.security().usesScram() ? UserFiles.formattedUsers(config.logDirs()) : List.of();
         for (var listener : config.security().listeners()) {
             try {
                 transports.put(listener.name(), listener.usesTls() ? env.transport().withTls(listener.tls()) : env.transport());
@@ -56,12 +64,36 @@ final class Security {
                 throw new IOException("the listener %s cannot use its ssl.* settings: %s".formatted(listener, e.getMessage()), e);
             }
         }
+        for (var own : config.ownAddressesForNodes()) {
+            tryAsOtherNode(config.security().of(own.name()), own.host());
+        }
+    }
+
+    /** Assumes that the other nodes have the same settings. A node that they reject must not let a rolling restart go on. */
+    private void tryAsOtherNode(ListenerSecurity listener, String host) throws IOException {
+        String user;
+        try {
+            user = listener.userOfNode(transports.get(listener.name()).tryTlsWithItself(host));
+        } catch (IOException e) {
+            throw new IOException(("the nodes could not connect to each other on the listener %s, because this node would reject "
+                    + "its own certificate at %s; check it and ssl.truststore.*: %s").formatted(listener, host, e.getMessage()),
+                    e);
+        }
+        if (permissions != null && !config.security().superUsers().contains(user)) {
+            LOG.warn("this node is {} on the listener {}; add that to super.users, or the other nodes may refuse it", user,
+                    listener);
+        }
     }
 
     /** Adds the records of users, ACLs and quotas to a codec. */
     static MetadataRecordCodec withRecords(MetadataRecordCodec codec) {
         return codec.with(40, Acls.AclRecord.class).with(41, ScramUsers.Credential.class).with(42, ScramUsers.RemovalRecord.class)
                 .with(43, ScramUsers.SecretRecord.class).with(44, Quotas.QuotaRecord.class);
+    }
+
+    /** Returns the records for the users of {@code kafka-storage format --add-scram}, if the cluster still needs them. */
+    List<MetadataRecord> firstUsers(MetadataImage current) {
+        return ScramUsers.in(current).recordsOfFirst(formattedUsers);
     }
 
     /** Returns the environment for connections to this listener of other nodes. They use its TLS, and log in. */
@@ -87,12 +119,17 @@ final class Security {
     /** Completes the table for clients. The metadata must be up to date, because users and ACLs apply from now on. */
     void addRequests(RequestTable table, ClusterMetadata metadata) {
         image = metadata::image;
+        if (ScramUsers.in(metadata.image()).byMechanism().isEmpty()) {
+            config.security().listeners().stream().filter(ListenerSecurity::needsScramUsers).forEach(listener -> LOG.warn(
+                    "nobody can log in at the listener {}, because SCRAM has no users; add one with kafka-configs on another "
+                    + "listener, or with kafka-storage format --add-scram", listener));
+        }
         new ScramUsersHandler(loop, metadata, config.zooKeeper().isPresent()).addTo(table);
         new QuotasHandler(loop, metadata).addTo(table);
         var burstMs = 1000L * config.settings().get(SecuritySettings.QUOTA_WINDOW_SECONDS)
                 * Math.max(1, config.settings().get(SecuritySettings.QUOTA_WINDOWS) - 1);
         for (var api : List.of(ApiKeys.PRODUCE, ApiKeys.FETCH)) {
-            table.wrap(api, handler -> new ThrottleHandler(env.clock(), image, burstMs, handler));
+            table.wrap(api, handler -> new ThrottleHandler(loop, env.clock(), image, burstMs, handler));
         }
         if (permissions == null) {
             AclsHandler.addRefusalsTo(table);

@@ -1,10 +1,12 @@
 package minibroker.security;
 
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import minibroker.runtime.Setting;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
 
@@ -71,8 +73,17 @@ public record ListenerSecurity(String name, SecurityProtocol protocol, Map<Strin
         return !mechanisms.isEmpty();
     }
 
+    /** Returns true if only the users in the metadata can log in here. */
+    public boolean needsScramUsers() {
+        return usesSasl() && !mechanisms.containsKey("PLAIN") && nodeLogin.isEmpty();
+    }
+
     public boolean asksForCertificate() {
         return !"none".equalsIgnoreCase(tls.getOrDefault(SecuritySettings.CLIENT_AUTH.name(), "none"));
+    }
+
+    public boolean hasTrustStore() {
+        return tls.containsKey("ssl.truststore.location") || tls.containsKey("ssl.truststore.certificates");
     }
 
     public boolean requiresCertificate() {
@@ -82,6 +93,17 @@ public record ListenerSecurity(String name, SecurityProtocol protocol, Map<Strin
     /** Returns true if nobody can use this listener without a password or a certificate. */
     public boolean authenticates() {
         return usesSasl() || requiresCertificate();
+    }
+
+    /**
+     * Returns who this node is at the same listener of the others, such as {@code User:node}.
+     *
+     * @throws IOException if no mapping rule fits the subject of its certificate
+     */
+    public String userOfNode(Optional<String> subject) throws IOException {
+        var name = userNames != null && subject.isPresent() ? userNames.getName(subject.get())
+                : nodeLogin.map(NodeLogin::user).orElse(KafkaPrincipal.ANONYMOUS.getName());
+        return new KafkaPrincipal(KafkaPrincipal.USER_TYPE, name).toString();
     }
 
     long sessionMs(String mechanism) {

@@ -14,15 +14,23 @@ import minibroker.runtime.Connection;
 import minibroker.runtime.FrameHandler;
 import minibroker.simulator.SimNode;
 import minibroker.simulator.Simulation;
+import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.RequestTable;
+import minibroker.wire.Responder;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.apache.kafka.common.requests.SaslAuthenticateResponse;
@@ -31,16 +39,19 @@ import org.apache.kafka.common.utils.Utils;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** A listener with SASL in virtual time. Its only requests are Heartbeat and Produce, which note who has sent them. */
+/** A listener with SASL in virtual time. Fetch gets some bytes, and the other requests note who has sent them. */
 final class TestListener {
     static final int MOST_UNFINISHED = 10;
+    static final int FETCHED_BYTES = 4_000;
     private static final int PORT = 9092;
 
     final Simulation simulation;
     final List<String> served = new ArrayList<>();
     MetadataImage image = MetadataImage.EMPTY;
+    long stepMs = 500;                     // passes after each action
     private final SimNode server;
     private final SimNode clients;
+    private ClientAcceptor acceptor;
 
     TestListener(Simulation simulation, Map<String, String> more) {
         this.simulation = simulation;
@@ -50,7 +61,7 @@ final class TestListener {
         properties.put("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256");
         properties.put("sasl.jaas.config", "org.apache.kafka.common.security.plain.PlainLoginModule required "
                 + "user_alice=\"alice-password\" user_bob=\"bob-password\";");
-        var seen = new ListenerProperties("TEST", properties, new TreeSet<>());
+        var seen = new ListenerProperties("TEST", properties, new TreeSet<>(), name -> List.of());
         server.boot(node -> listen(ListenerSecurity.of(SecurityProtocol.SASL_PLAINTEXT, seen, null)));
         clients.boot(node -> {});
     }
@@ -62,14 +73,30 @@ final class TestListener {
             Optional.ofNullable(response).ifPresentOrElse(reply::reply, reply::noReply);
         };
         var clock = server.env().clock();
-        var table = new RequestTable().put(ApiKeys.HEARTBEAT, note)
-                .put(ApiKeys.PRODUCE, new ThrottleHandler(clock, () -> image, 10_000, note));
+        var table = new RequestTable().put(ApiKeys.HEARTBEAT, note).put(ApiKeys.API_VERSIONS, note)
+                .put(ApiKeys.PRODUCE, new ThrottleHandler(server.loop(), clock, () -> image, 10_000, note))
+                .put(ApiKeys.FETCH, new ThrottleHandler(server.loop(), clock, () -> image, 10_000, TestListener::fetch));
         var shared = new ClientAcceptor.Shared(server.loop(), clock, () -> image, null, MOST_UNFINISHED << 16);
+        acceptor = new ClientAcceptor(shared, security, table);
         try {
-            server.env().transport().listen(server.address(PORT), 1 << 20, new ClientAcceptor(shared, security, table));
+            server.env().transport().listen(server.address(PORT), 1 << 20, acceptor);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static void fetch(ApiContext context, AbstractRequest request, Responder reply) {
+        var partition = new PartitionData().setRecords(MemoryRecords.readableRecords(ByteBuffer.allocate(FETCHED_BYTES)));
+        reply.reply(FetchResponse.of(new FetchResponseData()
+                .setResponses(List.of(new FetchableTopicResponse().setPartitions(List.of(partition))))));
+    }
+
+    /** Asks what the real network asks before it accepts a connection. */
+    boolean makeRoom() {
+        var hasRoom = new boolean[1];
+        server.loop().submit(() -> hasRoom[0] = acceptor.makeRoom());
+        simulation.runFor(stepMs);
+        return hasRoom[0];
     }
 
     Client connect() {
@@ -103,7 +130,7 @@ final class TestListener {
 
         Client send(List<byte[]> frames) {
             clients.loop().submit(() -> frames.forEach(each -> connection.send(new BytesFrame(ByteBuffer.wrap(each), () -> {}))));
-            simulation.runFor(500);
+            simulation.runFor(stepMs);
             return this;
         }
 
