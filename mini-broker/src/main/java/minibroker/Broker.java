@@ -132,6 +132,7 @@ public final class Broker {
         var fetchers = new ReplicaFetchers(context.towardsBrokers(), loop, metadata, partitions,
                 new EpochTruncation(states.epochs()), settings, context.config().interBrokerListener());
         fetchers.throttleWith(new ReplicaMoves(context, metadata).newFollowerThrottle());
+        fetchers.reportCompactionWith(logs.compacted());
         metadata.addPartitionListener(fetchers);
         metadata.addConfigListener(new LogsFollowConfig());
         BrokerMetrics.connect(context, coordination, partitions, fetchers, states);
@@ -142,7 +143,7 @@ public final class Broker {
     }
 
     private void listenForClients() throws IOException {
-        var requests = new ClientRequests(context, metadata, partitions, replication, states).table();
+        var requests = new ClientRequests(context, metadata, partitions, replication, states, logs.compacted()).table();
         coordination.addRequests(requests);
         context.security().addRequests(requests, metadata);
         MeasuredHandler.wrapAll(requests, context.metrics(), context.env(), metadata::image, states.traffic());

@@ -16,10 +16,12 @@ import minibroker.log.Logs;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataRecord.ClusterIdRecord;
 import minibroker.produce.Partitions;
+import minibroker.replication.CompactedReplicas;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Storage;
 import minibroker.zookeeper.DirectoryOwner;
+import org.apache.kafka.common.TopicIdPartition;
 
 /** Connects the data directories of a broker with its other layers. The methods are in the order of a start. Loop thread only. */
 final class BrokerLogs {
@@ -30,6 +32,7 @@ final class BrokerLogs {
     private final ClusterMetadata metadata;
     private final LogPlacement placement;
     private final OfflineReport report;
+    private final CompactedReplicas compacted;
     private final Map<LogDirectory, LogCleaner> cleaners = new LinkedHashMap<>();
 
     /** Opens the data directories, but no log yet. Each log will know its producers, leader epochs and transactions. */
@@ -60,11 +63,25 @@ final class BrokerLogs {
         this.metadata = membership.metadata();
         this.placement = new LogPlacement(directories, metadata);
         this.report = new OfflineReport(context.loop(), metadata, directories, placement, membership::mayLoseRecords);
+        this.compacted = new CompactedReplicas(metadata, this::compactedUpTo);
         metadata.addPartitionListener(placement);
+        metadata.addPartitionListener(compacted);
     }
 
     Logs all() {
         return placement;
+    }
+
+    CompactedReplicas compacted() {
+        return compacted;
+    }
+
+    private long compactedUpTo(TopicIdPartition partition) {
+        var offset = 0L;
+        for (var cleaner : cleaners.values()) {                 // only one of them has this log
+            offset = Math.max(offset, cleaner.compactedUpTo(partition));
+        }
+        return offset;
     }
 
     /** Each directory has a cleaner of its own, and they share the memory. */
@@ -73,6 +90,7 @@ final class BrokerLogs {
         directories.forEach(directory -> {
             cleaners.put(directory, new LogCleaner(context.env().with(directory.storage()), context.loop(), directory,
                     CleanerSettings.from(context.settings()), heapBytes));
+            cleaners.get(directory).waitForReplicas(compacted::othersUpTo);
             cleaners.get(directory).start();
         });
     }

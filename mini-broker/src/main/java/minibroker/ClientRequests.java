@@ -33,6 +33,7 @@ import minibroker.reconciliation.ConsumerGroupDescribeHandler;
 import minibroker.reconciliation.ConsumerGroupHeartbeatHandler;
 import minibroker.replication.AcksAll;
 import minibroker.replication.AvailableOffsetsHandler;
+import minibroker.replication.CompactedReplicas;
 import minibroker.replication.DeletedEverywhere;
 import minibroker.replication.ReplicationLeader;
 import minibroker.runtime.Environment;
@@ -93,11 +94,12 @@ final class ClientRequests {
     private final Partitions partitions;
     private final ReplicationLeader replication;
     private final LogStates states;
+    private final CompactedReplicas compacted;
     private final ReplicaMoves moves;
     private final RequestTable table = new RequestTable();
 
     ClientRequests(BrokerContext context, ClusterMetadata metadata, Partitions partitions, ReplicationLeader replication,
-            LogStates states) {
+            LogStates states, CompactedReplicas compacted) {
         this.env = context.env();
         this.toBrokers = context.towardsBrokers().transport();
         this.loop = context.loop();
@@ -109,6 +111,7 @@ final class ClientRequests {
         this.partitions = partitions;
         this.replication = replication;
         this.states = states;
+        this.compacted = compacted;
         this.moves = new ReplicaMoves(context, metadata);
     }
 
@@ -139,9 +142,10 @@ final class ClientRequests {
     private void putRecords(LeaderAppend leader) {
         var deletion = notified(new DeletedEverywhere(loop, replication));
         var fetch = notified(new FetchHandler(loop, metadata::image, partitions, settings.get(FetchSettings.FETCH_MAX_BYTES),
-                replication, states.fetchAnnotator().andThen(moves.newLeaderThrottle()), Broker.heapShareBytes()));
+                replication, states.fetchAnnotator().andThen(moves.newLeaderThrottle()).andThen(compacted),
+                Broker.heapShareBytes()));
         table.put(ApiKeys.PRODUCE, new ProduceHandler(metadata::image, leader))
-                .put(ApiKeys.FETCH, fetch)
+                .put(ApiKeys.FETCH, compacted.before(fetch))
                 .put(ApiKeys.LIST_OFFSETS, new AvailableOffsetsHandler(metadata::image, replication::isBehindEarlierLeaders,
                         new ListOffsetsHandler(metadata::image, partitions)))
                 .put(ApiKeys.OFFSET_FOR_LEADER_EPOCH,

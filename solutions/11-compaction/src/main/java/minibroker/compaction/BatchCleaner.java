@@ -16,7 +16,7 @@ import minibroker.segment.Segment;
  * Applies a {@link Cleaner} to the batches of a log, and takes care of what has nothing to do with keys: transactions, producers,
  * and the time when a tombstone expires.
  *
- * <p>That time is the {@link DeleteHorizon} of the tombstone's batch.
+ * <p>That time is the {@link DeleteHorizon} of the tombstone's batch. It also stays until all replicas are {@link Compacted}.
  *
  * <p>A batch whose records are all removed goes, too, because some clients cannot read past empty batches. The exception is the
  * last batch of a producer that the log still remembers: its header stays, as in Kafka. If that batch is a marker, Kafka empties
@@ -29,6 +29,7 @@ final class BatchCleaner {
 
     private final long firstDirtyOffset;
     private final long endOffset;
+    private final Compacted everywhere;
     private final long nowMs;
     private final long deleteRetentionMs;
     private final long maxMapBytes;
@@ -45,12 +46,15 @@ final class BatchCleaner {
      *
      * @param firstDirtyOffset all records below it were compacted before
      * @param endOffset        exclusive: where the part that can be compacted ends
+     * @param everywhere       how far all replicas are compacted
      * @param maxMapBytes      memory for keys
      * @param maxBatchBytes    memory for the records of one compressed batch
      */
-    BatchCleaner(PartitionLog log, long firstDirtyOffset, long endOffset, long nowMs, long maxMapBytes, int maxBatchBytes) {
+    BatchCleaner(PartitionLog log, long firstDirtyOffset, long endOffset, Compacted everywhere, long nowMs, long maxMapBytes,
+            int maxBatchBytes) {
         this.firstDirtyOffset = firstDirtyOffset;
         this.endOffset = endOffset;
+        this.everywhere = everywhere;
         this.nowMs = nowMs;
         this.deleteRetentionMs = log.settings().deleteRetentionMs();
         this.maxMapBytes = maxMapBytes;
@@ -116,7 +120,8 @@ final class BatchCleaner {
     private ByteBuffer clean(ByteBuffer batches, int position, BatchHeader batch) {
         var isObsolete = secondPass.isObsolete(batch);
         var storedHorizon = batch.hasDeleteHorizon() ? OptionalLong.of(batch.baseTimestamp()) : OptionalLong.empty();
-        var isExpired = DeleteHorizon.isExpired(storedHorizon, nowMs);
+        var isExpired = DeleteHorizon.isExpired(storedHorizon, nowMs)
+                && everywhere.covers(batch.lastOffset(), storedHorizon.orElse(nowMs) - deleteRetentionMs);
         var kept = new ArrayList<Record>();
         var willExpire = false;
         for (var record : recordsOf(batches, position)) {

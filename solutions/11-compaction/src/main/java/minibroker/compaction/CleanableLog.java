@@ -23,6 +23,9 @@ final class CleanableLog {
     private long logEndOffset;
     private int cuts;
     private long notBeforeMs;
+    private Compacted latest = Compacted.NOTHING;              // the last compaction of this replica
+    private Compacted awaited = Compacted.NOTHING;             // an earlier one, which the other replicas should reach next
+    private Compacted everywhere = Compacted.NOTHING;          // the last one that all of them have reached
 
     CleanableLog(PartitionLog log, long firstDirtyOffset) {
         this.log = log;
@@ -35,6 +38,9 @@ final class CleanableLog {
         var newEnd = log.offsets().logEndOffset();
         if (newEnd < logEndOffset) {
             cuts++;
+            latest = latest.cutAt(newEnd);
+            awaited = awaited.cutAt(newEnd);
+            everywhere = everywhere.cutAt(newEnd);
         }
         logEndOffset = newEnd;
         firstDirtyOffset = Math.min(firstDirtyOffset, newEnd);
@@ -53,8 +59,26 @@ final class CleanableLog {
         return cuts;
     }
 
-    void compactedUpTo(long offset) {
+    void compactedUpTo(long offset, long nowMs) {
         firstDirtyOffset = offset;
+        latest = new Compacted(offset, nowMs);
+    }
+
+    /**
+     * Returns the last compaction of this replica that all others have reached, too. They may always be a little behind the
+     * latest one, so an earlier one is kept as their goal.
+     *
+     * @param othersEndOffset how far all other replicas are compacted now; {@code Long.MAX_VALUE} if there are none
+     */
+    Compacted compactedEverywhere(long othersEndOffset) {
+        if (othersEndOffset == Long.MAX_VALUE) {
+            return Compacted.EVERYTHING;
+        }
+        if (othersEndOffset >= awaited.endOffset()) {
+            everywhere = othersEndOffset >= latest.endOffset() ? latest : awaited;
+            awaited = latest;
+        }
+        return everywhere;
     }
 
     /** After a failure: another attempt makes sense only later. */

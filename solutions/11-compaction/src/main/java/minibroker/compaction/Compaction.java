@@ -61,10 +61,11 @@ final class Compaction {
 
     /**
      * @param heapBytes an eighth of it at most is for keys, and a sixteenth for a compressed batch
+     * @param others    how far all other replicas are compacted
      * @param isOpen    false when the log was closed or deleted
      */
     Compaction(Environment env, EventLoop loop, LogDirectory logs, CleanerSettings settings, long heapBytes,
-            CleanableLog cleanable, BooleanSupplier isOpen, Runnable whenDone) {
+            CleanableLog cleanable, long others, BooleanSupplier isOpen, Runnable whenDone) {
         this.env = env;
         this.loop = loop;
         this.logs = logs;
@@ -79,8 +80,8 @@ final class Compaction {
         this.segments = cleanable.cleanableSegments(nowMs);
         this.notReplacedFrom = segments.get(0).baseOffset();
         var endOffset = segments.get(segments.size() - 1).nextOffset();
-        this.cleaner = new BatchCleaner(log, cleanable.firstDirtyOffset(), endOffset, nowMs,
-                Math.min(settings.dedupeBufferBytes(), heapBytes / 8), maxBatchBytes);
+        this.cleaner = new BatchCleaner(log, cleanable.firstDirtyOffset(), endOffset, cleanable.compactedEverywhere(others),
+                nowMs, Math.min(settings.dedupeBufferBytes(), heapBytes / 8), maxBatchBytes);
     }
 
     void start() {
@@ -103,7 +104,7 @@ final class Compaction {
         if (!groups.hasNext()) {
             LOG.info("Compacted {} up to offset {}: {} bytes became {}",
                     log.partition().topicPartition(), cleaner.compactedEndOffset(), bytesBefore, bytesAfter);
-            cleanable.compactedUpTo(cleaner.compactedEndOffset());
+            cleanable.compactedUpTo(cleaner.compactedEndOffset(), env.clock().wallMs());
             end();
             return;
         }

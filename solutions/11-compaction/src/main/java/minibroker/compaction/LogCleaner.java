@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import minibroker.log.LogDirectory;
 import minibroker.log.OffsetCheckpoint;
 import minibroker.log.PartitionLog;
@@ -36,6 +37,7 @@ public final class LogCleaner {
     private final long heapBytes;
     private final OffsetCheckpoint checkpoint;
     private final Map<TopicIdPartition, CleanableLog> cleanable = new LinkedHashMap<>();
+    private ToLongFunction<TopicIdPartition> others = partition -> Long.MAX_VALUE;
     private boolean stopped;
 
     /** @param heapBytes how much memory this process may use; compaction takes a part of it */
@@ -46,6 +48,21 @@ public final class LogCleaner {
         this.settings = settings;
         this.heapBytes = heapBytes;
         this.checkpoint = new OffsetCheckpoint(env.storage(), CHECKPOINT);
+    }
+
+    /**
+     * Keeps tombstones and markers until the other replicas are compacted past them.
+     *
+     * @param othersUpTo returns how far all of them are compacted, or {@code Long.MAX_VALUE} if there are none
+     */
+    public void waitForReplicas(ToLongFunction<TopicIdPartition> othersUpTo) {
+        others = othersUpTo;
+    }
+
+    /** Returns how far a log is known to be compacted, or 0. */
+    public long compactedUpTo(TopicIdPartition partition) {
+        var log = cleanable.get(partition);
+        return log == null || !isOpen(log.log()) ? 0 : log.firstDirtyOffset();
     }
 
     /** Begins to compact. Call before the logs are opened: what the checkpoint says about a log is true only until it is cut. */
@@ -68,12 +85,14 @@ public final class LogCleaner {
 
     private void add(PartitionLog log, long firstDirtyOffset) {
         if (log.settings().compacted() && !cleanable.containsKey(log.partition())) {
-            cleanable.put(log.partition(), new CleanableLog(log, firstDirtyOffset));
+            var added = new CleanableLog(log, firstDirtyOffset);
+            added.compactedUpTo(added.firstDirtyOffset(), env.clock().wallMs());       // by an earlier process
+            cleanable.put(log.partition(), added);
         }
     }
 
     private boolean isOpen(PartitionLog log) {
-        return !stopped && logs.log(log.partition()).isPresent();
+        return !stopped && logs.log(log.partition()).orElse(null) == log;
     }
 
     private void compactNext() {
@@ -87,7 +106,8 @@ public final class LogCleaner {
 
     private void compact(CleanableLog next) {
         try {
-            new Compaction(env, loop, logs, settings, heapBytes, next, () -> isOpen(next.log()), this::compactNext).start();
+            new Compaction(env, loop, logs, settings, heapBytes, next, others.applyAsLong(next.log().partition()),
+                    () -> isOpen(next.log()), this::compactNext).start();
         } catch (UncheckedIOException e) {
             LOG.error("{} is not compacted, because its aborted transactions cannot be read", next.log().partition(), e);
             next.notBefore(env.clock().wallMs() + Compaction.RETRY_MS);

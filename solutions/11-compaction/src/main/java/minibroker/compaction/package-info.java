@@ -8,7 +8,7 @@
  *      │            SegmentGroups: which old ones together   CleanedSegments: where the new ones end
  *      │
  *   BatchCleaner    batches                  TransactionFilter: which records were aborted
- *      │                                     DeleteHorizon: how long tombstones stay
+ *      │                                     DeleteHorizon: how long tombstones stay     Compacted: and for other replicas
  *   Cleaner         records: the last of each key stays                    OffsetMap: where that is
  * </pre>
  *

@@ -54,7 +54,7 @@ class CleanableLogTest {
         world.commit();
         world.pass(100);
         assertThat(log.urgency(world.nowMs())).as("all is dirty").isEqualTo(1);
-        log.compactedUpTo(9);
+        log.compactedUpTo(9, 0);
         assertThat(log.urgency(world.nowMs())).as("a quarter is").isZero();
         assertThat(log.urgency(world.nowMs() + 1000)).as("for too long").isEqualTo(0.25);
     }
@@ -65,7 +65,7 @@ class CleanableLogTest {
         var log = started();
         append(13);
         world.commit();
-        log.compactedUpTo(12);
+        log.compactedUpTo(12, 0);
         world.call(() -> {
             world.log.truncateTo(7);
             return null;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import minibroker.log.AbortedTransaction;
 import minibroker.log.AppendOrigin;
@@ -125,6 +126,26 @@ class CompactionTest {
         world.pass(600);
         roll();
         assertThat(offsetsBelow(9)).as("the markers at 4 and 6 have nothing to end").containsExactly(2L, 7L, 8L);
+    }
+
+    @Test
+    @DisplayName("keeps a marker while another replica may still have a record of its transaction")
+    void markerWaitsForReplicas() {
+        var others = new AtomicLong();
+        world.start().cleaner.waitForReplicas(partition -> others.get());
+        transaction(1, "old", ControlRecordType.COMMIT);         // offsets 0 and 1
+        roll();
+        others.set(world.log.offsets().logEndOffset());          // past the marker, but not past the record that replaces "old"
+        transaction(2, "new", ControlRecordType.COMMIT);
+        world.producers.expire(1);
+        IntStream.range(0, 8).forEach(i -> roll());
+        assertThat(offsetsBelow(2)).containsExactly(1L);
+
+        for (int i = 0; i < 3; i++) {
+            others.set(world.cleaner.compactedUpTo(world.log.partition()) - 1);
+            roll();
+        }
+        assertThat(offsetsBelow(2)).as("although the others are always a little behind").isEmpty();
     }
 
     /** Updates of one key, about seven in a segment. */

@@ -140,7 +140,9 @@ final class ReplicaFetcher {
                 topic = new FetchTopic().setTopicId(each.partition.topicId()).setPartitions(new ArrayList<>());
                 data.topics().add(topic);
             }
-            topic.partitions().add(fetchPartition(each, shared.logOf(each.partition).orElseThrow()));
+            var partition = fetchPartition(each, shared.logOf(each.partition).orElseThrow());
+            shared.compacted().addTo(partition, each.partition);
+            topic.partitions().add(partition);
         }
         return data;
     }
@@ -198,6 +200,7 @@ final class ReplicaFetcher {
             log.truncateFullyAndStartAt(answer.logStartOffset());
             return;
         }
+        shared.compacted().answered(each.partition, answer);
         var endBefore = log.offsets().logEndOffset();
         var batches = answer.records() instanceof MemoryRecords records ? records.buffer() : ByteBuffer.allocate(0);
         shared.throttle().copied(each.partition, batches.remaining());

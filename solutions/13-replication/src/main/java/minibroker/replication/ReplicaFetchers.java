@@ -37,6 +37,7 @@ public final class ReplicaFetchers implements PartitionListener {
     private final Map<Integer, ReplicaFetcher> fetchers = new TreeMap<>();
     private final Map<TopicIdPartition, ReplicaFetcher> fetcherOf = new LinkedHashMap<>();
     private FetchThrottle throttle = FetchThrottle.NONE;
+    private CompactedReplicas compacted;
 
     /**
      * Add this object as a listener after {@code partitions}.
@@ -53,6 +54,12 @@ public final class ReplicaFetchers implements PartitionListener {
         this.settings = settings;
         this.listenerName = listenerName;
         this.peers = new PeerClient(loop, env.transport(), "replica-" + metadata.nodeId(), MAX_RESPONSE_BYTES);
+        this.compacted = new CompactedReplicas(metadata, partition -> 0);
+    }
+
+    /** Lets {@code replicas} exchange with the leaders how far logs are compacted. */
+    public void reportCompactionWith(CompactedReplicas replicas) {
+        compacted = replicas;
     }
 
     /** Lets {@code limit} decide how fast partitions are copied from now on. */
@@ -100,6 +107,10 @@ public final class ReplicaFetchers implements PartitionListener {
 
     Truncation truncation() {
         return truncation;
+    }
+
+    CompactedReplicas compacted() {
+        return compacted;
     }
 
     long wallMs() {
