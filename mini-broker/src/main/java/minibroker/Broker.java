@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import minibroker.changes.ChangeLog;
 import minibroker.controller.ControllerSettings;
 import minibroker.epoch.EpochTruncation;
 import minibroker.idempotence.ProducerIdsRecord;
@@ -80,6 +81,7 @@ public final class Broker {
                     .run(broker.logs::startCleaners)            // they compact each log once that is open
                     .await(coordination::connect)
                     .await(broker.metadata::catchUp)            // in a cluster, this waits until a majority runs
+                    .run(broker::logChanges)
                     .await(coordination::claimId)               // a copy of another broker ends here
                     .await(coordination::forgetLeadership)      // an earlier process may have lost its last records
                     .await(broker::findLogs)                    // those of a missing directory are offline
@@ -136,6 +138,10 @@ public final class Broker {
         metadata.addPartitionListener(fetchers);
         metadata.addConfigListener(new LogsFollowConfig());
         BrokerMetrics.connect(context, coordination, partitions, fetchers, states);
+    }
+
+    private void logChanges() {
+        ChangeLog.follow(metadata, context.loop(), context.env().clock());
     }
 
     private void findLogs(Runnable then) throws IOException {
@@ -197,6 +203,7 @@ public final class Broker {
      */
     public void leaveCluster(Runnable then) {
         if (context.settings().get(ControllerSettings.CONTROLLED_SHUTDOWN_ENABLE)) {
+            log.info("stopping");
             context.loop().schedule(LONGEST_LEAVE_MS, then);
             coordination.leave(then);
         } else {

@@ -9,10 +9,10 @@ import org.apache.kafka.common.Uuid;
 import org.pcollections.TreePMap;
 
 /** The moves that are in progress, at most one for each partition. Immutable, because it is a part of the metadata image. */
-record Reassignments(TreePMap<String, ReassignmentRecord> byPartition) implements MetadataImage.Part {
+public record Reassignments(TreePMap<String, ReassignmentRecord> byPartition) implements MetadataImage.Part {
     private static final Reassignments NONE = new Reassignments(TreePMap.empty());
 
-    static Reassignments in(MetadataImage image) {
+    public static Reassignments in(MetadataImage image) {
         return image.part(Reassignments.class).orElse(NONE);
     }
 
@@ -20,7 +20,7 @@ record Reassignments(TreePMap<String, ReassignmentRecord> byPartition) implement
         return byPartition.values();
     }
 
-    Optional<ReassignmentRecord> find(Uuid topicId, int partition) {
+    public Optional<ReassignmentRecord> find(Uuid topicId, int partition) {
         return Optional.ofNullable(byPartition.get(key(topicId, partition)));
     }
 
