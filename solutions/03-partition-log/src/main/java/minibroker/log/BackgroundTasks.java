@@ -52,6 +52,14 @@ final class BackgroundTasks {
                     return null;
                 },
                 () -> LOG.debug("Deleted the files of {} segments in {}", gone.size(), files.directory()),
-                failure -> LOG.warn("Could not delete files in {}; the next start will try again", files.directory(), failure)));
+                failure -> cleanUpFailed("delete files in", files.directory(), failure)));
+    }
+
+    /** Logs a failed clean-up. It is no failure if the folder is gone, as after the deletion of its topic. */
+    void cleanUpFailed(String action, String folder, Exception failure) {
+        if (env.storage().exists(folder)) {
+            LOG.warn("Could not {} {}; it will be tried again, at the next start at the latest: {}", action, folder,
+                    failure.toString());
+        }
     }
 }

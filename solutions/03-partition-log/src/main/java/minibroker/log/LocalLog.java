@@ -10,8 +10,6 @@ import minibroker.segment.HeaderVisitor;
 import minibroker.segment.Segment;
 import minibroker.segment.SegmentSlice;
 import minibroker.segment.TimestampAndOffset;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The segments of one log. Appends to the last one, reads from all of them, and removes segments at both ends.
@@ -27,8 +25,6 @@ import org.slf4j.LoggerFactory;
  * opened again. Event-loop thread only. Kafka: {@code LocalLog}.
  */
 final class LocalLog {
-    private static final Logger LOG = LoggerFactory.getLogger(LocalLog.class);
-
     private final LogFiles files;
     private final BackgroundTasks background;
     private final SegmentList segments;
@@ -225,8 +221,7 @@ final class LocalLog {
         var removalsNow = removals;
         if (removalsNow > removalsForced) {
             background.onWorker(files::forceNames, () -> removalsForced = removalsNow,
-                    failure -> LOG.warn("Could not force the names in {}; the next removal will try again", files.directory(),
-                            failure));
+                    failure -> background.cleanUpFailed("force the names in", files.directory(), failure));
         }
     }
 

@@ -326,7 +326,7 @@ public final class LogDirectory implements Logs {
                     return null;
                 },
                 () -> LOG.info("Deleted {}", directory.name()),
-                failure -> LOG.warn("Could not delete {}; the next start will try again", directory.name(), failure)));
+                failure -> background.cleanUpFailed("delete", directory.name(), failure)));
     }
 
     /**
@@ -396,7 +396,7 @@ public final class LogDirectory implements Logs {
             try {
                 log.applyRetention(background.nowMs());
             } catch (IOException e) {
-                LOG.warn("Could not apply retention to {}", log, e);
+                LOG.warn("Could not apply retention to {}: {}", log, e.toString());
             }
         }
     }

@@ -84,7 +84,7 @@ public final class OffsetCheckpoint {
                 () -> written(offsets, writesNowBefore),
                 failure -> {
                     workerIsWriting = false;
-                    LOG.warn("Could not write the checkpoint {} in {}", file.name(), storage.location(), failure);
+                    LOG.warn("Could not write the checkpoint {} in {}: {}", file.name(), storage.location(), failure.toString());
                 });
     }
 
@@ -97,7 +97,7 @@ public final class OffsetCheckpoint {
             storage.rename(workersTemporary, file.name());
             onDisk = offsets;
         } catch (IOException e) {
-            LOG.warn("Could not rename the checkpoint {} in {}", file.name(), storage.location(), e);
+            LOG.warn("Could not rename the checkpoint {} in {}: {}", file.name(), storage.location(), e.toString());
         }
     }
 

@@ -83,7 +83,7 @@ final class RecoveryPoint {
                 forceLater(segments.get(i));
             }
         } catch (IOException e) {
-            LOG.warn("Could not start to force {}; the next roll will try again", files.directory(), e);
+            LOG.warn("Could not start to force {}; the next roll will try again: {}", files.directory(), e.toString());
         }
     }
 
@@ -100,7 +100,7 @@ final class RecoveryPoint {
     }
 
     private void failed(Exception e) {
-        LOG.error("Could not force {} to disk; it accepts no more appends", files.directory(), e);
+        LOG.error("Could not force {} to disk; it accepts no more appends: {}", files.directory(), e.toString());
         failure = e;
     }
 

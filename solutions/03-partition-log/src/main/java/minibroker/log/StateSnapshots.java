@@ -74,7 +74,7 @@ public final class StateSnapshots {
                 }
             }
         } catch (IOException e) {
-            LOG.warn("cannot read the snapshots in {}; the whole log is read instead", directory, e);
+            LOG.warn("cannot read the snapshots in {}; the whole log is read instead: {}", directory, e.toString());
         }
         return Optional.empty();
     }

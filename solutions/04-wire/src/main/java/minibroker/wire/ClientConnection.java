@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import minibroker.runtime.Connection;
 import minibroker.runtime.FrameHandler;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -49,6 +50,7 @@ final class ClientConnection implements FrameHandler {
         RequestContext context;
         AbstractRequest request;
         ApiHandler handler;
+        var start = frame.position();
         try {
             var head = RequestHead.read(frame);
             handler = table.handlerFor(head);
@@ -56,11 +58,21 @@ final class ClientConnection implements FrameHandler {
             context = contextOf(head);
             request = context.parseRequest(frame).request;
         } catch (RuntimeException | OutOfMemoryError e) {        // 8 MB of names become 200 MB of objects
-            connection.close("not a request that this broker understands: " + firstCauses(e));
+            connection.close("not a request that this broker understands: " + nameAt(frame, start) + firstCauses(e));
             return;
         }
         rememberClient(request);
         answer(context, request, handler);
+    }
+
+    /** Returns the kind and the version that a frame begins with, even if the rest of its header cannot be read. */
+    private static String nameAt(ByteBuffer frame, int start) {
+        if (frame.limit() - start < 2 * Short.BYTES) {
+            return "";
+        }
+        var key = frame.getShort(start);
+        var name = ApiKeys.hasId(key) ? ApiKeys.forId(key).name : "api key " + key;
+        return name + " v" + frame.getShort(start + Short.BYTES) + ": ";
     }
 
     /** Throws if the request is too large. Must be called before the body is read. */
@@ -75,6 +87,10 @@ final class ClientConnection implements FrameHandler {
         var reply = new PendingResponse(this, connection, context, request);
         try {
             handler.handle(new ApiContext(context, access.get()), request, reply);
+        } catch (ApiException e) {                               // the handler refuses the request, and the response says why
+            log.debug("{} v{} from {} is refused: {}", context.header.apiKey(), context.apiVersion(), connection.id(),
+                    e.toString());
+            reply.fail(e);
         } catch (RuntimeException e) {
             log.error("{} v{} from {} failed", context.header.apiKey(), context.apiVersion(), connection.id(), e);
             reply.fail(e);

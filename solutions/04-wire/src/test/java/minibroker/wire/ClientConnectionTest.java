@@ -15,9 +15,9 @@ import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
-import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -28,6 +28,8 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The connection of a client")
 class ClientConnectionTest {
@@ -67,6 +69,15 @@ class ClientConnectionTest {
 
         assertThat(connection.closedBecause).contains("api key 2").contains("not enabled");
         assertThat(connection.sent).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"999, 3, api key 999 v3", "4, 7, LeaderAndIsr v7", "60, 99, DescribeCluster v99"})
+    @DisplayName("names a request that is not supported, with its version")
+    void namesTheVersion(short key, short version, String name) {
+        receive(ByteBuffer.allocate(11).putShort(key).putShort(version).rewind());
+
+        assertThat(connection.closedBecause).contains(name);
     }
 
     @Test

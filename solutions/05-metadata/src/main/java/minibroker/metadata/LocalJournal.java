@@ -137,7 +137,7 @@ public final class LocalJournal implements MetadataJournal {
             }
             LOG.error("the metadata log has rejected {} records: {}", records.size(), result);
         } catch (IOException e) {
-            LOG.error("{} metadata records could not be written", records.size(), e);
+            LOG.error("{} metadata records could not be written: {}", records.size(), e.toString());
         }
         return false;
     }
@@ -155,7 +155,7 @@ public final class LocalJournal implements MetadataJournal {
             unforced.remove(segment);
             env.worker().run(job, (nothing, failure) -> forced(endOffset, failure));
         } catch (IOException e) {
-            LOG.warn("the metadata log cannot be forced to disk now; retrying in {} ms", RETRY_MS, e);
+            LOG.warn("the metadata log cannot be forced to disk now; retrying in {} ms: {}", RETRY_MS, e.toString());
             loop.schedule(RETRY_MS, this::forceAgain);            // the force has not begun, so no data is in doubt
         }
     }
@@ -192,12 +192,13 @@ public final class LocalJournal implements MetadataJournal {
 
     /** Rejects everything that is not committed, and removes it from the log so that the next start does not apply it. */
     private void failed(Exception failure) {
-        LOG.error("the metadata log could not be forced to disk; changes of metadata are rejected until a restart", failure);
+        LOG.error("the metadata log could not be forced to disk; changes of metadata are rejected until a restart: {}",
+                failure.toString());
         broken = true;
         try {
             log.truncateTo(log.offsets().highWatermark());
         } catch (IOException e) {
-            LOG.error("the next start may apply metadata records that were rejected", e);
+            LOG.error("the next start may apply metadata records that were rejected: {}", e.toString());
         }
         var rejected = List.copyOf(appended);
         appended.clear();

@@ -205,8 +205,8 @@ final class Compaction {
     }
 
     private void failed(Exception failure) {
-        LOG.error("{} could not be compacted; the next attempt is in {} s", log.partition().topicPartition(), RETRY_MS / 1000,
-                failure);
+        LOG.error("{} could not be compacted; the next attempt is in {} s: {}", log.partition().topicPartition(), RETRY_MS / 1000,
+                failure.toString(), failure instanceof IOException ? null : failure);      // a stack trace only for a bug
         cleanable.notBefore(env.clock().wallMs() + RETRY_MS);
         end();
     }
@@ -223,9 +223,10 @@ final class Compaction {
                     return null;
                 },
                 (nothing, failure) -> {
-                    if (failure != null) {
+                    if (failure != null && isOpen.getAsBoolean()) {
                         // Another new segment could find these files, and take them for its own.
-                        LOG.error("{} is not compacted any more before a restart", log.partition().topicPartition(), failure);
+                        LOG.error("{} is not compacted any more before a restart: {}", log.partition().topicPartition(),
+                                failure.toString());
                         cleanable.notBefore(Long.MAX_VALUE);
                     }
                     whenDone.run();

@@ -109,7 +109,8 @@ public final class LogCleaner {
             new Compaction(env, loop, logs, settings, heapBytes, next, others.applyAsLong(next.log().partition()),
                     () -> isOpen(next.log()), this::compactNext).start();
         } catch (UncheckedIOException e) {
-            LOG.error("{} is not compacted, because its aborted transactions cannot be read", next.log().partition(), e);
+            LOG.error("{} is not compacted, because its aborted transactions cannot be read: {}", next.log().partition(),
+                    e.toString());
             next.notBefore(env.clock().wallMs() + Compaction.RETRY_MS);
             lookAgain();
         }

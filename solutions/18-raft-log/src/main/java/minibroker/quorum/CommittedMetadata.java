@@ -125,7 +125,8 @@ final class CommittedMetadata {
             if (failure == null) {
                 removeOldRecords();
             } else {
-                LOG.warn("cannot write a snapshot of the metadata; the log keeps growing until the next one", failure);
+                LOG.warn("cannot write a snapshot of the metadata; the log keeps growing until the next one: {}",
+                        failure.toString());
             }
         });
     }
@@ -135,7 +136,7 @@ final class CommittedMetadata {
             snapshots.keepTwo();
             log.startAt(snapshots.oldest().offset());
         } catch (IOException e) {
-            LOG.warn("cannot remove old metadata records; the next snapshot will", e);
+            LOG.warn("cannot remove old metadata records; the next snapshot will: {}", e.toString());
         }
     }
 

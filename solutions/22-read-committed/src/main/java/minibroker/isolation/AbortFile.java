@@ -179,7 +179,7 @@ final class AbortFile {
                 file.release();
             }
         } catch (IOException e) {
-            LOG.warn("Could not cut {}; the next write will try again", name, e);
+            LOG.warn("Could not cut {}; the next write will try again: {}", name, e.toString());
         }
     }
 

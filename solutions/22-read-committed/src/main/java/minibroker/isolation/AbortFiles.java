@@ -56,7 +56,8 @@ final class AbortFiles {
                 }
             }
         } catch (IOException e) {
-            LOG.warn("Could not delete the {} files in {}; the next start will try again", VERSION_2_SUFFIX, directory, e);
+            LOG.warn("Could not delete the {} files in {}; the next start will try again: {}", VERSION_2_SUFFIX, directory,
+                    e.toString());
         }
     }
 
@@ -81,7 +82,7 @@ final class AbortFiles {
                 return new Start(segments.baseOffset(index), open);
             }
         } catch (IOException e) {
-            LOG.warn("Cannot read a snapshot in {}; the whole log is read instead", directory, e);
+            LOG.warn("Cannot read a snapshot in {}; the whole log is read instead: {}", directory, e.toString());
         }
         rewindTo(0, 0);
         return new Start(0, EMPTY);

@@ -66,7 +66,8 @@ public final class ReadCommitted implements DerivedStateFactory, FetchAnnotator,
     private void refuse(TopicIdPartition partition, PartitionData answer, IOException failure) {
         if (reported.add(partition)) {                         // consumers try again all the time
             LOG.error("Cannot read the aborted transactions of {}, so read_committed consumers wait. If a {} file is damaged or "
-                    + "missing, restart the broker: it writes the file again", partition, AbortFile.SUFFIX, failure);
+                    + "missing, restart the broker: it writes the file again. {}", partition, AbortFile.SUFFIX,
+                    failure.toString());
         }
         answer.setErrorCode(Errors.KAFKA_STORAGE_ERROR.code()).setRecords(MemoryRecords.EMPTY);
     }
