@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.Security;
+import java.text.SimpleDateFormat;
+import java.util.Date;
 import java.util.Locale;
 import org.apache.kafka.common.config.ConfigException;
 
@@ -19,6 +21,7 @@ import org.apache.kafka.common.config.ConfigException;
  * <p>Windows has no SIGTERM. With {@code -Dminibroker.stop.on.input=true}, a byte on standard input has the same effect.
  */
 public final class BrokerMain {
+    private static final String TIME_FORMAT = "yyyy-MM-dd'T'HH:mm:ss.SSSXXX";
     private static final String USAGE = """
             usage: java -jar mini-broker.jar [--environment] server.properties
                    java -jar mini-broker.jar --jvm-options > jvm.options
@@ -29,6 +32,7 @@ public final class BrokerMain {
 
     public static void main(String[] args) {
         Locale.setDefault(Locale.ROOT);                              // the same digits in logs and file names for every user
+        showTimeInLog();
         var fromEnvironment = args.length == 2 && args[0].equals("--environment");
         if (args.length != 1 && !fromEnvironment || args[0].equals("--help")) {
             System.err.println(USAGE);
@@ -48,15 +52,27 @@ public final class BrokerMain {
                 serve(BrokerConfig.load(Path.of(args[0])));
             }
         } catch (ConfigException | IOException e) {
-            System.err.println("mini-broker cannot start: " + e.getMessage());
+            printWithTime("mini-broker cannot start: " + e.getMessage());
             System.exit(1);
         } catch (UncheckedIOException e) {                       // its data folder was deleted, for example
-            System.err.println("mini-broker had to stop: " + e.getMessage() + " (" + e.getCause() + ")");
+            printWithTime("mini-broker had to stop: " + e.getMessage() + " (" + e.getCause() + ")");
             System.exit(1);
         } catch (Throwable e) {
+            printWithTime("mini-broker has failed:");
             e.printStackTrace();
             Runtime.getRuntime().halt(1);                        // no shutdown hooks, because the state may be inconsistent
         }
+    }
+
+    /** Call this before the first logger is created. A properties file in the jar would also affect programs that embed it. */
+    private static void showTimeInLog() {
+        System.getProperties().putIfAbsent("org.slf4j.simpleLogger.showDateTime", "true");
+        System.getProperties().putIfAbsent("org.slf4j.simpleLogger.dateTimeFormat", TIME_FORMAT);
+    }
+
+    /** For the last words of the process, which no log level may hide. */
+    private static void printWithTime(String line) {
+        System.err.println(new SimpleDateFormat(TIME_FORMAT).format(new Date()) + " " + line);
     }
 
     /** The build copies config/jvm.options into the jar. */
@@ -88,7 +104,7 @@ public final class BrokerMain {
                     System.exit(0);
                 }
             } catch (IOException e) {
-                System.err.println("mini-broker cannot read its standard input: " + e.getMessage());
+                printWithTime("mini-broker cannot read its standard input: " + e.getMessage());
             }
         }, "minibroker-input");
         reader.setDaemon(true);

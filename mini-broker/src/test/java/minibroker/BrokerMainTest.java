@@ -22,7 +22,7 @@ class BrokerMainTest {
     }
 
     @Test
-    @DisplayName("stops cleanly after a byte on its standard input, if it was started so")
+    @DisplayName("stops cleanly after a byte on its standard input, if it was started so, and logs when")
     void stopsOnInput(@TempDir Path folder) throws Exception {
         var properties = new Properties();
         properties.setProperty("node.id", "1");
@@ -34,6 +34,7 @@ class BrokerMainTest {
         }
         var log = folder.resolve("broker.log");
         var broker = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Dorg.slf4j.simpleLogger.defaultLogLevel=info",
             "-Dminibroker.stop.on.input=true", "-cp", System.getProperty("java.class.path"), BrokerMain.class.getName(),
             file.toString()).redirectError(log.toFile()).start();
         try (var output = broker.inputReader(); var input = broker.getOutputStream()) {
@@ -42,6 +43,8 @@ class BrokerMainTest {
             input.flush();
             assertThat(broker.waitFor()).isZero();
             assertThat(log).content().contains("stopped;");
+            assertThat(Files.readAllLines(log)).filteredOn(line -> line.contains(" minibroker."))
+                .isNotEmpty().allMatch(line -> line.matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}\\S+ .*"));
         } finally {
             broker.destroyForcibly();
         }
