@@ -2,8 +2,8 @@ package minibroker;
 
 import java.util.Collections;
 import java.util.List;
+import minibroker.group.Group;
 import minibroker.group.GroupCoordinator;
-import minibroker.group.ModernGroup;
 import minibroker.metrics.Metrics;
 import minibroker.reconciliation.ConsumerGroupCoordinator;
 
@@ -17,8 +17,9 @@ final class GroupMetrics {
     static void addTo(Metrics metrics, GroupCoordinator groups, ConsumerGroupCoordinator modern) {
         metrics.add(copy -> {
             copy.attribute(NAME + ",protocol=classic", "group-count", groups.all().size());
-            copy.attribute(NAME + ",protocol=consumer", "group-count", groups.modern().size());
-            var states = groups.modern().values().stream().map(ModernGroup::stateName).toList();
+            var states = groups.groupIds().stream().flatMap(id -> groups.group(id).stream())
+                    .filter(group -> group.type().equals("consumer")).map(Group::stateName).toList();
+            copy.attribute(NAME + ",protocol=consumer", "group-count", states.size());
             STATES.forEach(state ->
                     copy.attribute(NAME + ",state=" + state, "consumer-group-count", Collections.frequency(states, state)));
             copy.attribute(NAME, "consumer-group-rebalance-count", modern.rebalances());

@@ -26,7 +26,6 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** Answers the requests of tools: ListGroups, DescribeGroups and DeleteGroups. Each public method is an {@code ApiHandler}. */
 public final class GroupAdminHandler {
-    private static final String TYPE = "classic";
     private static final int FIRST_VERSION_WITH_NOT_FOUND = 6;
     private static final List<AclOperation> OPERATIONS = List.of(AclOperation.READ, AclOperation.DESCRIBE, AclOperation.DELETE,
             AclOperation.DESCRIBE_CONFIGS, AclOperation.ALTER_CONFIGS);
@@ -55,13 +54,9 @@ public final class GroupAdminHandler {
     }
 
     private ListedGroup listed(String groupId) {
-        var listed = new ListedGroup().setGroupId(groupId);
-        var modern = groups.modern().get(groupId);
-        if (modern != null) {
-            return listed.setProtocolType(modern.type()).setGroupState(modern.stateName()).setGroupType(modern.type());
-        }
-        var now = groups.all().get(groupId).metadata();
-        return listed.setProtocolType(now.protocolType()).setGroupState(now.state().toString()).setGroupType(TYPE);
+        var group = groups.group(groupId).orElseThrow();
+        return new ListedGroup().setGroupId(groupId).setProtocolType(group.protocolType()).setGroupState(group.stateName())
+                .setGroupType(group.type());
     }
 
     /** An empty filter contains everything. */

@@ -1,5 +1,6 @@
 package minibroker.group;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +9,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import minibroker.group.GroupMetadata.State;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Settings;
@@ -24,7 +24,7 @@ public final class GroupCoordinator {
     private final Settings settings;
     private final GroupStore store;
     private final Map<String, CoordinatedGroup> groups = new TreeMap<>();
-    private Map<String, ModernGroup> modern = Map.of();
+    private final List<Map<String, ? extends Group>> otherKinds = new ArrayList<>();
 
     public GroupCoordinator(EventLoop loop, Environment env, Settings settings, GroupStore store) {
         this.loop = loop;
@@ -43,6 +43,7 @@ public final class GroupCoordinator {
         return store.isLoading();
     }
 
+    /** Returns the classic group with this id. */
     public Optional<CoordinatedGroup> find(String groupId) {
         return Optional.ofNullable(groups.get(groupId));
     }
@@ -57,41 +58,47 @@ public final class GroupCoordinator {
         return Collections.unmodifiableMap(groups);
     }
 
-    /** Sets a live view of the groups with another protocol. Their layer sees to it that no id is in both collections. */
-    public void shareIdsWith(Map<String, ? extends ModernGroup> otherGroups) {
-        modern = Collections.unmodifiableMap(otherGroups);
+    /** Adds a live view of the groups of another kind. Their layer sees to it that no id belongs to two kinds. */
+    public void shareIdsWith(Map<String, ? extends Group> otherGroups) {
+        otherKinds.add(otherGroups);
     }
 
-    /** The groups with another protocol by id: a live view. */
-    public Map<String, ModernGroup> modern() {
-        return modern;
+    /** Returns the group with this id, of whatever kind. */
+    public Optional<Group> group(String groupId) {
+        for (var kind : otherKinds) {
+            if (kind.containsKey(groupId)) {
+                return Optional.of(kind.get(groupId));
+            }
+        }
+        return find(groupId).map(classic -> new ClassicGroupAdapter(groupId, classic, this));
     }
 
-    /** Returns the ids of the groups of all protocols. */
+    /** The same for a commit. Tools, and consumers that assign their partitions themselves, use epoch -1 and create it. */
+    public Optional<Group> groupToCommit(String groupId, int epoch) {
+        return group(groupId).or(() -> epoch >= 0 ? Optional.empty()
+                : Optional.of(new ClassicGroupAdapter(groupId, findOrCreate(groupId), this)));
+    }
+
+    /** Returns the ids of the groups of all kinds. */
     public List<String> groupIds() {
-        return Stream.concat(groups.keySet().stream(), modern.keySet().stream()).toList();
+        return Stream.concat(groups.keySet().stream(), otherKinds.stream().flatMap(kind -> kind.keySet().stream())).toList();
     }
 
-    /** Returns whether the group exists and has members, with whatever protocol. */
+    /** Returns whether the group exists and has members. */
     public boolean hasMembers(String groupId) {
-        return modern.containsKey(groupId) ? modern.get(groupId).hasMembers()
-                : find(groupId).filter(group -> group.state() != State.EMPTY).isPresent();
+        return group(groupId).filter(Group::hasMembers).isPresent();
     }
 
     /** Deletes a group that has no members, with its offsets. */
     public void delete(String groupId, Consumer<Errors> then) {
         if (hasMembers(groupId)) {
             then.accept(Errors.NON_EMPTY_GROUP);
-        } else if (modern.containsKey(groupId)) {
-            modern.get(groupId).delete(then);
-        } else if (groups.containsKey(groupId)) {
-            deleteClassic(groupId, then);
         } else {
-            then.accept(Errors.GROUP_ID_NOT_FOUND);
+            group(groupId).ifPresentOrElse(group -> group.delete(then), () -> then.accept(Errors.GROUP_ID_NOT_FOUND));
         }
     }
 
-    private void deleteClassic(String groupId, Consumer<Errors> then) {
+    void deleteClassic(String groupId, Consumer<Errors> then) {
         store.delete(groupId, answer -> {
             // A member may have joined meanwhile.
             if (answer == Errors.NONE && groups.containsKey(groupId) && !hasMembers(groupId)) {

@@ -13,6 +13,6 @@
  *
  * <p>Begin with {@link minibroker.group.ClassicGroup}, the state machine. The broker never looks at topics or partitions here:
  * one member, the leader, assigns them. What must survive a restart goes to a {@link minibroker.group.GroupStore}, which is
- * layer 09.
+ * layer 09. Requests about offsets, and those of tools, see a group of any kind as a {@link minibroker.group.Group}.
  */
 package minibroker.group;

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import minibroker.group.Group;
 import minibroker.group.GroupCoordinator;
 import minibroker.group.GroupMetadata;
 import minibroker.group.GroupStore;
@@ -105,7 +106,7 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     private void expire(long retentionMs) {
         var nowMs = clock.wallMs();
         for (var groupId : groups.groupIds()) {
-            if (!unstable(groupId).isEmpty() || groups.modern().containsKey(groupId) && groups.hasMembers(groupId)) {
+            if (!unstable(groupId).isEmpty() || groups.group(groupId).filter(Group::holdsOffsets).isPresent()) {
                 continue;                                         // a transaction uses it, or members that are stored elsewhere
             }
             var offsets = offsets(groupId);

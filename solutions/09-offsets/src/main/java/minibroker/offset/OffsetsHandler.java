@@ -1,6 +1,5 @@
 package minibroker.offset;
 
-import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,16 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import minibroker.group.CoordinatedGroup;
+import minibroker.group.Group;
 import minibroker.group.GroupCoordinator;
-import minibroker.group.GroupMetadata;
-import minibroker.group.ModernGroup;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataImage.Topic;
 import minibroker.runtime.Clock;
 import minibroker.wire.ApiContext;
 import minibroker.wire.Responder;
-import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
@@ -31,7 +27,6 @@ import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchRespon
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.SchemaException;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.OffsetCommitRequest;
 import org.apache.kafka.common.requests.OffsetCommitResponse;
@@ -44,7 +39,6 @@ import org.apache.kafka.common.resource.ResourceType;
 /** Answers OffsetCommit, OffsetFetch and OffsetDelete. Each public method is an {@code ApiHandler}. */
 public final class OffsetsHandler {
     private static final int FIRST_COMMIT_VERSION_WITH_NOT_FOUND = 9;
-    private static final int FIRST_COMMIT_VERSION_WITH_MEMBER_EPOCH = 9;
 
     private final Clock clock;
     private final Supplier<MetadataImage> image;
@@ -119,8 +113,7 @@ public final class OffsetsHandler {
         accepted.forEach((partition, offset) -> byName.put(partition.topicPartition(), offset));
         var error = error(context, AclOperation.READ, request.groupId());
         if (error == Errors.NONE) {
-            var modern = groups.modern().get(request.groupId());
-            error = modern == null ? groupError(context, request) : groupError(context, request, modern, byName.keySet());
+            error = groupError(context, request, byName.keySet());
         }
         if (error != Errors.NONE) {
             then.accept(error);
@@ -129,20 +122,16 @@ public final class OffsetsHandler {
         offsets.commit(request.groupId(), byName, then);
     }
 
-    /** Tools, and consumers that assign their partitions themselves, commit with generation -1. Their group may be new. */
-    private Errors groupError(ApiContext context, OffsetCommitRequestData request) {
-        var generation = request.generationIdOrMemberEpoch();
-        var group = generation < 0 ? Optional.of(groups.findOrCreate(request.groupId())) : groups.find(request.groupId());
-        var ifMissing = context.apiVersion() >= FIRST_COMMIT_VERSION_WITH_NOT_FOUND
-                ? Errors.GROUP_ID_NOT_FOUND : Errors.ILLEGAL_GENERATION;
-        return group.map(known -> known.commitError(request.memberId(), request.groupInstanceId(), generation)).orElse(ifMissing);
-    }
-
-    private static Errors groupError(ApiContext context, OffsetCommitRequestData request, ModernGroup group,
-            Set<TopicPartition> partitions) {
-        var error = group.commitError(request.memberId(), request.generationIdOrMemberEpoch(), partitions);
-        var isMember = group.hasMembers() && error != Errors.UNKNOWN_MEMBER_ID;
-        return isMember && context.apiVersion() < FIRST_COMMIT_VERSION_WITH_MEMBER_EPOCH ? Errors.UNSUPPORTED_VERSION : error;
+    private Errors groupError(ApiContext context, OffsetCommitRequestData request, Set<TopicPartition> partitions) {
+        var epoch = request.generationIdOrMemberEpoch();
+        var group = groups.groupToCommit(request.groupId(), epoch).orElse(null);
+        if (group == null) {
+            return context.apiVersion() >= FIRST_COMMIT_VERSION_WITH_NOT_FOUND
+                    ? Errors.GROUP_ID_NOT_FOUND : Errors.ILLEGAL_GENERATION;
+        }
+        var error = group.commitError(request.memberId(), request.groupInstanceId(), epoch, partitions);
+        var isTooOld = context.apiVersion() < group.oldestCommitVersion();
+        return isTooOld && group.hasMembers() && error != Errors.UNKNOWN_MEMBER_ID ? Errors.UNSUPPORTED_VERSION : error;
     }
 
     // ---- OffsetFetch ----
@@ -171,8 +160,9 @@ public final class OffsetsHandler {
 
     private OffsetFetchResponseGroup fetch(ApiContext context, OffsetFetchRequestGroup asked) {
         var error = error(context, AclOperation.DESCRIBE, asked.groupId());
-        if (error == Errors.NONE && groups.modern().containsKey(asked.groupId())) {
-            error = groups.modern().get(asked.groupId()).fetchError(asked.memberId(), asked.memberEpoch());
+        if (error == Errors.NONE) {
+            error = groups.group(asked.groupId()).map(group -> group.fetchError(asked.memberId(), asked.memberEpoch()))
+                    .orElse(Errors.NONE);
         }
         if (error != Errors.NONE) {
             return OffsetFetchResponse.groupError(asked, error, context.apiVersion());
@@ -223,10 +213,10 @@ public final class OffsetsHandler {
     /** Removes committed offsets, except those of topics to which a member is subscribed. */
     public void delete(ApiContext context, AbstractRequest body, Responder reply) {
         var request = ((OffsetDeleteRequest) body).data();
-        var group = groups.find(request.groupId()).map(CoordinatedGroup::metadata);
+        var group = groups.group(request.groupId());
         var error = error(context, AclOperation.DELETE, request.groupId());
-        if (error == Errors.NONE && !groups.modern().containsKey(request.groupId())) {
-            error = group.map(OffsetsHandler::deleteError).orElse(Errors.GROUP_ID_NOT_FOUND);
+        if (error == Errors.NONE) {
+            error = group.map(Group::offsetDeleteError).orElse(Errors.GROUP_ID_NOT_FOUND);
         }
         if (error != Errors.NONE) {
             reply.reply(new OffsetDeleteResponse(new OffsetDeleteResponseData().setErrorCode(error.code())));
@@ -236,7 +226,7 @@ public final class OffsetsHandler {
         var accepted = new LinkedHashSet<TopicPartition>();
         for (var topic : request.topics()) {
             for (var partition : topic.partitions()) {
-                var refusal = deleteError(context, request.groupId(), topic.name(), partition.partitionIndex());
+                var refusal = deleteError(context, group.orElseThrow(), topic.name(), partition.partitionIndex());
                 if (refusal == Errors.NONE) {
                     accepted.add(new TopicPartition(topic.name(), partition.partitionIndex()));
                 } else {
@@ -250,35 +240,13 @@ public final class OffsetsHandler {
         });
     }
 
-    private static Errors deleteError(GroupMetadata group) {
-        var isForConsumers = group.protocolType().equals(ConsumerProtocol.PROTOCOL_TYPE);
-        return group.members().isEmpty() || isForConsumers ? Errors.NONE : Errors.NON_EMPTY_GROUP;
-    }
-
-    private Errors deleteError(ApiContext context, String groupId, String topic, int partition) {
+    private Errors deleteError(ApiContext context, Group group, String topic, int partition) {
         if (!context.allows(AclOperation.READ, ResourceType.TOPIC, topic)) {
             return Errors.TOPIC_AUTHORIZATION_FAILED;
         }
         if (image.get().partition(topic, partition).isEmpty()) {
             return Errors.UNKNOWN_TOPIC_OR_PARTITION;
         }
-        var isRead = groups.find(groupId).map(classic -> isSubscribed(classic.metadata(), topic))
-                .orElseGet(() -> groups.modern().get(groupId).isSubscribedTo(topic));
-        return isRead ? Errors.GROUP_SUBSCRIBED_TO_TOPIC : Errors.NONE;
-    }
-
-    /** A member names the same topics for each protocol, so the first one is enough. */
-    private static boolean isSubscribed(GroupMetadata group, String topic) {
-        return group.members().values().stream()
-                .map(member -> member.protocols().values().iterator().next())
-                .anyMatch(subscription -> topicsOf(subscription).contains(topic));
-    }
-
-    private static List<String> topicsOf(ByteBuffer subscription) {
-        try {
-            return ConsumerProtocol.deserializeConsumerProtocolSubscription(subscription.duplicate()).topics();
-        } catch (SchemaException e) {
-            return List.of();                                          // not written by Kafka's consumers
-        }
+        return group.isSubscribedTo(topic) ? Errors.GROUP_SUBSCRIBED_TO_TOPIC : Errors.NONE;
     }
 }

@@ -117,21 +117,18 @@ public final class TxnOffsetCommitHandler implements ApiHandler {
             return availability;
         }
         var generation = request.generationIdOrMemberEpoch();
-        var namesMember = generation >= 0 || !request.memberId().isEmpty() || request.groupInstanceId() != null;
-        if (groups.modern().containsKey(request.groupId())) {
-            return namesMember ? modernGroupError(context, request, records) : Errors.NONE;
-        }
-        if (generation >= 0 && groups.find(request.groupId()).isEmpty()) {
+        var group = groups.groupToCommit(request.groupId(), generation);
+        if (group.isEmpty()) {
             return TxnOffsetCommitRequest.supportsGroupIdNotFoundError(context.apiVersion())
                     ? Errors.GROUP_ID_NOT_FOUND : Errors.ILLEGAL_GENERATION;
         }
-        var error = groups.findOrCreate(request.groupId()).commitError(request.memberId(), request.groupInstanceId(), generation);
-        return namesMember && error != Errors.REBALANCE_IN_PROGRESS ? error : Errors.NONE;
+        var error = group.get().commitError(request.memberId(), request.groupInstanceId(), generation,
+                records.stream().map(OffsetCommit::partition).toList());
+        var namesMember = generation >= 0 || !request.memberId().isEmpty() || request.groupInstanceId() != null;
+        return namesMember && error != Errors.REBALANCE_IN_PROGRESS ? knownToClient(context, error) : Errors.NONE;
     }
 
-    private Errors modernGroupError(ApiContext context, TxnOffsetCommitRequestData request, List<OffsetCommit> records) {
-        var error = groups.modern().get(request.groupId()).commitError(request.memberId(), request.generationIdOrMemberEpoch(),
-                records.stream().map(OffsetCommit::partition).toList());
+    private static Errors knownToClient(ApiContext context, Errors error) {
         var isTooNew = error == Errors.STALE_MEMBER_EPOCH
                 && !TxnOffsetCommitRequest.supportsStaleMemberEpochError(context.apiVersion());
         return isTooNew ? Errors.ILLEGAL_GENERATION : error;

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import minibroker.group.ModernGroup;
+import minibroker.group.Group;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataImage.Topic;
 import minibroker.reconciliation.GroupRecord.AssignmentOf;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * <p><b>Invariant:</b> a member is only told an assignment that is committed. Otherwise the next coordinator might not know that
  * it owns a partition, and give that to another member. Loop thread only.
  */
-final class CoordinatedConsumerGroup implements ModernGroup {
+final class CoordinatedConsumerGroup implements Group {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatedConsumerGroup.class);
 
     /** The response to a heartbeat. It has no partitions if the member knows them already. */
@@ -165,6 +165,11 @@ final class CoordinatedConsumerGroup implements ModernGroup {
     }
 
     @Override
+    public String protocolType() {
+        return "consumer";
+    }
+
+    @Override
     public String stateName() {
         return group.stateName();
     }
@@ -180,7 +185,8 @@ final class CoordinatedConsumerGroup implements ModernGroup {
     }
 
     @Override
-    public Errors commitError(String memberId, int memberEpoch, Collection<TopicPartition> partitions) {
+    public Errors commitError(String memberId, String groupInstanceIdOrNull, int memberEpoch,
+            Collection<TopicPartition> partitions) {
         if (!group.members().containsKey(memberId)) {
             return memberEpoch < 0 && !hasMembers() ? Errors.NONE : Errors.UNKNOWN_MEMBER_ID;
         }
@@ -190,12 +196,28 @@ final class CoordinatedConsumerGroup implements ModernGroup {
                 .toList());
     }
 
+    /** Older versions have a generation in place of the member epoch. */
+    @Override
+    public int oldestCommitVersion() {
+        return 9;
+    }
+
     @Override
     public Errors fetchError(String memberIdOrNull, int memberEpoch) {
         if (memberIdOrNull == null || !group.members().containsKey(memberIdOrNull)) {
             return memberIdOrNull == null && memberEpoch < 0 ? Errors.NONE : Errors.UNKNOWN_MEMBER_ID;
         }
         return memberEpoch == group.current(memberIdOrNull).epoch() ? Errors.NONE : Errors.STALE_MEMBER_EPOCH;
+    }
+
+    @Override
+    public Errors offsetDeleteError() {
+        return Errors.NONE;
+    }
+
+    @Override
+    public boolean holdsOffsets() {
+        return hasMembers();
     }
 
     @Override

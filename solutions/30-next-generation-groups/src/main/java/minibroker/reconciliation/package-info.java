@@ -14,6 +14,6 @@
  * </pre>
  *
  * <p>Begin with {@link minibroker.reconciliation.Reconciler}, then read {@link minibroker.reconciliation.GroupChange}. Offsets,
- * and the requests that list and delete groups, stay with layers 07 and 09; see {@link minibroker.group.ModernGroup}.
+ * and the requests that list and delete groups, stay with layers 07 and 09; see {@link minibroker.group.Group}.
  */
 package minibroker.reconciliation;
