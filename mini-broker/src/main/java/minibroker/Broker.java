@@ -9,16 +9,13 @@ import java.util.function.Consumer;
 import minibroker.changes.ChangeLog;
 import minibroker.controller.ControllerSettings;
 import minibroker.epoch.EpochTruncation;
-import minibroker.idempotence.ProducerIdsRecord;
 import minibroker.log.LogSettings;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.ConfigListener;
 import minibroker.metadata.MetadataImage;
-import minibroker.metadata.MetadataRecordCodec;
 import minibroker.metrics.MeasuredHandler;
 import minibroker.metrics.Metrics;
 import minibroker.produce.Partitions;
-import minibroker.reassignment.ReassignmentRecord;
 import minibroker.replication.ReplicaFetchers;
 import minibroker.replication.ReplicationLeader;
 import minibroker.replication.ReplicationSettings;
@@ -225,20 +222,6 @@ public final class Broker {
     }
 
     // ---- for the layers ----
-
-    /** Returns the codec for all kinds of metadata records. Later layers register theirs here. */
-    static MetadataRecordCodec metadataRecords() {
-        return Security.withRecords(new MetadataRecordCodec()).with(15, ProducerIdsRecord.class)
-                .with(30, ReassignmentRecord.class).with(31, ReassignmentRecord.Ended.class);
-    }
-
-    /**
-     * Heap memory for each kind of data that clients could otherwise create without limit: producer ids, waiting requests, and
-     * responses that they do not read.
-     */
-    static long heapShareBytes() {
-        return Runtime.getRuntime().maxMemory() / 8;
-    }
 
     /** Remembers its last result, because a start asks once for each partition of a topic. */
     private LogSettings logSettings(String topic) {

@@ -45,7 +45,7 @@ final class BrokerLogs {
         var main = env.with(survey.main());
         main.storage().createDirectory("");
         DirectoryOwner.require(main.storage(), config.zooKeeper().isPresent());
-        OldMetadata.convert(main, ofMain, Broker.metadataRecords());
+        OldMetadata.convert(main, ofMain, MetadataRecords.codec());
         var directories = new DataDirectories(survey, LogDirectory.open(main, loop, ofMain, states.forEachLog()));
         try {
             directories.openOthers(storage -> LogDirectory.open(env.with(storage), loop, ofOthers, states.forEachLog()));

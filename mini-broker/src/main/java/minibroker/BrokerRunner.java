@@ -46,7 +46,7 @@ final class BrokerRunner {
         var clock = new SystemClock();
         var directBytes = Runtime.getRuntime().maxMemory();        // Java allows as much direct memory as heap memory
         this.transport = new SocketTransport(clock, Math.min(config.maxBufferedBytes(), directBytes / 2),
-                Broker.heapShareBytes(), TimeUnit.MILLISECONDS.toNanos(config.connectionsMaxIdleMs()));
+                Heap.shareBytes(), TimeUnit.MILLISECONDS.toNanos(config.connectionsMaxIdleMs()));
         this.loop = new EventLoop(clock, transport);
         this.worker = new BackgroundWorker(loop);
         var random = new SplittableRandom(new SecureRandom().nextLong());

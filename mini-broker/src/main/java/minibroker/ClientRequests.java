@@ -143,7 +143,7 @@ final class ClientRequests {
         var deletion = notified(new DeletedEverywhere(loop, replication));
         var fetch = notified(new FetchHandler(loop, metadata::image, partitions, settings.get(FetchSettings.FETCH_MAX_BYTES),
                 replication, states.fetchAnnotator().andThen(moves.newLeaderThrottle()).andThen(compacted),
-                Broker.heapShareBytes()));
+                Heap.shareBytes()));
         table.put(ApiKeys.PRODUCE, new ProduceHandler(metadata::image, leader))
                 .put(ApiKeys.FETCH, compacted.before(fetch))
                 .put(ApiKeys.LIST_OFFSETS, new AvailableOffsetsHandler(metadata::image, replication::isBehindEarlierLeaders,

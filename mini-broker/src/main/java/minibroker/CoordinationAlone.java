@@ -18,7 +18,7 @@ final class CoordinationAlone implements Coordination {
     CoordinationAlone(BrokerContext context, Listeners listeners) throws IOException {
         this.clock = context.env().clock();
         this.logs = context.logs();
-        var journal = LocalJournal.open(logs, Broker.metadataRecords(), context.env(), context.loop());
+        var journal = LocalJournal.open(logs, MetadataRecords.codec(), context.env(), context.loop());
         this.membership = new Membership(context, listeners, journal);
     }
 

@@ -33,7 +33,7 @@ final class CoordinationByRaft implements Coordination {
         this.context = context;
         this.quorum = quorum;
         this.listeners = listeners;
-        this.journal = QuorumJournal.open(context.logs(), Broker.metadataRecords(), quorum, context.towardsQuorum(),
+        this.journal = QuorumJournal.open(context.logs(), MetadataRecords.codec(), quorum, context.towardsQuorum(),
                 context.loop());
         this.membership = new Membership(context, listeners, journal);
     }

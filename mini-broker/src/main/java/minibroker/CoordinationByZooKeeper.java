@@ -13,7 +13,7 @@ final class CoordinationByZooKeeper implements Coordination {
     CoordinationByZooKeeper(BrokerContext context, Listeners listeners, ZooKeeperConfig servers) {
         this.listeners = listeners;
         this.zooKeeper = new ZooKeeperCoordination(context.env(), context.loop(), servers, context.config().nodeId(),
-                context.logs(), Broker.metadataRecords());
+                context.logs(), MetadataRecords.codec());
         this.membership = new Membership(context, listeners, zooKeeper.journal());
         zooKeeper.beforeRegistering(membership::requireOwnDirectory);       // a copy must not take the node even for a moment
     }

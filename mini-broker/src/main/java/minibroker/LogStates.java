@@ -19,7 +19,7 @@ record LogStates(KnownProducers producers, EpochComparison epochs, Transactional
         ReadCommitted isolation, TopicMetrics traffic) {
     static LogStates of(Clock clock, Settings settings) {
         var expirationMs = settings.get(IdempotenceSettings.PRODUCER_ID_EXPIRATION_MS);
-        return new LogStates(new KnownProducers(clock, expirationMs, Broker.heapShareBytes()), new EpochComparison(),
+        return new LogStates(new KnownProducers(clock, expirationMs, Heap.shareBytes()), new EpochComparison(),
                 new TransactionalPartitions(), new ReadCommitted(), new TopicMetrics(clock));
     }
 

@@ -105,7 +105,7 @@ final class Security {
 
     /** Opens a listener. */
     Transport.Listening listen(ListenerAddress listener, RequestTable requests) throws IOException {
-        var shared = new ClientAcceptor.Shared(loop, env.clock(), () -> image.get(), permissions, Broker.heapShareBytes());
+        var shared = new ClientAcceptor.Shared(loop, env.clock(), () -> image.get(), permissions, Heap.shareBytes());
         return transports.get(listener.name()).listen(new InetSocketAddress(listener.host(), listener.port()),
                 config.socketRequestMaxBytes(), new ClientAcceptor(shared, config.security().of(listener.name()), requests));
     }

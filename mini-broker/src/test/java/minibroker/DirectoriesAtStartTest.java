@@ -78,7 +78,7 @@ class DirectoriesAtStartTest {
         var bytes = HexFormat.of()
                 .parseHex("23 00000002 00000001 0000000000000004 0000000000000005 00000007".replace(" ", ""));
 
-        assertThat(Broker.metadataRecords().decode(ByteBuffer.wrap(bytes), 0))
+        assertThat(MetadataRecords.codec().decode(ByteBuffer.wrap(bytes), 0))
                 .isEqualTo(new OfflineReplicasRecord(2, List.of(new Replica(new Uuid(4, 5), 7))));
     }
 
@@ -109,7 +109,7 @@ class DirectoriesAtStartTest {
         var journal = broker.partitions().logs().directories().get(0).log(LocalJournal.PARTITION).orElseThrow();
         var batch = BatchBuilder.startingAt(0);
         Stream.of(new TopicRecord("readings", id), new PartitionRecord(id, 0, List.of(1), List.of(1), 1, 0, 0))
-                .forEach(record -> batch.append(0, null, Broker.metadataRecords().encode(record)));
+                .forEach(record -> batch.append(0, null, MetadataRecords.codec().encode(record)));
         journal.append(batch.build(), AppendOrigin.QUORUM, 0, 0);
         for (var disk : node.disks()) {
             disk.createDirectory("readings-0");

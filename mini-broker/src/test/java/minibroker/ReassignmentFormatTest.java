@@ -26,6 +26,6 @@ class ReassignmentFormatTest {
     }
 
     private static MetadataRecord decode(String hex) throws IOException {
-        return Broker.metadataRecords().decode(ByteBuffer.wrap(HexFormat.of().parseHex(hex.replace(" ", ""))), 0);
+        return MetadataRecords.codec().decode(ByteBuffer.wrap(HexFormat.of().parseHex(hex.replace(" ", ""))), 0);
     }
 }

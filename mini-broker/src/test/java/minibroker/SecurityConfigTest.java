@@ -131,10 +131,10 @@ class SecurityConfigTest {
     @DisplayName("lead to metadata records whose format stays as it is")
     void samples(String hex, String text) throws IOException {
         var bytes = HexFormat.of().parseHex(hex.replace(" ", ""));
-        var record = Broker.metadataRecords().decode(ByteBuffer.wrap(bytes), 0);
+        var record = MetadataRecords.codec().decode(ByteBuffer.wrap(bytes), 0);
 
         assertThat(record.toString().replaceAll("\\w+[=\\[]|]", "")).as("its values").isEqualTo(text);
-        assertThat(Broker.metadataRecords().encode(record)).isEqualTo(bytes);
+        assertThat(MetadataRecords.codec().encode(record)).isEqualTo(bytes);
     }
 
     private static BrokerConfig config(String lines) {

@@ -50,6 +50,15 @@ class LayersCheck {
     }
 
     @Test
+    @DisplayName("is connected by classes that do not call back into Broker")
+    void wiringDoesNotKnowBroker() {
+        var runners = Set.of("Broker", "BrokerMain", "BrokerRunner", "EmbeddedBroker");
+        noClasses().that(describe("connect layers", (JavaClass type) ->
+                        type.getPackageName().equals("minibroker") && !runners.contains(House.topLevelName(type))))
+                .should().dependOnClassesThat().haveFullyQualifiedName("minibroker.Broker").check(House.ALL);
+    }
+
+    @Test
     @DisplayName("is found by name here, or its classes would be bound by no rule")
     void isKnownHere() {
         assertThat(House.layers()).allSatisfy(type -> assertThat(House.LAYERS).anyMatch(layer -> isIn(type, layer)));
