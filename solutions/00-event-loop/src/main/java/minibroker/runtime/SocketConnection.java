@@ -1,17 +1,13 @@
 package minibroker.runtime;
 
 import java.io.IOException;
-import java.io.StreamCorruptedException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
-import java.nio.channels.GatheringByteChannel;
-import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.Optional;
-import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,15 +29,14 @@ final class SocketConnection implements Connection, ReadyHandler {
     private final SocketTransport transport;
     private InetSocketAddress remoteAddress;
     private final FrameReader reader;
-    private final TlsKeys keys;        // null without TLS, like the next two
-    private TlsHandshake handshake;
-    private TlsChannel tls;
+    private final ConnectionChannel.Opener opener;
     private final boolean sharesBuffers;   // with other connections that may have to wait
     private final ArrayDeque<OutgoingFrame> outgoing = new ArrayDeque<>();
     private FrameHandler handler = (connection, frame) -> {};
     private String id;
     private SocketChannel channel;     // null, like key, until attached
     private SelectionKey key;
+    private ConnectionChannel bytes = new ConnectionChannel.Plain(null);       // reads and writes the socket, once attached
     private boolean connecting;        // until the end of the handshake, if there is one
     private boolean untried;           // the address comes from a host name, and no frame has come from it yet
     private boolean handling;          // a frame was delivered, and resume() was not called yet
@@ -54,8 +49,8 @@ final class SocketConnection implements Connection, ReadyHandler {
     private long lastFrameNanos;       // when the last frame was finished, or when the buffer was taken, if that was later
 
     SocketConnection(SocketTransport transport, InetSocketAddress remoteAddress, BufferPool buffers, int maxFrameBytes,
-            TlsKeys keys) {
-        this.keys = keys;
+            ConnectionChannel.Opener opener) {
+        this.opener = opener;
         this.transport = transport;
         this.sharesBuffers = buffers == transport.buffers();
         this.remoteAddress = remoteAddress;
@@ -108,11 +103,8 @@ final class SocketConnection implements Connection, ReadyHandler {
         channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
         id = transport.newId((InetSocketAddress) channel.getLocalAddress(), remoteAddress);
         key = transport.register(channel, connecting ? OP_CONNECT : OP_READ, this);
-        if (keys != null) {
-            connecting = true;
-            handshake = new TlsHandshake(channel, keys, server, transport, () -> guarded(this::establish));
-            tls = handshake.channel();
-        }
+        bytes = opener.open(channel, server, () -> guarded(this::establish));
+        connecting |= bytes.hasHandshake();
     }
 
     /** Continues to connect. When that is done, sends the frames that have waited. */
@@ -120,12 +112,12 @@ final class SocketConnection implements Connection, ReadyHandler {
         if (!isOpen() || !channel.finishConnect()) {
             return;
         }
-        var awaited = tls == null ? TlsHandshake.DONE : handshake.advance();
-        connecting = awaited != TlsHandshake.DONE;
+        var awaited = bytes.advanceHandshake();
+        connecting = awaited != ConnectionChannel.DONE;
         key.interestOps(connecting ? awaited : OP_READ);
         if (!connecting) {
             flush();
-            if (hasUnread()) {
+            if (bytes.hasUnread()) {
                 transport.continueLater(this);
             }
         }
@@ -150,12 +142,12 @@ final class SocketConnection implements Connection, ReadyHandler {
 
     @Override
     public long nanosSinceHandshakeStep() {
-        return handshake == null ? Long.MAX_VALUE : handshake.nanosSinceStep();
+        return bytes.nanosSinceHandshakeStep();
     }
 
     @Override
     public Optional<String> certificateName() {
-        return tls == null || connecting ? Optional.empty() : handshake.certificateName();
+        return connecting ? Optional.empty() : bytes.certificateName();
     }
 
     @Override
@@ -222,7 +214,7 @@ final class SocketConnection implements Connection, ReadyHandler {
         if (untried) {
             transport.hostAddresses().failed(remoteAddress);
         }
-        try (var socket = output()) {      // closing it cancels the key, too
+        try (var socket = channel; var output = bytes.output()) {      // closing it cancels the key, too
             writeCoalesced();              // responses to earlier requests are still sent
         } catch (IOException e) {
             LOG.debug("{}: closing the socket failed", id, e);
@@ -249,7 +241,7 @@ final class SocketConnection implements Connection, ReadyHandler {
     void goOn() {
         if (isOpen() && !handling) {
             want(OP_READ, true);
-            guarded(() -> deliverAndRead(hasUnread()));
+            guarded(() -> deliverAndRead(bytes.hasUnread()));
         }
     }
 
@@ -288,7 +280,7 @@ final class SocketConnection implements Connection, ReadyHandler {
 
     /** True if the peer has not read all that was sent to it. */
     boolean hasUnsent() {
-        return !outgoing.isEmpty() || tls != null && tls.hasUnsent();
+        return !outgoing.isEmpty() || bytes.hasUnsent();
     }
 
     /** True if this connection has held a large buffer for {@code nanos} without finishing a frame. */
@@ -297,19 +289,6 @@ final class SocketConnection implements Connection, ReadyHandler {
     }
 
     // ---- inside ----
-
-    private ReadableByteChannel input() {
-        return tls == null ? channel : tls;
-    }
-
-    private GatheringByteChannel output() {
-        return tls == null ? channel : tls;
-    }
-
-    /** True if there are bytes to read for which the selector will not call. */
-    private boolean hasUnread() throws IOException {
-        return tls != null && tls.hasUnread();
-    }
 
     private void react(int readyOps) throws IOException {
         if (connecting) {
@@ -346,7 +325,7 @@ final class SocketConnection implements Connection, ReadyHandler {
             }
         }
         writeCoalesced();
-        if (tls != null && tls.hasUnsent()) {
+        if (bytes.hasUnsent()) {
             want(OP_WRITE, true);
         }
     }
@@ -382,7 +361,7 @@ final class SocketConnection implements Connection, ReadyHandler {
     private void writeCoalesced() throws IOException {
         if (coalescing) {
             coalescing = false;
-            var rest = transport.coalescer().drainTo(output());
+            var rest = transport.coalescer().drainTo(bytes.output());
             if (rest != null) {
                 outgoing.addFirst(socket -> {
                     socket.write(rest);
@@ -404,15 +383,15 @@ final class SocketConnection implements Connection, ReadyHandler {
             transport.waitForBuffer(this);
             return false;
         }
-        if (!reader.read(input())) {
+        if (!reader.read(bytes.input())) {
             end("the peer closed the connection");
         }
-        return reader.isFull() || hasUnread();
+        return reader.isFull() || bytes.hasUnread();
     }
 
     /** Reads while a frame is being handled, as far as there is room: this is how we notice that the peer has gone. */
     private void readAhead() throws IOException {
-        var open = released || reader.isFull() || reader.read(input());
+        var open = released || reader.isFull() || reader.read(bytes.input());
         if (!open && !hasUnsent()) {
             end("the peer closed the connection");
         } else if (!open || released || reader.isFull()) {
@@ -421,10 +400,8 @@ final class SocketConnection implements Connection, ReadyHandler {
     }
 
     private void flush() throws IOException {
-        if (tls != null) {
-            tls.flush();
-        }
-        while (!outgoing.isEmpty() && outgoing.peek().writeTo(output())) {
+        bytes.flush();
+        while (!outgoing.isEmpty() && outgoing.peek().writeTo(bytes.output())) {
             releaseFirst();
         }
         want(OP_WRITE, hasUnsent());
@@ -456,13 +433,13 @@ final class SocketConnection implements Connection, ReadyHandler {
     private void guarded(Step step) {
         try {
             step.run();
-        } catch (UnexpectedTls e) {
-            send(UnexpectedTls.answer());
-            close(e.getMessage());
-        } catch (StreamCorruptedException | SSLException e) {
-            close(e.getMessage());
         } catch (IOException e) {
-            end(e.getMessage() != null ? e.getMessage() : e.toString());
+            if (ConnectionChannel.isProtocolError(e)) {
+                ConnectionChannel.answerTo(e).ifPresent(this::send);
+                close(e.getMessage());
+            } else {
+                end(e.getMessage() != null ? e.getMessage() : e.toString());
+            }
         } catch (RuntimeException | OutOfMemoryError e) {
             LOG.error("{}: closing the connection, because its handler failed", id, e);
             end("the handler failed: " + e);

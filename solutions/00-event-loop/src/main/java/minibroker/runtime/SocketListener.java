@@ -25,18 +25,18 @@ final class SocketListener implements Transport.Listening, ReadyHandler {
     private final ServerSocketChannel server;
     private final int maxFrameBytes;
     private final Transport.Acceptor acceptor;
-    private final TlsKeys keys;            // null without TLS
+    private final ConnectionChannel.Opener opener;
     private final InetSocketAddress address;
     private final SelectionKey key;
     private SocketChannel waiting;         // null unless the acceptor had no room for it
 
     SocketListener(SocketTransport transport, ServerSocketChannel server, InetSocketAddress wanted, int maxFrameBytes,
-            Transport.Acceptor acceptor, TlsKeys keys) throws IOException {
+            Transport.Acceptor acceptor, ConnectionChannel.Opener opener) throws IOException {
         this.transport = transport;
         this.server = server;
         this.maxFrameBytes = maxFrameBytes;
         this.acceptor = acceptor;
-        this.keys = keys;
+        this.opener = opener;
         server.bind(wanted, BACKLOG);
         this.address = (InetSocketAddress) server.getLocalAddress();
         this.key = transport.register(server, OP_ACCEPT, this);
@@ -75,7 +75,8 @@ final class SocketListener implements Transport.Listening, ReadyHandler {
     private void open(SocketChannel channel) throws IOException {
         try {
             var remoteAddress = (InetSocketAddress) channel.getRemoteAddress();
-            new SocketConnection(transport, remoteAddress, transport.buffers(), maxFrameBytes, keys).accepted(channel, acceptor);
+            new SocketConnection(transport, remoteAddress, transport.buffers(), maxFrameBytes, opener)
+                    .accepted(channel, acceptor);
         } catch (IOException e) {
             channel.close();               // the peer has closed the connection already
         }

@@ -108,14 +108,14 @@ public final class SocketTransport implements Transport {
 
     @Override
     public Listening listen(InetSocketAddress address, int maxFrameBytes, Acceptor acceptor) throws IOException {
-        return listen(address, maxFrameBytes, acceptor, null);
+        return listen(address, maxFrameBytes, acceptor, ConnectionChannel.PLAIN);
     }
 
-    /** @param keys null without TLS */
-    Listening listen(InetSocketAddress address, int maxFrameBytes, Acceptor acceptor, TlsKeys keys) throws IOException {
+    Listening listen(InetSocketAddress address, int maxFrameBytes, Acceptor acceptor, ConnectionChannel.Opener opener)
+            throws IOException {
         var server = ServerSocketChannel.open();
         try {
-            return new SocketListener(this, server, address, maxFrameBytes, acceptor, keys);
+            return new SocketListener(this, server, address, maxFrameBytes, acceptor, opener);
         } catch (IOException | UnresolvedAddressException e) {
             server.close();
             var why = address.isUnresolved() ? "unknown host" : e.getMessage();
@@ -125,12 +125,11 @@ public final class SocketTransport implements Transport {
 
     @Override
     public Connection connect(InetSocketAddress address, int maxFrameBytes, FrameHandler handler) {
-        return connect(address, maxFrameBytes, handler, null);
+        return connect(address, maxFrameBytes, handler, ConnectionChannel.PLAIN);
     }
 
-    /** @param keys null without TLS */
-    Connection connect(InetSocketAddress address, int maxFrameBytes, FrameHandler handler, TlsKeys keys) {
-        var connection = new SocketConnection(this, address, buffersForResponses, maxFrameBytes, keys);
+    Connection connect(InetSocketAddress address, int maxFrameBytes, FrameHandler handler, ConnectionChannel.Opener opener) {
+        var connection = new SocketConnection(this, address, buffersForResponses, maxFrameBytes, opener);
         connection.connect(handler);
         return connection;
     }

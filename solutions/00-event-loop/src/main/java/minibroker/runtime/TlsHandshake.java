@@ -20,8 +20,6 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  * <p>The handshake has no time limit here, because the handler of the connection has one. Loop thread only.
  */
 final class TlsHandshake {
-    /** Returned by {@link #advance} in place of operations to wait for. */
-    static final int DONE = -1;
     /** An alert about a certificate, or one that the peer has sent with the wrong keys, as some do when they give up. */
     private static final Pattern REJECTION = Pattern.compile("alert.*(certificate|_ca|decrypt)|AEAD|Tag mismatch");
 
@@ -76,7 +74,7 @@ final class TlsHandshake {
         return hasComputed ? transport.nowNanos() - computedNanos : Long.MAX_VALUE;
     }
 
-    /** Continues as far as possible. Returns {@link #DONE}, or the operations of the socket that it must wait for. */
+    /** See {@link ConnectionChannel#advanceHandshake}. */
     int advance() throws IOException {
         if (failed) {
             return awaitEnd();
@@ -102,7 +100,7 @@ final class TlsHandshake {
                 channel.writeHandshake();                      // throws the reason, if the engine has one
                 throw new EOFException("the peer closed the connection");
             } else if (status == HandshakeStatus.NOT_HANDSHAKING) {
-                return DONE;
+                return ConnectionChannel.DONE;
             } else if (!channel.readHandshake()) {
                 return SelectionKey.OP_READ;
             }

@@ -8,12 +8,12 @@ import java.util.Optional;
 record TlsTransport(SocketTransport network, TlsKeys keys) implements Transport {
     @Override
     public Listening listen(InetSocketAddress address, int maxFrameBytes, Acceptor acceptor) throws IOException {
-        return network.listen(address, maxFrameBytes, acceptor, keys);
+        return network.listen(address, maxFrameBytes, acceptor, SecureChannel.with(keys, network));
     }
 
     @Override
     public Connection connect(InetSocketAddress address, int maxFrameBytes, FrameHandler handler) {
-        return network.connect(address, maxFrameBytes, handler, keys);
+        return network.connect(address, maxFrameBytes, handler, SecureChannel.with(keys, network));
     }
 
     @Override

@@ -30,7 +30,7 @@ final class House {
     private static final Set<String> DOORS = Set.of(
             "BackgroundWorker", "ChannelFile", "DirectoryLock", "DirectoryStorage", "EventLoop", "Mailbox", "ReadyHandler",
             "SecretBytes", "SocketConnection", "SocketListener", "SocketTransport", "SystemClock", "TlsChannel", "TlsHandshake",
-            "TlsKeys", "TlsTrial");
+            "TlsKeys", "TlsTrial", "ConnectionChannel", "SecureChannel");
 
     /** What opens the doors: the process around a broker. */
     private static final Set<String> PROCESS = Set.of("BrokerConfig", "BrokerMain", "BrokerRunner", "ContainerConfig",
