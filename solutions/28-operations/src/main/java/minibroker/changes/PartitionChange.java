@@ -3,6 +3,8 @@ package minibroker.changes;
 import java.util.ArrayList;
 import java.util.Optional;
 import minibroker.controller.LeaderElection;
+import minibroker.metadata.Candidates;
+import minibroker.metadata.EligibleReplicas;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.reassignment.ReassignmentRecord;
@@ -86,6 +88,9 @@ record PartitionChange(MetadataImage before, MetadataImage after, PartitionRecor
     }
 
     private String whyOut(int id) {
+        if (candidates(after).lastKnown().contains(id)) {
+            return "broker " + id + " has returned from a crash, and may lack records";
+        }
         if (!after.isAvailable(id)) {
             return "broker " + id + " is fenced (it has stopped or is not reachable)";
         }
@@ -110,14 +115,22 @@ record PartitionChange(MetadataImage before, MetadataImage after, PartitionRecor
         if (!hasOtherLeader() || hasNoLeader()) {
             return Optional.empty();
         }
+        if (candidates(before).contains(now.leader())) {
+            return Optional.of("broker " + now.leader() + (candidates(before).eligible().contains(now.leader())
+                    ? " is an eligible leader replica" : " has the most recent log of those that have returned from a crash"));
+        }
         if (old.leader() == LeaderElection.NOBODY) {
             return Optional.of("broker " + now.leader() + (hasRegistered(now.leader()) ? " has registered" : " can lead again"));
         }
         return now.isr().contains(old.leader()) ? Optional.of("the preferred leader was elected") : Optional.empty();
     }
 
-    /** Returns true if no replica is in sync that had all committed records before. */
+    /** Returns true if none of the in-sync replicas was in sync or a candidate before. */
     private boolean isUnclean() {
-        return !hasNoLeader() && now.isr().stream().noneMatch(old.isr()::contains);
+        return !hasNoLeader() && now.isr().stream().noneMatch(id -> old.isr().contains(id) || candidates(before).contains(id));
+    }
+
+    private Candidates candidates(MetadataImage image) {
+        return EligibleReplicas.in(image).of(now).candidates();
     }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import minibroker.controller.BrokerRegistration;
+import minibroker.controller.EligibleLeaders;
 import minibroker.controller.LeaderElection;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
@@ -69,6 +70,18 @@ class ChangeLogTest {
         commit(broker(1).leave());
         assertThat(commit(LeaderElection.of(image, now()).unclean(now())))
                 .contains("none -> 2", "unclean", "records may be lost");
+    }
+
+    @Test
+    @DisplayName("does not call the election of an eligible replica unclean")
+    void eligible() {
+        var lists = new EligibleLeaders(1, (known, topic) -> 2);
+        commit(lists.withCandidates(image, broker(2).leave()));
+        commit(lists.withCandidates(image, broker(1).leave()));
+        assertThat(commit(lists.withCandidates(image, lists.afterCrash(image))))
+                .containsExactly("readings-0: isr [1] -> [], because broker 1 has returned from a crash, and may lack records");
+        assertThat(commit(lists.withCandidates(image, broker(2).join(Map.of(), null)))).singleElement().asString()
+                .endsWith("isr [] -> [2], because broker 2 is an eligible leader replica");
     }
 
     @Test
