@@ -6,18 +6,16 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import minibroker.changes.ChangeLog;
 import minibroker.controller.ControllerSettings;
 import minibroker.epoch.EpochTruncation;
-import minibroker.idempotence.ProducerIdsRecord;
 import minibroker.log.LogSettings;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.ConfigListener;
 import minibroker.metadata.MetadataImage;
-import minibroker.metadata.MetadataRecordCodec;
 import minibroker.metrics.MeasuredHandler;
 import minibroker.metrics.Metrics;
 import minibroker.produce.Partitions;
-import minibroker.reassignment.ReassignmentRecord;
 import minibroker.replication.ReplicaFetchers;
 import minibroker.replication.ReplicationLeader;
 import minibroker.replication.ReplicationSettings;
@@ -80,6 +78,7 @@ public final class Broker {
                     .run(broker.logs::startCleaners)            // they compact each log once that is open
                     .await(coordination::connect)
                     .await(broker.metadata::catchUp)            // in a cluster, this waits until a majority runs
+                    .run(broker::logChanges)
                     .await(coordination::claimId)               // a copy of another broker ends here
                     .await(coordination::forgetLeadership)      // an earlier process may have lost its last records
                     .await(broker::findLogs)                    // those of a missing directory are offline
@@ -132,9 +131,14 @@ public final class Broker {
         var fetchers = new ReplicaFetchers(context.towardsBrokers(), loop, metadata, partitions,
                 new EpochTruncation(states.epochs()), settings, context.config().interBrokerListener());
         fetchers.throttleWith(new ReplicaMoves(context, metadata).newFollowerThrottle());
+        fetchers.reportCompactionWith(logs.compacted());
         metadata.addPartitionListener(fetchers);
         metadata.addConfigListener(new LogsFollowConfig());
         BrokerMetrics.connect(context, coordination, partitions, fetchers, states);
+    }
+
+    private void logChanges() {
+        ChangeLog.follow(metadata, context.loop(), context.env().clock());
     }
 
     private void findLogs(Runnable then) throws IOException {
@@ -142,7 +146,7 @@ public final class Broker {
     }
 
     private void listenForClients() throws IOException {
-        var requests = new ClientRequests(context, metadata, partitions, replication, states).table();
+        var requests = new ClientRequests(context, metadata, partitions, replication, states, logs.compacted()).table();
         coordination.addRequests(requests);
         context.security().addRequests(requests, metadata);
         MeasuredHandler.wrapAll(requests, context.metrics(), context.env(), metadata::image, states.traffic());
@@ -196,6 +200,7 @@ public final class Broker {
      */
     public void leaveCluster(Runnable then) {
         if (context.settings().get(ControllerSettings.CONTROLLED_SHUTDOWN_ENABLE)) {
+            log.info("stopping");
             context.loop().schedule(LONGEST_LEAVE_MS, then);
             coordination.leave(then);
         } else {
@@ -217,20 +222,6 @@ public final class Broker {
     }
 
     // ---- for the layers ----
-
-    /** Returns the codec for all kinds of metadata records. Later layers register theirs here. */
-    static MetadataRecordCodec metadataRecords() {
-        return Security.withRecords(new MetadataRecordCodec()).with(15, ProducerIdsRecord.class)
-                .with(30, ReassignmentRecord.class).with(31, ReassignmentRecord.Ended.class);
-    }
-
-    /**
-     * Heap memory for each kind of data that clients could otherwise create without limit: producer ids, waiting requests, and
-     * responses that they do not read.
-     */
-    static long heapShareBytes() {
-        return Runtime.getRuntime().maxMemory() / 8;
-    }
 
     /** Remembers its last result, because a start asks once for each partition of a topic. */
     private LogSettings logSettings(String topic) {

@@ -24,13 +24,13 @@ final class House {
             "minibroker.assignment", "minibroker.offset", "minibroker.compaction", "minibroker.replication", "minibroker.epoch",
             "minibroker.controller", "minibroker.zookeeper", "minibroker.election", "minibroker.quorum", "minibroker.idempotence",
             "minibroker.transaction", "minibroker.isolation", "minibroker.security", "minibroker.reassignment",
-            "minibroker.directories", "minibroker.metrics", "minibroker.reconciliation");
+            "minibroker.directories", "minibroker.metrics", "minibroker.changes", "minibroker.reconciliation");
 
     /** What the doors lead to: the only classes that touch the world. */
     private static final Set<String> DOORS = Set.of(
             "BackgroundWorker", "ChannelFile", "DirectoryLock", "DirectoryStorage", "EventLoop", "Mailbox", "ReadyHandler",
             "SecretBytes", "SocketConnection", "SocketListener", "SocketTransport", "SystemClock", "TlsChannel", "TlsHandshake",
-            "TlsKeys", "TlsTrial");
+            "TlsKeys", "TlsTrial", "ConnectionChannel", "SecureChannel");
 
     /** What opens the doors: the process around a broker. */
     private static final Set<String> PROCESS = Set.of("BrokerConfig", "BrokerMain", "BrokerRunner", "ContainerConfig",

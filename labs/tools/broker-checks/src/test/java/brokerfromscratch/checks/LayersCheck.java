@@ -37,7 +37,7 @@ class LayersCheck {
             "AdminResponse", "AuthorizedOperations", "AutoTopicCreation", "ClusterView", "ConfigAlteration", "ConfigEntries",
             "EpochComparison", "FetchAnnotator", "FetchReader", "FetchResponseBuilder", "FollowerRange", "ManualAssignment",
             "PendingFetch", "ProduceResponder", "QuorumRequests", "ReplicaFetcher", "ReplicaFetchers", "ReplicaPlacer",
-            "StripedReplicaPlacer", "TopicCreation",
+            "StripedReplicaPlacer", "TopicCreation", "CompactedReplicas", "ClassicGroupAdapter",
             "Leaders", "MarkerSender", "MarkerWriter", "ReadCommitted", "TransactionalProduce", "TransactionRecordCodec",
             "Verification", "LeaderThrottle", "GroupRecordCodec");
 
@@ -47,6 +47,15 @@ class LayersCheck {
         for (int i = 0; i < House.LAYERS.size(); i++) {
             knowsNothingOf(House.LAYERS.get(i), House.LAYERS.subList(i + 1, House.LAYERS.size())).check(House.ALL);
         }
+    }
+
+    @Test
+    @DisplayName("is connected by classes that do not call back into Broker")
+    void wiringDoesNotKnowBroker() {
+        var runners = Set.of("Broker", "BrokerMain", "BrokerRunner", "EmbeddedBroker");
+        noClasses().that(describe("connect layers", (JavaClass type) ->
+                        type.getPackageName().equals("minibroker") && !runners.contains(House.topLevelName(type))))
+                .should().dependOnClassesThat().haveFullyQualifiedName("minibroker.Broker").check(House.ALL);
     }
 
     @Test
