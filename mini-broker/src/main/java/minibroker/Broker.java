@@ -147,6 +147,7 @@ public final class Broker {
 
     private void listenForClients() throws IOException {
         var requests = new ClientRequests(context, metadata, partitions, replication, states, logs.compacted()).table();
+        logs.addRequests(requests);
         coordination.addRequests(requests);
         context.security().addRequests(requests, metadata);
         MeasuredHandler.wrapAll(requests, context.metrics(), context.env(), metadata::image, states.traffic());

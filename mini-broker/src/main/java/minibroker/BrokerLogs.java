@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import minibroker.compaction.CleanerSettings;
 import minibroker.compaction.LogCleaner;
+import minibroker.directories.AlterReplicaLogDirsHandler;
 import minibroker.directories.DataDirectories;
 import minibroker.directories.DirectorySurvey;
 import minibroker.directories.LogPlacement;
@@ -20,8 +21,10 @@ import minibroker.replication.CompactedReplicas;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Storage;
+import minibroker.wire.RequestTable;
 import minibroker.zookeeper.DirectoryOwner;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Connects the data directories of a broker with its other layers. The methods are in the order of a start. Loop thread only. */
 final class BrokerLogs {
@@ -97,7 +100,12 @@ final class BrokerLogs {
 
     /** Finds the log of each replica, and tells the cluster which of them are offline. */
     void findLogs(Partitions partitions, Runnable then) throws IOException {
+        placement.onPlacedLate(partitions);
         report.start(partitions, then);
+    }
+
+    void addRequests(RequestTable table) {
+        table.put(ApiKeys.ALTER_REPLICA_LOG_DIRS, new AlterReplicaLogDirsHandler(metadata, placement));
     }
 
     /** Stores the cluster's id, and starts retention. The metadata is complete, so every log that it does not know is a stray. */

@@ -2,7 +2,6 @@ package minibroker;
 
 import java.util.Map;
 import minibroker.controller.ElectLeadersHandler;
-import minibroker.directories.AlterReplicaLogDirsHandler;
 import minibroker.epoch.OffsetForLeaderEpochHandler;
 import minibroker.fetch.FetchHandler;
 import minibroker.fetch.FetchSettings;
@@ -162,7 +161,6 @@ final class ClientRequests {
                 .put(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitionsHandler(metadata, partitions.offline()))
                 .put(ApiKeys.DESCRIBE_CLUSTER, new DescribeClusterHandler(logs.clusterId(), metadata))
                 .put(ApiKeys.DESCRIBE_LOG_DIRS, new DescribeLogDirsHandler(partitions.logs(), partitions.offline()))
-                .put(ApiKeys.ALTER_REPLICA_LOG_DIRS, new AlterReplicaLogDirsHandler(metadata, partitions.logs()))
                 .put(ApiKeys.ELECT_LEADERS, new ElectLeadersHandler(loop, metadata));
     }
 

@@ -27,6 +27,11 @@ public interface Logs {
         return false;
     }
 
+    /** Returns false if the log is offline, or if its directory has not been chosen yet. */
+    default boolean mayOpen(TopicIdPartition partition) {
+        return !isOffline(partition);
+    }
+
     /** Returns the path of the data directory of a partition. */
     String locationOf(TopicIdPartition partition);
 

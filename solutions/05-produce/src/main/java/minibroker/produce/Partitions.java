@@ -189,7 +189,7 @@ public final class Partitions implements PartitionListener {
         if (here != null && here.log() != null) {
             return here.log();
         }
-        if (logs.isOffline(partition) || !unopened.mayOpenNow(partition)) {
+        if (!logs.mayOpen(partition) || !unopened.mayOpenNow(partition)) {
             return null;
         }
         try {

@@ -2,7 +2,6 @@ package minibroker.directories;
 
 import java.util.List;
 import java.util.TreeMap;
-import minibroker.log.Logs;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
@@ -10,9 +9,10 @@ import minibroker.wire.Responder;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.message.AlterReplicaLogDirsResponseData;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.AlterReplicaLogDirsResponseData.AlterReplicaLogDirPartitionResult;
 import org.apache.kafka.common.message.AlterReplicaLogDirsResponseData.AlterReplicaLogDirTopicResult;
+import org.apache.kafka.common.message.AlterReplicaLogDirsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AlterReplicaLogDirsRequest;
@@ -23,11 +23,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles AlterReplicaLogDirs, but moves nothing: it succeeds if a replica is in the wanted directory already, and otherwise
- * answers UNSUPPORTED_VERSION, the protocol's error for a feature that a broker does not have. The response has no field for a
- * message, so the broker logs what to do instead.
+ * Handles AlterReplicaLogDirs: chooses the directory of a replica that this broker does not have yet. It moves no existing log,
+ * and answers such a request with UNSUPPORTED_VERSION, the protocol's error for a feature that a broker does not have. The
+ * response has no field for a message, so the broker logs what to do instead.
  */
-public record AlterReplicaLogDirsHandler(ClusterMetadata metadata, Logs logs) implements ApiHandler {
+public record AlterReplicaLogDirsHandler(ClusterMetadata metadata, LogPlacement logs) implements ApiHandler {
     private static final Logger LOG = LoggerFactory.getLogger(AlterReplicaLogDirsHandler.class);
 
     @Override
@@ -53,8 +53,12 @@ public record AlterReplicaLogDirsHandler(ClusterMetadata metadata, Logs logs) im
         if (logs.offlineDirectories().contains(path)) {
             return Errors.KAFKA_STORAGE_ERROR;
         }
-        if (logs.directories().stream().noneMatch(directory -> directory.storage().location().equals(path))) {
+        var directory = logs.directories().stream().filter(each -> each.storage().location().equals(path)).findFirst();
+        if (directory.isEmpty()) {
             return Errors.LOG_DIR_NOT_FOUND;
+        }
+        if (Topic.isValid(name.topic())) {
+            logs.request(name, directory.get());
         }
         var partition = metadata.image().partition(name.topic(), name.partition()).filter(this::isHere).orElse(null);
         if (partition == null) {

@@ -16,7 +16,9 @@ import minibroker.log.LogSettings;
 import minibroker.log.Logs;
 import minibroker.log.PartitionLog;
 import minibroker.metadata.ClusterMetadata;
+import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.metadata.PartitionListener;
+import minibroker.reassignment.Reassignments;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -26,19 +28,28 @@ import org.apache.kafka.common.Uuid;
  *
  * <pre>
  *   a directory has the log                                     ──▶ there
- *   no directory is missing, or the partition was just created  ──▶ the directory with the fewest replicas
+ *   no directory is missing, or the partition was just created  ──▶ the requested directory, or that with the fewest replicas
  *   otherwise, the log may be in a missing directory            ──▶ offline
  * </pre>
+ *
+ * <p>{@code kafka-reassign-partitions} first starts a move, and requests the directories of the new replicas afterwards. Kafka
+ * then copies the log to that directory. We cannot, so a replica that a move adds waits some seconds for such a request.
  *
  * <p>Add this object as a listener before {@code Partitions}, which opens the logs. Loop thread only.
  */
 public final class LogPlacement implements Logs, PartitionListener {
+    private static final long WAIT_FOR_REQUEST_MS = 5_000;
+    private static final int MOST_REQUESTS = 100_000;
+
     private final DataDirectories directories;
     private final ClusterMetadata metadata;
     private final Map<TopicIdPartition, LogDirectory> placed = new LinkedHashMap<>();
     private final Map<LogDirectory, Integer> counts = new LinkedHashMap<>();   // of placed
     private final Set<TopicIdPartition> offline = new LinkedHashSet<>();
+    private final Map<TopicPartition, LogDirectory> requested = new LinkedHashMap<>();      // for replicas that are not placed
+    private final Map<TopicIdPartition, Object> waiting = new LinkedHashMap<>();            // the value identifies the timer
     private Consumer<List<TopicIdPartition>> whenOfflineChanged = failed -> {};
+    private PartitionListener whenPlacedLate;
 
     public LogPlacement(DataDirectories directories, ClusterMetadata metadata) {
         this.directories = directories;
@@ -122,13 +133,59 @@ public final class LogPlacement implements Logs, PartitionListener {
         if (placed.containsKey(partition) || offline.contains(partition)) {
             return;
         }
-        var isInSync = metadata.image().partition(partition).orElseThrow().isr().contains(metadata.nodeId());
-        if (directories.isAnyMissing() && !isInSync) {
+        var state = metadata.image().partition(partition).orElseThrow();
+        var isAdded = Reassignments.in(metadata.image()).adding(state).contains(metadata.nodeId());
+        var hasChoice = directories.online().size() > 1 && !requested.containsKey(partition.topicPartition());
+        if (isAdded && hasChoice && !directories.isAnyMissing() && !state.isr().contains(metadata.nodeId())) {
+            waitForRequest(partition);
+        } else {
+            placeNow(partition, state);
+        }
+    }
+
+    private void placeNow(TopicIdPartition partition, PartitionRecord state) {
+        waiting.remove(partition);
+        var wanted = requested.remove(partition.topicPartition());
+        if (directories.isAnyMissing() && !state.isr().contains(metadata.nodeId())) {
             offline.add(partition);
             whenOfflineChanged.accept(List.of(partition));
         } else {
             place(partition, directories.online().stream().filter(this::isInPlace)
-                    .min(Comparator.comparingInt(directory -> counts.getOrDefault(directory, 0))).orElseThrow());
+                    .min(Comparator.comparingInt(each -> each == wanted ? -1 : counts.getOrDefault(each, 0))).orElseThrow());
+        }
+    }
+
+    private void waitForRequest(TopicIdPartition partition) {
+        var timer = new Object();
+        if (waiting.putIfAbsent(partition, timer) == null) {
+            later(WAIT_FOR_REQUEST_MS, () -> {
+                if (waiting.get(partition) == timer) {
+                    placeLate(partition);
+                }
+            });
+        }
+    }
+
+    private void placeLate(TopicIdPartition partition) {
+        var state = metadata.image().partition(partition).orElseThrow();
+        placeNow(partition, state);
+        whenPlacedLate.following(partition, state.leader(), state.leaderEpoch());
+    }
+
+    /** Tells {@code listener} again that this broker follows a partition, when a replica that has waited has its directory. */
+    public void onPlacedLate(PartitionListener listener) {
+        whenPlacedLate = listener;
+    }
+
+    /** Chooses the directory of a replica that has none yet, even if its topic does not exist. A restart forgets the choice. */
+    void request(TopicPartition name, LogDirectory directory) {
+        var partition = metadata.image().partition(name.topic(), name.partition());
+        if (partition.filter(placed::containsKey).isEmpty()) {
+            requested.put(name, directory);
+            partition.filter(waiting::containsKey).ifPresent(this::placeLate);
+        }
+        if (requested.size() > MOST_REQUESTS) {
+            requested.remove(requested.keySet().iterator().next());
         }
     }
 
@@ -144,6 +201,7 @@ public final class LogPlacement implements Logs, PartitionListener {
 
     @Override
     public void gone(TopicIdPartition partition) {
+        waiting.remove(partition);
         Optional.ofNullable(placed.remove(partition)).ifPresent(directory -> counts.merge(directory, -1, Integer::sum));
         if (offline.remove(partition)) {
             whenOfflineChanged.accept(List.of());
@@ -197,6 +255,11 @@ public final class LogPlacement implements Logs, PartitionListener {
     @Override
     public boolean isOffline(TopicIdPartition partition) {
         return offline.contains(partition);
+    }
+
+    @Override
+    public boolean mayOpen(TopicIdPartition partition) {
+        return !offline.contains(partition) && !waiting.containsKey(partition);
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import minibroker.metadata.MetadataImage;
+import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.metadata.MetadataRecord;
 import org.apache.kafka.common.Uuid;
 import org.pcollections.TreePMap;
@@ -22,6 +23,16 @@ public record Reassignments(TreePMap<String, ReassignmentRecord> byPartition) im
 
     public Optional<ReassignmentRecord> find(Uuid topicId, int partition) {
         return Optional.ofNullable(byPartition.get(key(topicId, partition)));
+    }
+
+    public boolean isMoving(PartitionRecord partition) {
+        return find(partition.topicId(), partition.partition()).isPresent();
+    }
+
+    /** Returns the replicas that a move is adding to this partition; none if there is no move. */
+    public List<Integer> adding(PartitionRecord partition) {
+        return find(partition.topicId(), partition.partition()).stream()
+                .flatMap(move -> move.target().stream().filter(replica -> !move.original().contains(replica))).toList();
     }
 
     Reassignments with(ReassignmentRecord move) {

@@ -25,6 +25,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.errors.LogDirNotFoundException;
+import org.apache.kafka.common.errors.ReplicaNotAvailableException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -155,6 +156,37 @@ class LogDirsCheck {
             assertThat(folder.resolve("a/readings-1")).doesNotExist();
             stop();
         }
+    }
+
+    @Test
+    @DisplayName("puts the replica that a move adds where a request after the start of the move wants it")
+    void requestedAfterMove() throws Exception {
+        settings.putAll(Map.of("coordination", "zookeeper", "zookeeper.connect", TemporaryZooKeeper.newPlace()));
+        try (var second = start(2, "second")) {
+            restart("a", "b");
+            var partition = MovingPartition.create(clients, "readings", List.of(2));
+            send(IN_A);
+
+            partition.move(List.of(1));
+            await().atMost(PATIENCE).ignoreExceptionsMatching(e -> e.getCause() instanceof ReplicaNotAvailableException)
+                    .until(() -> move(IN_A, "b").get() == null);
+
+            await().atMost(PATIENCE).until(() -> partition.replicas().equals(List.of(1)));
+            assertThat(described()).isEqualTo(Map.of("a", "[]", "b", "[readings-0]"));
+            assertKept(IN_A);
+            stop();
+        }
+    }
+
+    @Test
+    @DisplayName("remembers the directory that was requested for a partition that does not exist yet")
+    void requestedBefore() throws Exception {
+        restart("a", "b");
+        assertThatThrownBy(move(IN_A, "b")::get).hasCauseInstanceOf(ReplicaNotAvailableException.class);
+
+        clients.createTopic("readings", 2);
+
+        assertThat(described()).isEqualTo(Map.of("a", "[readings-1]", "b", "[readings-0]"));
     }
 
     private void fill(String... directories) throws Exception {
