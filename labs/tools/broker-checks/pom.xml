@@ -202,6 +202,24 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile>
+      <id>long</id>
+      <dependencies>
+        <dependency>
+          <!-- as above; MirrorMakerCheck starts it -->
+          <groupId>brokerfromscratch</groupId>
+          <artifactId>lab-command</artifactId>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- mvn verify -pl labs/tools/broker-checks -am -Pkubernetes: the Helm chart, and its pods with podman -->
     <profile>
       <id>kubernetes</id>

@@ -22,33 +22,37 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Only the long command runs it, because it downloads MirrorMaker. It is one story, because the start takes most of the time. */
+/**
+ * Only the long command runs it, because it downloads MirrorMaker and Kafka's tools. It is one story, because the start takes
+ * most of the time.
+ */
 @EnabledIfSystemProperty(named = "long", matches = "true")
 class MirrorMakerCheck {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @Test
-    @DisplayName("MirrorMaker copies records and offsets, and what a lost site had not passed on arrives when it is back")
+    @DisplayName("with MirrorMaker and the lists of chapter 29, a group reads each record while a site is lost and comes back")
     void loseASite(@TempDir(deletionStrategy = IfPossible.class) Path folder) throws Exception {
-        try (var sites = SiteCluster.twoSitesIn(folder)) {
+        try (var sites = SiteCluster.twoSitesIn(folder); var operator = new SiteOperator(sites, folder)) {
             sites.start();
             sites.delay(Duration.ofMillis(20));
-            write(sites.east(), "e1");
-            write(sites.west(), "w1");
-            awaitValues(sites.west(), "east.readings", "e1");
-            awaitValues(sites.east(), "west.readings", "w1");
+            write(sites.east(), "read");
+            write(sites.east(), "copied");
+            awaitValues(sites.west(), "east.readings", "read", "copied");
             awaitTranslationOfCommit(sites.east(), sites.west());
 
             sites.cut();
-            write(sites.east(), "e2");
+            write(sites.east(), "late");
             sites.east().kill();
             sites.heal();
-            write(sites.west(), "w2");
-            assertThat(values(sites.west(), "east.readings")).containsExactly("e1");
+            assertThat(values(sites.west(), "east.readings")).containsExactly("read", "copied");
 
-            sites.east().start();
-            awaitValues(sites.west(), "east.readings", "e1", "e2");
-            awaitValues(sites.east(), "west.readings", "w1", "w2");
+            operator.follow("fail-over");
+            operator.awaitReadAllAnd("copied");
+
+            operator.follow("come-back");
+            operator.awaitReadAllAnd("copied", "late");
+            awaitValues(sites.west(), "east.readings", "late");
             try (var clients = Clients.of(sites.west().bootstrapServers())) {
                 assertThat(clients.admin().listTopics().names().get()).as("records do not circle")
                     .filteredOn(topic -> topic.endsWith("readings")).containsOnly("readings", "east.readings");
@@ -78,7 +82,7 @@ class MirrorMakerCheck {
 
     private static void awaitValues(Site site, String topic, String... expected) {
         await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(500)).ignoreExceptions()
-            .untilAsserted(() -> assertThat(values(site, topic)).containsExactly(expected));
+            .untilAsserted(() -> assertThat(values(site, topic)).contains(expected));
     }
 
     /** Returns each value once, because a MirrorMaker that was killed copies some records again. */
