@@ -34,7 +34,7 @@ groups:
         for: 10s
         labels: {severity: warning}
         annotations:
-          summary: This leader has followers that are not in sync. Look at the followers first.
+          summary: This leader has followers that are not in sync, apart from those that a move adds. Look at the followers first.
       - alert: UnderMinIsr
         expr: kafka_server_replicamanager_underminisrpartitioncount > 0
         for: 10s
@@ -69,7 +69,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: A follower on this broker lacks more than 10,000 committed records.
+          summary: A follower on this broker lacks more than 10,000 committed records. That is normal while a move adds it.
       - alert: LeaderImbalance
         expr: max by (job) (kafka_controller_kafkacontroller_preferredreplicaimbalancecount) > 0
         for: 10m

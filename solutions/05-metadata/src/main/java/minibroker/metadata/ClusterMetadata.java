@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import minibroker.metadata.MetadataImage.Topic;
@@ -37,6 +38,7 @@ public final class ClusterMetadata {
     private final List<PartitionListener> partitionListeners = new ArrayList<>();
     private final List<ConfigListener> configListeners = new ArrayList<>();
     private final List<Runnable> imageListeners = new ArrayList<>();
+    private final List<BiConsumer<PartitionRecord, PartitionRecord>> stepListeners = new ArrayList<>();
     private final ArrayDeque<Function<MetadataImage, MetadataChange>> undecided = new ArrayDeque<>();
     private MetadataImage image = MetadataImage.EMPTY;
     private BiFunction<MetadataImage, List<MetadataRecord>, List<MetadataRecord>> amendment = (before, records) -> records;
@@ -97,6 +99,14 @@ public final class ClusterMetadata {
         imageListeners.add(listener);
     }
 
+    /**
+     * Calls {@code listener} with the old and the new state whenever any partition of the cluster changes, from {@link #publish}
+     * on. It is not told about changes that a snapshot has skipped.
+     */
+    public void addStepListener(BiConsumer<PartitionRecord, PartitionRecord> listener) {
+        stepListeners.add(listener);
+    }
+
     // ---- changes ----
 
     /**
@@ -145,6 +155,10 @@ public final class ClusterMetadata {
         imageListeners.forEach(Runnable::run);
         if (started) {
             publish(record, before);
+            if (record instanceof PartitionRecord now) {
+                before.topic(now.topicId()).flatMap(topic -> topic.partition(now.partition()))
+                        .ifPresent(old -> stepListeners.forEach(listener -> listener.accept(old, now)));
+            }
         }
     }
 

@@ -1,39 +1,34 @@
 package minibroker.metrics;
 
-import java.util.Collections;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataImage;
-import minibroker.metadata.PartitionListener;
-import org.apache.kafka.common.TopicIdPartition;
+import minibroker.metadata.MetadataRecord.PartitionRecord;
+import minibroker.reassignment.Reassignments;
 
 /**
  * The metrics that follow from the metadata. Each broker has all of it, so each reports the same gauges: take their maximum, not
- * their sum. A change of a partition is counted only by its leader. Loop thread only. Kafka: {@code ControllerMetadataMetrics}.
+ * their sum. The same holds for unclean elections. A change of the in-sync replicas is counted only by the leader. Loop thread
+ * only. Kafka: {@code ControllerMetadataMetrics}.
  */
-public final class ClusterMetrics implements PartitionListener {
+public final class ClusterMetrics {
     private static final String PREFIX = "kafka.controller:type=KafkaController,name=";
 
+    private final ClusterMetadata metadata;
     private final Meter shrinks;
     private final Meter expansions;
     private final Meter uncleanElections;
-    private MetadataImage before;
-    private MetadataImage now;
 
-    private ClusterMetrics(Metrics metrics, MetadataImage image) {
+    private ClusterMetrics(Metrics metrics, ClusterMetadata metadata) {
+        this.metadata = metadata;
         shrinks = metrics.meter("kafka.server:type=ReplicaManager,name=IsrShrinksPerSec");
         expansions = metrics.meter("kafka.server:type=ReplicaManager,name=IsrExpandsPerSec");
         uncleanElections = metrics.meter("kafka.controller:type=ControllerStats,name=UncleanLeaderElectionsPerSec");
-        before = image;
-        now = image;
     }
 
     /** Adds the metrics, and counts changes from now on. */
     public static void addTo(Metrics metrics, ClusterMetadata metadata, BooleanSupplier isController) {
-        var cluster = new ClusterMetrics(metrics, metadata.image());
-        metadata.addImageListener(() -> cluster.imageChanged(metadata.image()));
-        metadata.addPartitionListener(cluster);
+        metadata.addStepListener(new ClusterMetrics(metrics, metadata)::changed);
         metrics.gauge(PREFIX + "ActiveControllerCount", () -> isController.getAsBoolean() ? 1 : 0);
         metrics.add(copy -> addGauges(copy, metadata.image()));
     }
@@ -50,31 +45,28 @@ public final class ClusterMetrics implements PartitionListener {
                 partitions.stream().filter(each -> each.leader() != each.replicas().get(0)).count());
     }
 
-    private void imageChanged(MetadataImage image) {
-        before = now;
-        now = image;
+    private void changed(PartitionRecord old, PartitionRecord now) {
+        if (now.leader() >= 0 && now.leader() != old.leader() && !hasAllRecords(old, now.leader())) {
+            uncleanElections.mark(1);
+        }
+        if (now.leader() == metadata.nodeId() && now.leaderEpoch() == old.leaderEpoch()) {
+            countIsrChange(old, now, metadata.image());
+        }
     }
 
-    @Override
-    public void leading(TopicIdPartition partition, int leaderEpoch) {
-        countChange(partition);
+    private static boolean hasAllRecords(PartitionRecord partition, int replica) {
+        return partition.isr().contains(replica);
     }
 
-    @Override
-    public void inSyncReplicasChanged(TopicIdPartition partition, List<Integer> isr) {
-        countChange(partition);
-    }
-
-    private void countChange(TopicIdPartition partition) {
-        var isr = now.partition(partition).orElseThrow().isr();
-        before.partition(partition).ifPresent(earlier -> {
-            if (Collections.disjoint(earlier.isr(), isr)) {
-                uncleanElections.mark(1);
-            } else if (!isr.containsAll(earlier.isr())) {
-                shrinks.mark(1);
-            } else if (!earlier.isr().containsAll(isr)) {
-                expansions.mark(1);
-            }
-        });
+    /**
+     * Kafka counts the changes that a leader makes. So a follower counts if it was too slow, but not if the controller has
+     * removed it because its broker or its directory has failed. The replicas of a move do not count either.
+     */
+    private void countIsrChange(PartitionRecord old, PartitionRecord now, MetadataImage image) {
+        if (old.isr().stream().anyMatch(replica -> !now.isr().contains(replica) && image.isOnline(now, replica))) {
+            shrinks.mark(1);
+        }
+        var adding = Reassignments.in(image).adding(now);
+        expansions.mark(now.isr().stream().filter(replica -> !old.isr().contains(replica) && !adding.contains(replica)).count());
     }
 }

@@ -6,6 +6,7 @@ import minibroker.log.PartitionLog;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.produce.Partitions;
+import minibroker.reassignment.Reassignments;
 import org.apache.kafka.common.TopicIdPartition;
 
 /**
@@ -22,9 +23,14 @@ public final class ReplicaMetrics {
     private final Predicate<TopicIdPartition> hasLateTransaction;
 
     /** A replica whose log is open. */
-    private record Replica(PartitionLog log, PartitionRecord state, boolean isLeader) {
+    private record Replica(PartitionLog log, PartitionRecord state, boolean isLeader, Reassignments moves) {
+        /** The replicas that a move is adding do not count, or each planned move would look like a failure (KIP-352). */
+        int replicationFactor() {
+            return state.replicas().size() - moves.adding(state).size();
+        }
+
         boolean isUnderReplicated() {
-            return isLeader && state.isr().size() < state.replicas().size();
+            return isLeader && state.isr().size() < replicationFactor();
         }
 
         boolean isUnderMinIsr() {
@@ -47,18 +53,26 @@ public final class ReplicaMetrics {
     }
 
     public void addTo(Metrics.Copy copy) {
+        var image = metadata.image();
+        var moves = Reassignments.in(image);
         var replicas = partitions.all().stream().filter(each -> each.log() != null)
-                .map(each -> new Replica(each.log(), metadata.image().partition(each.partition()).orElseThrow(), each.leading()))
+                .map(each -> new Replica(each.log(), image.partition(each.partition()).orElseThrow(), each.leading(), moves))
                 .toList();
         copy.gauge(OF_BROKER + "PartitionCount", partitions.all().size());
-        copy.gauge(OF_BROKER + "OfflineReplicaCount", partitions.offline().size());
+        copy.gauge(OF_BROKER + "OfflineReplicaCount", (int) partitions.all().stream().filter(this::isOffline).count());
         copy.gauge(OF_BROKER + "LeaderCount", count(replicas, Replica::isLeader));
         copy.gauge(OF_BROKER + "UnderReplicatedPartitions", count(replicas, Replica::isUnderReplicated));
         copy.gauge(OF_BROKER + "UnderMinIsrPartitionCount", count(replicas, Replica::isUnderMinIsr));
         copy.gauge(OF_BROKER + "AtMinIsrPartitionCount", count(replicas, Replica::isAtMinIsr));
+        copy.gauge(OF_BROKER + "ReassigningPartitions", count(replicas, each -> each.isLeader() && moves.isMoving(each.state())));
         copy.gauge(OF_BROKER + "PartitionsWithLateTransactionsCount",
                 count(replicas, each -> each.isLeader() && hasLateTransaction.test(each.log().partition())));
         replicas.forEach(each -> add(copy, each));
+    }
+
+    /** Returns true if the disk of a replica is full, or if its directory has failed. */
+    private boolean isOffline(Partitions.Hosted replica) {
+        return partitions.offline().contains(replica.partition()) || partitions.logs().isOffline(replica.partition());
     }
 
     private static void add(Metrics.Copy copy, Replica replica) {
@@ -68,7 +82,7 @@ public final class ReplicaMetrics {
         copy.gauge(OF_LOG + "LogStartOffset" + keys, offsets.logStartOffset());
         copy.gauge(OF_LOG + "LogEndOffset" + keys, offsets.logEndOffset());
         copy.gauge(OF_PARTITION + "LastStableOffsetLag" + keys, offsets.highWatermark() - offsets.lastStableOffset());
-        copy.gauge(OF_PARTITION + "ReplicasCount" + keys, replica.isLeader() ? replica.state().replicas().size() : 0);
+        copy.gauge(OF_PARTITION + "ReplicasCount" + keys, replica.isLeader() ? replica.replicationFactor() : 0);
         copy.gauge(OF_PARTITION + "InSyncReplicasCount" + keys, replica.isLeader() ? replica.state().isr().size() : 0);
         copy.gauge(OF_PARTITION + "UnderReplicated" + keys, replica.isUnderReplicated() ? 1 : 0);
         copy.gauge(OF_PARTITION + "UnderMinIsr" + keys, replica.isUnderMinIsr() ? 1 : 0);

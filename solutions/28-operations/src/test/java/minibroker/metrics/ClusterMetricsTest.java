@@ -3,13 +3,16 @@ package minibroker.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataJournal;
-import minibroker.metadata.MetadataRecord;
+import minibroker.metadata.MetadataRecord.BrokerRegistrationChangeRecord;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
+import minibroker.metadata.MetadataRecord.RegisterBrokerRecord;
 import minibroker.metadata.MetadataRecord.TopicRecord;
+import minibroker.metadata.MetadataRecord;
 import minibroker.runtime.SystemClock;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -17,9 +20,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A broker that becomes the leader")
+@DisplayName("A broker")
 class ClusterMetricsTest {
     private static final String UNCLEAN = "kafka.controller:type=ControllerStats,name=UncleanLeaderElectionsPerSec";
+    private static final String SHRINKS = "kafka.server:type=ReplicaManager,name=IsrShrinksPerSec";
     private static final PartitionRecord LED_BY_2 =
             new PartitionRecord(new Uuid(1, 1), 0, List.of(2, 1), List.of(2, 1), 2, 0, 0);
 
@@ -59,7 +63,7 @@ class ClusterMetricsTest {
     }
 
     @Test
-    @DisplayName("counts no unclean election if it was in sync")
+    @DisplayName("counts no unclean election if the new leader was in sync")
     void clean() {
         journal.commit(LED_BY_2.withLeader(1, List.of(1)));
 
@@ -67,12 +71,25 @@ class ClusterMetricsTest {
     }
 
     @Test
-    @DisplayName("counts an unclean election if it was not")
+    @DisplayName("counts an unclean election if it was not, even if it has no replica of the partition")
     void unclean() {
-        var alone = LED_BY_2.withIsr(List.of(2));
+        var elsewhere = new PartitionRecord(LED_BY_2.topicId(), 1, List.of(2, 3), List.of(2), 2, 0, 0);
 
-        journal.commit(alone, alone.withLeader(1, List.of(1)));
+        journal.commit(elsewhere, elsewhere.withLeader(3, List.of(3)));
 
         assertThat(metrics.copy().get(UNCLEAN)).containsEntry("Count", 1L);
+    }
+
+    @Test
+    @DisplayName("counts a follower that leaves its in-sync replicas, unless the broker of that follower is fenced")
+    void shrinks() {
+        var leading = LED_BY_2.withLeader(1, List.of(2, 1));
+        journal.commit(new RegisterBrokerRecord(2, 0, Map.of(), null), new BrokerRegistrationChangeRecord(2, 0, false));
+        journal.commit(leading, leading.withIsr(List.of(1)), leading);
+        assertThat(metrics.copy().get(SHRINKS)).containsEntry("Count", 1L);
+
+        journal.commit(new BrokerRegistrationChangeRecord(2, 0, true), leading.withIsr(List.of(1)));
+
+        assertThat(metrics.copy().get(SHRINKS)).containsEntry("Count", 1L);
     }
 }

@@ -3,6 +3,7 @@ package brokerfromscratch.checks.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import minibroker.log.AtomicFile;
@@ -10,6 +11,7 @@ import minibroker.log.DirectoryContents;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.simulator.SeededRuns;
 import minibroker.simulator.Simulation;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +59,8 @@ class SimulatedDirectoriesCheck {
         await(() -> !first.broker().partitions().logs().offlineDirectories().isEmpty());
         var gauge = first.broker().metrics().get("kafka.log:type=LogManager,name=OfflineLogDirectoryCount");
         assertThat(gauge.get("Value").intValue()).isEqualTo(1);
+        assertThat(first.broker().metrics().get("kafka.server:type=ReplicaManager,name=OfflineReplicaCount"))
+                .containsEntry("Value", 1);
         assertThat(first.broker().partitions().all()).filteredOn(hosted -> hosted.log() == null)
                 .extracting(hosted -> hosted.partition().topic()).containsExactly("readings");
     }
@@ -106,6 +110,20 @@ class SimulatedDirectoriesCheck {
         assertNothingIsLost();
         assertThat(new DirectoryContents(node.machine.disks().get(1)).directoryId()).isEqualTo(otherId);
         assertThat(node.broker().partitions().logs().offlineDirectories()).isEmpty();
+    }
+
+    @Test
+    @DisplayName("completes a move although nobody names the directory of the added replica")
+    void moveWithoutDirectory() {
+        start(new Simulation(4), new SplittableRandom(4));
+
+        for (var target : List.of(List.of(1, 2), List.of(1, 2, 3))) {
+            cluster.clients.loop().submit(() -> cluster.newClient().askUntil(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, (short) 1,
+                    MoveRequests.move(SimulatedCluster.PARTITION, target), response -> response, any -> true, any -> {}));
+            await(() -> partition().replicas().equals(target) && partition().isr().containsAll(target));
+        }
+
+        assertNothingIsLost();
     }
 
     private void start(Simulation simulation, SplittableRandom random) {

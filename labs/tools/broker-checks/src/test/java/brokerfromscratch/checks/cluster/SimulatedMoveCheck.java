@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.ToIntFunction;
 import minibroker.reassignment.ReassignmentRecord;
 import minibroker.simulator.Simulation;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A move from the brokers 1 and 2 to 1 and 3, in virtual time,")
 class SimulatedMoveCheck {
+    private static final String REPLICAS = "kafka.server:type=ReplicaManager,name=";
     private static final int PATIENCE_MS = 120_000;
     private static final int BYTES_PER_SECOND = 1_000;
 
@@ -72,6 +74,25 @@ class SimulatedMoveCheck {
 
         assertThat(cluster.producer().orElseThrow().acknowledgedCount()).isEqualTo(cluster.sent.size());
         assertThat(cluster.partition().orElseThrow().isr()).containsExactlyInAnyOrder(1, 2);
+    }
+
+    @Test
+    @DisplayName("does not look like a failure in the metrics of the leader")
+    void metrics() {
+        var leader = cluster.nodes.get(cluster.partition().orElseThrow().leader() - 1).broker();
+        ToIntFunction<String> gauge = name -> leader.metrics().get(REPLICAS + name).get("Value").intValue();
+        send(ApiKeys.INCREMENTAL_ALTER_CONFIGS, MoveRequests.throttle("follower", "*", 0));
+        send(ApiKeys.ALTER_PARTITION_REASSIGNMENTS, MoveRequests.move(PARTITION, List.of(1, 3)));
+        simulation.runFor(1_000);
+
+        assertThat(gauge.applyAsInt("ReassigningPartitions")).isOne();
+        assertThat(gauge.applyAsInt("UnderReplicatedPartitions")).isZero();
+
+        send(ApiKeys.INCREMENTAL_ALTER_CONFIGS, MoveRequests.throttle("follower", "*", 1_000_000));
+        moveCompletely(List.of(1, 3));
+
+        assertThat(cluster.nodes).allSatisfy(node ->
+                assertThat(node.broker().metrics().get(REPLICAS + "IsrShrinksPerSec")).containsEntry("Count", 0L));
     }
 
     @Test
