@@ -30,6 +30,26 @@ rules:
     labels: {$1: $2}
     type: GAUGE
     cache: true
+  # the open connections of each listener
+  - pattern: 'kafka\.server<type=socket-server-metrics, listener=([^,>]+), networkProcessor=(\d+)><>connection-count'
+    name: kafka_server_socket_server_metrics_connection_count
+    labels: {listener: $1, networkProcessor: $2}
+    type: GAUGE
+    cache: true
+  # the quorum. Its state is a word, which becomes a label; a cached rule would not see it
+  - pattern: 'kafka\.server<type=raft-metrics><>current-state: (.+)'
+    name: kafka_server_raftmetrics_current_state
+    labels: {current_state: $1}
+    value: 1
+    type: GAUGE
+  - pattern: 'kafka\.server<type=raft-metrics><>([\w-]+)'
+    name: kafka_server_raftmetrics_$1
+    type: GAUGE
+    cache: true
+  - pattern: 'kafka\.server<type=raft-channel-metrics><>([\w-]+-total)'
+    name: kafka_server_raftchannelmetrics_$1
+    type: COUNTER
+    cache: true
   # histograms
   - pattern: 'kafka\.([\w.]+)<type=([\w-]+), name=(\w+Ms)(?:, (\w+)=([^,>]+))?><>(\d+)thPercentile'
     name: kafka_$1_$2_$3

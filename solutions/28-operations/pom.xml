@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-18-raft-log</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
       <artifactId>simulator</artifactId>
       <scope>test</scope>
     </dependency>

@@ -25,6 +25,7 @@ final class BrokerMetrics {
         metrics.add(new ReplicaMetrics(metadata, partitions, partition ->
                 states.transactions().hasTransactionIdleSince(partition, context.env().clock().wallMs() - lateMs))::addTo);
         metrics.add(states.traffic()::addTo);
+        metrics.add(context.security().connections()::addTo);
         metrics.add(new LoopMetrics(context.env())::addTo);
         metrics.gauge("kafka.server:type=ReplicaFetcherManager,name=MaxLag,clientId=Replica", fetchers::maxLag);
         metrics.gauge("kafka.log:type=LogManager,name=OfflineLogDirectoryCount", () -> directoriesWithErrors(partitions));

@@ -95,7 +95,7 @@ final class BrokerRunner {
 
     /** Asks the event loop of a broker that is ready for a copy of its metrics. */
     CompletableFuture<Map<String, Map<String, Number>>> metrics() {
-        return CompletableFuture.supplyAsync(() -> ready.join().metrics(), loop::submit);
+        return CompletableFuture.supplyAsync(() -> DiskMetrics.addedTo(ready.join().metrics()), loop::submit);
     }
 
     private void serve(Broker broker) throws IOException {

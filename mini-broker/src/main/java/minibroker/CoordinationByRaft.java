@@ -3,6 +3,7 @@ package minibroker;
 import java.io.IOException;
 import minibroker.controller.Controller;
 import minibroker.controller.IdConflictException;
+import minibroker.metrics.QuorumMetrics;
 import minibroker.produce.Partitions;
 import minibroker.quorum.QuorumConfig;
 import minibroker.quorum.QuorumJournal;
@@ -36,6 +37,7 @@ final class CoordinationByRaft implements Coordination {
         this.journal = QuorumJournal.open(context.logs(), MetadataRecords.codec(), quorum, context.towardsQuorum(),
                 context.loop());
         this.membership = new Membership(context, listeners, journal);
+        QuorumMetrics.addTo(context.metrics(), journal, context.env().clock());
     }
 
     @Override

@@ -9,6 +9,7 @@ import javax.management.DynamicMBean;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanInfo;
 import javax.management.ReflectionException;
+import minibroker.metrics.Metrics;
 
 /**
  * One metric as JMX wants it: attributes that can only be read, and no operations.
@@ -20,7 +21,8 @@ record MetricBean(Supplier<Map<String, Number>> current, Map<String, Number> fir
     @Override
     public MBeanInfo getMBeanInfo() {
         var attributes = first.entrySet().stream().map(each -> new MBeanAttributeInfo(each.getKey(),
-                each.getValue().getClass().getName(), each.getKey(), true, false, false)).toArray(MBeanAttributeInfo[]::new);
+                shown(each.getValue()).getClass().getName(), each.getKey(), true, false, false))
+                .toArray(MBeanAttributeInfo[]::new);
         return new MBeanInfo(MetricBean.class.getName(), "A metric of mini-broker", attributes, null, null, null);
     }
 
@@ -29,7 +31,7 @@ record MetricBean(Supplier<Map<String, Number>> current, Map<String, Number> fir
         if (!first.containsKey(name)) {
             throw new AttributeNotFoundException(name + " is none of " + first.keySet());
         }
-        return current.get().get(name);
+        return shown(current.get().get(name));
     }
 
     @Override
@@ -38,10 +40,14 @@ record MetricBean(Supplier<Map<String, Number>> current, Map<String, Number> fir
         var found = new AttributeList();
         for (var name : names) {
             if (values.containsKey(name)) {
-                found.add(new Attribute(name, values.get(name)));
+                found.add(new Attribute(name, shown(values.get(name))));
             }
         }
         return found;
+    }
+
+    private static Object shown(Number value) {
+        return value instanceof Metrics.State ? value.toString() : value;
     }
 
     @Override

@@ -12,6 +12,7 @@ import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
 import minibroker.metadata.MetadataRecordCodec;
+import minibroker.metrics.ConnectionMetrics;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Transport;
@@ -47,6 +48,7 @@ final class Security {
     private final Permissions permissions;                      // null without an authorizer
     private final Map<String, Transport> transports = new LinkedHashMap<>();         // by listener
     private final List<ScramUsers.Credential> formattedUsers;
+    private final ConnectionMetrics connections = new ConnectionMetrics();
     private Supplier<MetadataImage> image = () -> MetadataImage.EMPTY;
 
     /** @throws IOException if the key of a listener cannot be used */
@@ -106,8 +108,13 @@ final class Security {
     /** Opens a listener. */
     Transport.Listening listen(ListenerAddress listener, RequestTable requests) throws IOException {
         var shared = new ClientAcceptor.Shared(loop, env.clock(), () -> image.get(), permissions, Heap.shareBytes());
+        var acceptor = new ClientAcceptor(shared, config.security().of(listener.name()), requests);
         return transports.get(listener.name()).listen(new InetSocketAddress(listener.host(), listener.port()),
-                config.socketRequestMaxBytes(), new ClientAcceptor(shared, config.security().of(listener.name()), requests));
+                config.socketRequestMaxBytes(), connections.counting(listener.name(), acceptor));
+    }
+
+    ConnectionMetrics connections() {
+        return connections;
     }
 
     /** Completes the table of the controller listener. All its requests are for nodes only, whatever they are. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import minibroker.election.OffsetAndEpoch;
 import minibroker.election.QuorumState;
 import minibroker.log.LogDirectory;
 import minibroker.log.LogSettings;
@@ -36,6 +37,7 @@ public final class QuorumJournal implements MetadataJournal {
     private final Environment env;
     private final EventLoop loop;
     private final MetadataRecordCodec codec;
+    private final QuorumLog log;
     private final RaftNode node;
     private final CommittedMetadata committed;
     private final QuorumHandler handler;
@@ -56,7 +58,7 @@ public final class QuorumJournal implements MetadataJournal {
         var directory = LocalJournal.PARTITION.topicPartition().toString();
         var snapshots = new SnapshotFiles(env.storage(), directory);
         var partition = logs.createIntact(LocalJournal.PARTITION, settings(config));
-        var log = new QuorumLog(partition, snapshots, env, loop, this::settle);
+        this.log = new QuorumLog(partition, snapshots, env, loop, this::settle);
         this.committed = new CommittedMetadata(log, snapshots, new SnapshotCodec(codec), env, config.bytesBetweenSnapshots());
         this.node = new RaftNode(config, new QuorumRequests(config, logs::clusterId, env, loop),
                 new QuorumStateFile(env.storage(), directory), log, committed, env, loop, this::progress);
@@ -97,6 +99,26 @@ public final class QuorumJournal implements MetadataJournal {
     /** Begins to take part in the quorum. */
     public void start() {
         loop.submit(node::settle);
+    }
+
+    // ---- for metrics ----
+
+    /**
+     * The state of this node at one moment.
+     *
+     * @param votedId       {@link QuorumState#NOBODY} if it has not voted in this epoch
+     * @param highWatermark {@link LeaderState#UNKNOWN} until a leader has reported one
+     */
+    public record Status(QuorumState.Role role, int votedId, long highWatermark, OffsetAndEpoch logEnd) {}
+
+    public Status status() {
+        return new Status(node.state().role(), node.state().votedId(), node.knownHighWatermark(), log.end());
+    }
+
+    /** Tells {@code observer} what this node does from now on. There can be only one. */
+    public void observeWith(QuorumObserver observer) {
+        log.observeWith(observer);
+        node.requests().observeWith(observer);
     }
 
     // ---- who leads ----

@@ -42,6 +42,7 @@ final class QuorumLog implements ReplicatedLog {
     private long committedEnd;                          // in the quorum; it may be after forcedEnd
     private int truncations;                            // a force that began before a truncation does not cover what follows it
     private boolean forcing;
+    private QuorumObserver observer = QuorumObserver.NONE;
 
     /** @param onForced is called in later turns, whenever more of the log is on disk */
     QuorumLog(PartitionLog log, SnapshotFiles snapshots, Environment env, EventLoop loop, Runnable onForced) throws IOException {
@@ -62,6 +63,10 @@ final class QuorumLog implements ReplicatedLog {
     private void noteEpochs(long fromOffset) throws IOException {
         log.forEachHeader(fromOffset, (header, position) ->
                 epochStarts.putIfAbsent(header.partitionLeaderEpoch(), header.baseOffset()));
+    }
+
+    void observeWith(QuorumObserver newObserver) {
+        observer = newObserver;
     }
 
     PartitionLog partitionLog() {
@@ -118,7 +123,11 @@ final class QuorumLog implements ReplicatedLog {
             var end = end().offset();
             var result = log.append(batch, AppendOrigin.QUORUM, epoch, env.clock().wallMs());
             noteEpochs(end);
-            return result instanceof AppendResult.Refused refused ? refused.error() : Errors.NONE;
+            if (result instanceof AppendResult.Refused refused) {
+                return refused.error();
+            }
+            observer.appended(end, end().offset());
+            return Errors.NONE;
         } catch (IOException e) {
             return Errors.KAFKA_STORAGE_ERROR;
         }
@@ -135,6 +144,7 @@ final class QuorumLog implements ReplicatedLog {
         if (result instanceof AppendResult.Refused refused) {
             throw new IOException("the leader's records were rejected: " + refused);
         }
+        observer.fetched(end().offset() - end);
     }
 
     @Override
@@ -168,6 +178,7 @@ final class QuorumLog implements ReplicatedLog {
     @Override
     public void commit(long offset) {
         committedEnd = Math.max(committedEnd, offset);
+        observer.committed(committedEnd);
         log.advanceHighWatermark(Math.min(committedEnd, forcedEnd));
     }
 

@@ -18,21 +18,22 @@ import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.wire.PeerClient;
 import org.apache.kafka.common.message.BeginQuorumEpochResponseData;
-import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.FetchRequestData.ReplicaState;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
-import org.apache.kafka.common.message.FetchSnapshotRequestData;
 import org.apache.kafka.common.message.FetchSnapshotRequestData.PartitionSnapshot;
 import org.apache.kafka.common.message.FetchSnapshotRequestData.SnapshotId;
 import org.apache.kafka.common.message.FetchSnapshotRequestData.TopicSnapshot;
-import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.FetchSnapshotRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
+import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.VoteResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -72,6 +73,7 @@ final class QuorumRequests {
     private final PeerClient votes;
     private final PeerClient fetches;
     private final PeerClient proposals;
+    private QuorumObserver observer = QuorumObserver.NONE;
 
     /** @param clusterId the id of the cluster; "" until it is known */
     QuorumRequests(QuorumConfig config, Supplier<String> clusterId, Environment env, EventLoop loop) {
@@ -83,6 +85,10 @@ final class QuorumRequests {
         this.votes = client(env, loop, "votes");
         this.fetches = client(env, loop, "fetches");
         this.proposals = client(env, loop, "proposals");
+    }
+
+    void observeWith(QuorumObserver newObserver) {
+        observer = newObserver;
     }
 
     private PeerClient client(Environment env, EventLoop loop, String purpose) {
@@ -101,8 +107,10 @@ final class QuorumRequests {
 
     private <R extends AbstractResponse> void send(PeerClient client, int to, AbstractRequest request,
             BiConsumer<R, IOException> whenDone) {
+        observer.sent(request.data().size(new ObjectSerializationCache(), request.version()));
         client.<R>send(voters.get(to), request, timeoutMs, (response, failure) -> {
             if (failure == null) {
+                observer.received(response.data().size(new ObjectSerializationCache(), request.version()));
                 unreachable.reached(to);
             } else {
                 var address = voters.get(to).getHostString() + ":" + voters.get(to).getPort();

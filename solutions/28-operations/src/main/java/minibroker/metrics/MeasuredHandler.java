@@ -1,26 +1,39 @@
 package minibroker.metrics;
 
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import minibroker.metadata.MetadataImage;
 import minibroker.metrics.RequestMetrics.Part;
+import minibroker.metrics.TopicMetrics.Kind;
 import minibroker.runtime.Environment;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.RequestTable;
 import minibroker.wire.Responder;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.ProduceRequest;
+import org.apache.kafka.common.requests.ProduceResponse;
 
 /**
- * Wraps a handler, and measures its requests for {@link RequestMetrics} as soon as the metrics have a reader. Fetches of
- * consumers and of followers are timed apart, but as in Kafka their errors are counted together. Loop thread only. Kafka:
- * {@code RequestChannel.Request}.
+ * Wraps a handler, and measures its requests for {@link RequestMetrics} as soon as the metrics have a reader. As in Kafka,
+ * fetches of consumers and of followers are timed both together and apart, and their errors are counted together. Loop thread
+ * only. Kafka: {@code RequestChannel.Request}.
  */
 public final class MeasuredHandler implements ApiHandler {
+    /** The errors that Kafka counts as failures. Those that it expects do not count, such as a record that is too large. */
+    private static final Set<Errors> FAILED_PRODUCE = EnumSet.of(Errors.NOT_ENOUGH_REPLICAS, Errors.INVALID_RECORD,
+            Errors.INVALID_TIMESTAMP, Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, Errors.INVALID_PRODUCER_EPOCH,
+            Errors.UNKNOWN_SERVER_ERROR);
+    private static final Set<Errors> FAILED_FETCH = EnumSet.of(Errors.CORRUPT_MESSAGE, Errors.UNKNOWN_SERVER_ERROR);
+
     private final ApiHandler handler;
     private final Shared shared;
     private final RequestMetrics ofApi;
@@ -65,7 +78,10 @@ public final class MeasuredHandler implements ApiHandler {
 
     private void measure(ApiContext context, AbstractRequest request, Responder reply) {
         var measured = new Measurement(timesOf(request), reply);
-        measured.times.countRequest(context.apiVersion(), measured.beganNanos);
+        measured.times.forEach(each -> each.countRequest(context.apiVersion(), measured.beganNanos));
+        if (request instanceof ProduceRequest produce) {
+            countProduce(produce);
+        }
         try {
             handler.handle(context, request, measured);
         } catch (RuntimeException e) {
@@ -75,26 +91,52 @@ public final class MeasuredHandler implements ApiHandler {
         measured.handlerReturned();
     }
 
-    private RequestMetrics timesOf(AbstractRequest request) {
+    private List<RequestMetrics> timesOf(AbstractRequest request) {
         if (request instanceof FetchRequest fetch) {
-            return fetch.isFromFollower() ? shared.followers() : shared.consumers();
+            return List.of(ofApi, fetch.isFromFollower() ? shared.followers() : shared.consumers());
         }
-        return ofApi;
+        return List.of(ofApi);
     }
 
-    private void countBytesOut(FetchResponse response, boolean isForFollower) {
+    /** Counts the request and not its response, because there is none with {@code acks=0}. */
+    private void countProduce(ProduceRequest request) {
+        for (var topic : request.data().topicData()) {
+            shared.topics().count(nameOf(topic.topicId(), topic.name()), Kind.PRODUCES, topic.partitionData().size());
+        }
+    }
+
+    private void countFailures(ProduceResponse response) {
         for (var topic : response.data().responses()) {
+            for (var partition : topic.partitionResponses()) {
+                if (FAILED_PRODUCE.contains(Errors.forCode(partition.errorCode()))) {
+                    shared.topics().count(nameOf(topic.topicId(), topic.name()), Kind.FAILED_PRODUCES, 1);
+                }
+            }
+        }
+    }
+
+    private void countFetch(FetchResponse response, boolean isForFollower) {
+        for (var topic : response.data().responses()) {
+            var name = nameOf(topic.topicId(), topic.topic());
             var bytes = 0L;
             for (var partition : topic.partitions()) {
                 bytes += partition.records() == null ? 0 : partition.records().sizeInBytes();
+                if (FAILED_FETCH.contains(Errors.forCode(partition.errorCode()))) {
+                    shared.topics().count(name, Kind.FAILED_FETCHES, 1);
+                }
             }
+            shared.topics().count(name, Kind.FETCHES, topic.partitions().size());
             if (isForFollower) {
                 shared.topics().sentToFollower(bytes);
-            } else if (bytes > 0) {                            // since version 13, a fetch has the id of a topic, not its name
-                var name = shared.image().get().topic(topic.topicId()).map(MetadataImage.Topic::name).orElse(topic.topic());
-                shared.topics().sentToConsumer(name, bytes);
+            } else {
+                shared.topics().count(name, Kind.BYTES_OUT, bytes);
             }
         }
+    }
+
+    /** Since version 13, Produce and Fetch have the id of a topic, not its name. */
+    private String nameOf(Uuid topicId, String nameOrNull) {
+        return shared.image().get().topic(topicId).map(MetadataImage.Topic::name).orElse(nameOrNull == null ? "" : nameOrNull);
     }
 
     private long nowNanos() {
@@ -103,14 +145,14 @@ public final class MeasuredHandler implements ApiHandler {
 
     /** Passes the response to one request on, and notes when each part of its time has ended. */
     private final class Measurement implements Responder {
-        private final RequestMetrics times;
+        private final List<RequestMetrics> times;
         private final Responder client;
         private final long beganNanos = nowNanos();
         private final long queuedNanos = shared.env().transport().nanosSinceWaiting(beganNanos);
         private long localNanos = -1;                          // -1 until the handler has returned or answered
         private long answeredNanos;
 
-        Measurement(RequestMetrics times, Responder client) {
+        Measurement(List<RequestMetrics> times, Responder client) {
             this.times = times;
             this.client = client;
         }
@@ -125,7 +167,9 @@ public final class MeasuredHandler implements ApiHandler {
             answered();
             response.errorCounts().forEach((error, count) -> ofApi.countError(error, count, answeredNanos));
             if (response instanceof FetchResponse fetched) {
-                countBytesOut(fetched, times == shared.followers());
+                countFetch(fetched, times.contains(shared.followers()));
+            } else if (response instanceof ProduceResponse produced) {
+                countFailures(produced);
             }
             client.reply(response, () -> {
                 ended(nowNanos());
@@ -171,11 +215,13 @@ public final class MeasuredHandler implements ApiHandler {
         }
 
         private void ended(long nowNanos) {
-            times.record(Part.QUEUE, queuedNanos, nowNanos);
-            times.record(Part.LOCAL, localNanos, nowNanos);
-            times.record(Part.REMOTE, answeredNanos - beganNanos - localNanos, nowNanos);
-            times.record(Part.SEND, nowNanos - answeredNanos, nowNanos);
-            times.record(Part.TOTAL, queuedNanos + nowNanos - beganNanos, nowNanos);
+            for (var each : times) {
+                each.record(Part.QUEUE, queuedNanos, nowNanos);
+                each.record(Part.LOCAL, localNanos, nowNanos);
+                each.record(Part.REMOTE, answeredNanos - beganNanos - localNanos, nowNanos);
+                each.record(Part.SEND, nowNanos - answeredNanos, nowNanos);
+                each.record(Part.TOTAL, queuedNanos + nowNanos - beganNanos, nowNanos);
+            }
         }
     }
 }

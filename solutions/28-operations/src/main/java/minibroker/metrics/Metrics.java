@@ -37,9 +37,13 @@ public final class Metrics {
             attribute(name, "Value", value);
         }
 
-        /** Adds the only attribute of a name. Kafka's newer metrics have their own name there, in place of {@code Value}. */
+        /** Adds an attribute to a name. Kafka's newer metrics have their own names there, in place of {@code Value}. */
         public void attribute(String name, String attribute, Number value) {
-            values.put(name, Map.of(attribute, value));
+            values.merge(name, Map.of(attribute, value), (earlier, added) -> {
+                var all = new LinkedHashMap<>(earlier);
+                all.putAll(added);
+                return Collections.unmodifiableMap(all);
+            });
         }
 
         public void meter(String name, Meter meter) {
@@ -48,6 +52,42 @@ public final class Metrics {
 
         void histogram(String name, Histogram histogram) {
             values.put(name, Collections.unmodifiableMap(histogram.attributes(nowNanos)));
+        }
+    }
+
+    /** A value that is a word, such as {@code leader}. JMX shows its text. As a number it is 1, as in Prometheus. */
+    public static final class State extends Number {
+        private static final long serialVersionUID = 1;
+
+        private final String text;
+
+        State(String text) {
+            this.text = text;
+        }
+
+        @Override
+        public int intValue() {
+            return 1;
+        }
+
+        @Override
+        public long longValue() {
+            return 1;
+        }
+
+        @Override
+        public float floatValue() {
+            return 1;
+        }
+
+        @Override
+        public double doubleValue() {
+            return 1;
+        }
+
+        @Override
+        public String toString() {
+            return text;
         }
     }
 

@@ -1,8 +1,11 @@
 package minibroker.metrics;
 
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import minibroker.log.AppendDecision;
 import minibroker.log.AppendOrigin;
 import minibroker.log.DerivedState;
@@ -16,9 +19,9 @@ import minibroker.runtime.Storage;
 import org.apache.kafka.common.TopicIdPartition;
 
 /**
- * Counts the records and bytes that this broker appends as a leader, and the bytes that it sends: for each topic, and for all
- * together. Bytes are those of the stored batches, so they are counted after compression. Loop thread only. Kafka:
- * {@code BrokerTopicStats}.
+ * Counts the records and bytes that this broker appends as a leader, the bytes that it sends, and the requests for both: for each
+ * topic, and for all together. Bytes are those of the stored batches, so they are counted after compression. Loop thread only.
+ * Kafka: {@code BrokerTopicStats}.
  */
 public final class TopicMetrics implements DerivedStateFactory, PartitionListener {
     private static final String PREFIX = "kafka.server:type=BrokerTopicMetrics,name=";
@@ -28,20 +31,40 @@ public final class TopicMetrics implements DerivedStateFactory, PartitionListene
     private final Meter toFollowers;
     private final Map<String, Traffic> byTopic = new TreeMap<>();
 
-    private record Traffic(Meter messagesIn, Meter bytesIn, Meter bytesOut) {
+    /** What is counted, by Kafka's names. A request counts once for each of its partitions. */
+    enum Kind {
+        MESSAGES_IN("MessagesIn"), BYTES_IN("BytesIn"), BYTES_OUT("BytesOut"),
+        PRODUCES("TotalProduceRequests"), FAILED_PRODUCES("FailedProduceRequests"),
+        FETCHES("TotalFetchRequests"), FAILED_FETCHES("FailedFetchRequests");
+
+        private final String metric;
+
+        Kind(String name) {
+            this.metric = PREFIX + name + "PerSec";
+        }
+    }
+
+    private static final class Traffic {
+        private final Map<Kind, Meter> meters = new EnumMap<>(Kind.class);
+        private final Set<Integer> ledPartitions = new TreeSet<>();
+
         Traffic(long nowNanos) {
-            this(new Meter(nowNanos), new Meter(nowNanos), new Meter(nowNanos));
+            for (var kind : Kind.values()) {
+                meters.put(kind, new Meter(nowNanos));
+            }
+        }
+
+        void count(Kind kind, long amount) {
+            meters.get(kind).mark(amount);
         }
 
         void appended(BatchHeader batch) {
-            messagesIn.mark(batch.nextOffset() - batch.baseOffset());
-            bytesIn.mark(batch.sizeInBytes());
+            count(Kind.MESSAGES_IN, batch.nextOffset() - batch.baseOffset());
+            count(Kind.BYTES_IN, batch.sizeInBytes());
         }
 
         void addTo(Metrics.Copy copy, String moreKeys) {
-            copy.meter(PREFIX + "MessagesInPerSec" + moreKeys, messagesIn);
-            copy.meter(PREFIX + "BytesInPerSec" + moreKeys, bytesIn);
-            copy.meter(PREFIX + "BytesOutPerSec" + moreKeys, bytesOut);
+            meters.forEach((kind, meter) -> copy.meter(kind.metric + moreKeys, meter));
         }
     }
 
@@ -51,10 +74,15 @@ public final class TopicMetrics implements DerivedStateFactory, PartitionListene
         this.toFollowers = new Meter(clock.nanos());
     }
 
+    /** As in Kafka, a topic is shown only while this broker leads one of its partitions. */
     public void addTo(Metrics.Copy copy) {
         total.addTo(copy, "");
         copy.meter(PREFIX + "ReplicationBytesOutPerSec", toFollowers);
-        byTopic.forEach((topic, traffic) -> traffic.addTo(copy, ",topic=" + topic));
+        byTopic.forEach((topic, traffic) -> {
+            if (!traffic.ledPartitions.isEmpty()) {
+                traffic.addTo(copy, ",topic=" + topic);
+            }
+        });
     }
 
     @Override
@@ -62,7 +90,26 @@ public final class TopicMetrics implements DerivedStateFactory, PartitionListene
         if (partition.equals(LocalJournal.PARTITION)) {
             return List.of();
         }
-        return List.of(new AppendCounter(byTopic.computeIfAbsent(partition.topic(), topic -> new Traffic(clock.nanos()))));
+        return List.of(new AppendCounter(trafficOf(partition)));
+    }
+
+    private Traffic trafficOf(TopicIdPartition partition) {
+        return byTopic.computeIfAbsent(partition.topic(), topic -> new Traffic(clock.nanos()));
+    }
+
+    @Override
+    public void leading(TopicIdPartition partition, int leaderEpoch) {
+        trafficOf(partition).ledPartitions.add(partition.partition());
+    }
+
+    @Override
+    public void following(TopicIdPartition partition, int leader, int leaderEpoch) {
+        gone(partition);
+    }
+
+    @Override
+    public void gone(TopicIdPartition partition) {
+        trafficOf(partition).ledPartitions.remove(partition.partition());
     }
 
     @Override
@@ -70,11 +117,12 @@ public final class TopicMetrics implements DerivedStateFactory, PartitionListene
         byTopic.remove(topic.name());
     }
 
-    void sentToConsumer(String topic, long bytes) {
-        total.bytesOut().mark(bytes);
+    /** A topic of which this broker has never had a replica counts only in the total, because clients can send any name. */
+    void count(String topic, Kind kind, long amount) {
+        total.count(kind, amount);
         var traffic = byTopic.get(topic);
         if (traffic != null) {
-            traffic.bytesOut().mark(bytes);
+            traffic.count(kind, amount);
         }
     }
 

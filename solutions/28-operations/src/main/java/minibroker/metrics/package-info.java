@@ -5,7 +5,8 @@
  *   each request ──▶ MeasuredHandler ──▶ RequestMetrics ──┐
  *   each batch ────────────────────────▶ TopicMetrics ────┤
  *   metadata and logs ─────────────────▶ ReplicaMetrics ──┼──▶ Metrics.copy ──▶ JMX ──▶ exporter ──▶ Prometheus
- *   metadata ──────────────────────────▶ ClusterMetrics ──┘    loop thread      other threads
+ *   metadata ──────────────────────────▶ ClusterMetrics ──┤    loop thread      other threads
+ *   the metadata log ──────────────────▶ QuorumMetrics ───┘
  * </pre>
  *
  * <p>While the broker works, it only counts. Gauges, rates and percentiles are computed when a reader asks

@@ -34,7 +34,7 @@ final class House {
 
     /** What opens the doors: the process around a broker. */
     private static final Set<String> PROCESS = Set.of("BrokerConfig", "BrokerMain", "BrokerRunner", "ContainerConfig",
-            "EmbeddedBroker", "HealthProbe", "JmxPublisher", "TrainingRun", "UserFiles");
+            "DiskMetrics", "EmbeddedBroker", "HealthProbe", "JmxPublisher", "TrainingRun", "UserFiles");
 
     private House() {}
 

@@ -11,7 +11,10 @@ import brokerfromscratch.testkit.ClusterKind;
 import brokerfromscratch.testkit.ClusterTest;
 import brokerfromscratch.testkit.MiniBrokerOnly;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -30,6 +33,7 @@ class MetricsCheck {
     private static final String TRAFFIC = "kafka.server:type=BrokerTopicMetrics,name=";
     private static final String REPLICAS = "kafka.server:type=ReplicaManager,name=";
     private static final String CONTROLLER = "kafka.controller:type=KafkaController,name=";
+    private static final String RAFT = "kafka.server:type=raft-metrics";
     private static final String REQUESTS = "kafka.network:type=RequestMetrics,name=";
 
     private final Cluster cluster;
@@ -53,6 +57,8 @@ class MetricsCheck {
         assertThat(ofAll(TRAFFIC + "MessagesInPerSec,topic=counted", "Count")).containsExactly(0.0, 7.0, 0.0);
         assertThat(ofAll(TRAFFIC + "BytesInPerSec,topic=counted", "Count")).containsExactly(0.0, bytes, 0.0);
         assertThat(ofAll(TRAFFIC + "BytesOutPerSec,topic=counted", "Count")).containsExactly(0.0, 2 * bytes, 0.0);
+        assertThat(ofAll(TRAFFIC + "TotalProduceRequestsPerSec,topic=counted", "Count")).containsExactly(0.0, 7.0, 0.0);
+        assertThat(of(2, TRAFFIC + "TotalFetchRequestsPerSec,topic=counted", "Count")).isPositive();
     }
 
     @Test
@@ -88,6 +94,42 @@ class MetricsCheck {
     }
 
     @Test
+    @DisplayName("show who leads the quorum, and that the others copy its records")
+    void quorum(Clients clients) throws Exception {
+        clients.createTopic("committed", 1);
+
+        eventually(() -> {
+            var leader = clients.controller();
+            var follower = leader % 3 + 1;
+            assertThat(ofAll(RAFT, "current-leader")).containsOnly((double) leader);
+            assertThat(cluster.brokerIds()).extracting(id -> cluster.metrics(id).get(RAFT).get("current-state").toString())
+                    .containsExactlyInAnyOrder("leader", "follower", "follower");
+            assertThat(of(leader, RAFT, "commit-latency-avg")).isPositive();
+            assertThat(of(follower, RAFT, "fetch-records-rate")).isPositive();
+            assertThat(of(follower, RAFT, "high-watermark")).isEqualTo(of(leader, RAFT, "log-end-offset"));
+            assertThat(of(follower, "kafka.server:type=raft-channel-metrics", "incoming-byte-total")).isPositive();
+        });
+    }
+
+    @Test
+    @DisplayName("count a connection while it is open")
+    void connections() throws Exception {
+        var name = "kafka.server:type=socket-server-metrics,listener=PLAINTEXT,networkProcessor=0";
+        var port = Integer.parseInt(cluster.bootstrapServers().split(",")[0].replaceFirst(".*:", ""));
+        var sockets = new ArrayList<Socket>();
+        for (int i = 0; i < 20; i++) {
+            sockets.add(new Socket(InetAddress.getByName("127.0.0.1"), port));
+        }
+        eventually(() -> assertThat(of(1, name, "connection-count")).isGreaterThanOrEqualTo(20));
+
+        for (var socket : sockets) {
+            socket.close();
+        }
+
+        eventually(() -> assertThat(of(1, name, "connection-count")).isLessThan(20));
+    }
+
+    @Test
     @DisplayName("show a broker that has stopped, and what that means for each partition")
     void stoppedBroker(Clients clients) throws Exception {
         clients.createTopic("on-two", 1, List.of(1, 3));
@@ -101,8 +143,8 @@ class MetricsCheck {
                 assertThat(of(1, CONTROLLER + "OfflinePartitionsCount", "Value")).isEqualTo(1);
                 assertThat(ofAll(REPLICAS + "UnderMinIsrPartitionCount", "Value")).containsExactly(1.0, 0.0, 0.0);
                 assertThat(of(1, REPLICAS + "UnderReplicatedPartitions", "Value")).isPositive();
-                assertThat(of(1, REPLICAS + "IsrShrinksPerSec", "Count")).isPositive();
             });
+            assertThat(of(1, REPLICAS + "IsrShrinksPerSec", "Count")).as("shrinks, without those of the controller").isZero();
         } finally {
             cluster.restart(3);
         }
@@ -111,12 +153,14 @@ class MetricsCheck {
 
     @Test
     @DisplayName("are in the JMX of their JVM under different names")
-    void jmx() {
+    void jmx() throws Exception {
         var server = ManagementFactory.getPlatformMBeanServer();
 
         for (var address : cluster.bootstrapServers().split(",")) {
             var name = CONTROLLER + "ActiveBrokerCount,broker=\"" + address + "\"";
             eventually(() -> assertThat(server.getAttribute(new ObjectName(name), "Value")).isEqualTo(3L));
+            var quorum = new ObjectName(RAFT + ",broker=\"" + address + "\"");
+            eventually(() -> assertThat(server.getAttribute(quorum, "current-state")).isIn("leader", "follower"));
         }
     }
 

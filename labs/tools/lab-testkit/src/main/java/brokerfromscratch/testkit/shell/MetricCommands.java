@@ -44,7 +44,7 @@ public final class MetricCommands {
         for (var id : ids) {
             cluster.metrics(id).forEach((name, attributes) -> {
                 if (isWanted(name, words)) {
-                    rows(name.substring(name.indexOf("name=") + "name=".length()), attributes).forEach((row, value) -> table
+                    rows(name.replaceFirst(".*?(name=|type=(?!.*name=))", ""), attributes).forEach((row, value) -> table
                             .computeIfAbsent(row, first -> new ArrayList<>(Collections.nCopies(ids.size(), null)))
                             .set(ids.indexOf(id), value));
                 }
@@ -61,6 +61,9 @@ public final class MetricCommands {
     private static Map<String, Number> rows(String name, Map<String, Number> attributes) {
         if (attributes.containsKey("Mean")) {
             return Map.of(name + " p50", attributes.get("50thPercentile"), name + " p99", attributes.get("99thPercentile"));
+        }
+        if (!attributes.containsKey("Value") && !attributes.containsKey("Count")) {       // each attribute is a metric
+            return attributes.keySet().stream().collect(Collectors.toMap(each -> name + " " + each, attributes::get));
         }
         var ofMeter = attributes.get(name.endsWith("Percent") ? "OneMinuteRate" : "Count");
         return Map.of(name, attributes.getOrDefault("Value", ofMeter));

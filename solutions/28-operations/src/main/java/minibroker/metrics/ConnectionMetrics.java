@@ -1,0 +1,54 @@
+package minibroker.metrics;
+
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.TreeMap;
+import minibroker.runtime.Connection;
+import minibroker.runtime.FrameHandler;
+import minibroker.runtime.Transport;
+
+/**
+ * Counts the open connections of each listener. Kafka counts them for each of its network threads; our one loop has the number 0.
+ * Loop thread only. Kafka: {@code Selector.SelectorMetrics}.
+ */
+public final class ConnectionMetrics {
+    private static final String NAME = "kafka.server:type=socket-server-metrics,listener=%s,networkProcessor=0";
+
+    private final Map<String, Integer> byListener = new TreeMap<>();
+
+    /** Returns an acceptor that counts the connections of a listener, and passes them on to {@code acceptor}. */
+    public Transport.Acceptor counting(String listener, Transport.Acceptor acceptor) {
+        byListener.put(listener, 0);
+        return new Transport.Acceptor() {
+            @Override
+            public FrameHandler accept(Connection connection) {
+                return counted(listener, acceptor.accept(connection));
+            }
+
+            @Override
+            public boolean makeRoom() {
+                return acceptor.makeRoom();
+            }
+        };
+    }
+
+    private FrameHandler counted(String listener, FrameHandler handler) {
+        byListener.merge(listener, 1, Integer::sum);
+        return new FrameHandler() {
+            @Override
+            public void frame(Connection connection, ByteBuffer frame) {
+                handler.frame(connection, frame);
+            }
+
+            @Override
+            public void closed(Connection connection, String why) {
+                byListener.merge(listener, -1, Integer::sum);
+                handler.closed(connection, why);
+            }
+        };
+    }
+
+    public void addTo(Metrics.Copy copy) {
+        byListener.forEach((listener, count) -> copy.attribute(NAME.formatted(listener), "connection-count", count));
+    }
+}
