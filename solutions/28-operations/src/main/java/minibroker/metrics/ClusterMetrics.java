@@ -60,13 +60,14 @@ public final class ClusterMetrics {
 
     /**
      * Kafka counts the changes that a leader makes. So a follower counts if it was too slow, but not if the controller has
-     * removed it because its broker or its directory has failed. The replicas of a move do not count either.
+     * removed it because its broker or its directory has failed. Nor does the replica count that completes a move.
      */
     private void countIsrChange(PartitionRecord old, PartitionRecord now, MetadataImage image) {
         if (old.isr().stream().anyMatch(replica -> !now.isr().contains(replica) && image.isOnline(now, replica))) {
             shrinks.mark(1);
         }
-        var adding = Reassignments.in(image).adding(now);
-        expansions.mark(now.isr().stream().filter(replica -> !old.isr().contains(replica) && !adding.contains(replica)).count());
+        if (!Reassignments.in(image).isAboutToRemove(now)) {
+            expansions.mark(now.isr().stream().filter(replica -> !old.isr().contains(replica)).count());
+        }
     }
 }

@@ -35,6 +35,12 @@ public record Reassignments(TreePMap<String, ReassignmentRecord> byPartition) im
                 .flatMap(move -> move.target().stream().filter(replica -> !move.original().contains(replica))).toList();
     }
 
+    /** Returns true if a move will remove replicas from this partition, and all that it adds are in sync. */
+    public boolean isAboutToRemove(PartitionRecord partition) {
+        return find(partition.topicId(), partition.partition()).filter(move -> !move.target().containsAll(partition.replicas()))
+                .isPresent() && partition.isr().containsAll(adding(partition));
+    }
+
     Reassignments with(ReassignmentRecord move) {
         return new Reassignments(byPartition.plus(key(move.topicId(), move.partition()), move));
     }
