@@ -2,6 +2,7 @@ package minibroker.metrics;
 
 import java.util.function.BooleanSupplier;
 import minibroker.metadata.ClusterMetadata;
+import minibroker.metadata.EligibleReplicas;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.reassignment.Reassignments;
@@ -46,16 +47,12 @@ public final class ClusterMetrics {
     }
 
     private void changed(PartitionRecord old, PartitionRecord now) {
-        if (now.leader() >= 0 && now.leader() != old.leader() && !hasAllRecords(old, now.leader())) {
+        if (EligibleReplicas.in(metadata.image()).isUnclean(old, now)) {
             uncleanElections.mark(1);
         }
         if (now.leader() == metadata.nodeId() && now.leaderEpoch() == old.leaderEpoch()) {
             countIsrChange(old, now, metadata.image());
         }
-    }
-
-    private static boolean hasAllRecords(PartitionRecord partition, int replica) {
-        return partition.isr().contains(replica);
     }
 
     /**

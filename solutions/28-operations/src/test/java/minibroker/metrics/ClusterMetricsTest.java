@@ -6,13 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import minibroker.metadata.Candidates;
 import minibroker.metadata.ClusterMetadata;
+import minibroker.metadata.EligibleReplicas.CandidatesRecord;
 import minibroker.metadata.MetadataJournal;
 import minibroker.metadata.MetadataRecord.BrokerRegistrationChangeRecord;
-import minibroker.metadata.MetadataRecord.PartitionRecord;
-import minibroker.metadata.MetadataRecord.RegisterBrokerRecord;
-import minibroker.metadata.MetadataRecord.TopicRecord;
 import minibroker.metadata.MetadataRecord;
+import minibroker.metadata.MetadataRecord.RegisterBrokerRecord;
+import minibroker.metadata.MetadataRecord.PartitionRecord;
+import minibroker.metadata.MetadataRecord.TopicRecord;
 import minibroker.runtime.SystemClock;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -71,7 +73,18 @@ class ClusterMetricsTest {
     }
 
     @Test
-    @DisplayName("counts an unclean election if it was not, even if it has no replica of the partition")
+    @DisplayName("counts none either if it was eligible while no replica was in sync")
+    void eligible() {
+        var offline = LED_BY_2.withLeader(-1, List.of());
+        var candidates = new CandidatesRecord(LED_BY_2.topicId(), 0, new Candidates(List.of(1), List.of(2)), Map.of());
+
+        journal.commit(candidates, offline, offline.withLeader(1, List.of(1)));
+
+        assertThat(metrics.copy().get(UNCLEAN)).containsEntry("Count", 0L);
+    }
+
+    @Test
+    @DisplayName("counts an unclean election if it was neither, even if it has no replica of the partition")
     void unclean() {
         var elsewhere = new PartitionRecord(LED_BY_2.topicId(), 1, List.of(2, 3), List.of(2), 2, 0, 0);
 
