@@ -46,12 +46,12 @@
     <module>solutions/29-two-sites</module>
     <module>solutions/30-next-generation-groups</module>
     <module>mini-broker</module>
+    <module>mini-broker/cluster</module>
+    <module>mini-broker/cluster-containers</module>
+    <module>mini-broker/junit</module>
     <module>solutions/31-38-own-broker</module>
-    <module>labs/tools/broker-processes</module>
     <module>labs/tools/zookeeper-server</module>
     <module>labs/tools/lab-testkit</module>
-    <module>labs/tools/container-clusters</module>
-    <module>labs/tools/junit-extension</module>
     <module>labs/tools/lab-command</module>
     <module>labs/tools/lab-author</module>
     <module>labs/tools/web-console</module>

@@ -31,14 +31,14 @@ final class UpToDate {
     /** True if the broker and this command are built, and no source was changed, added or deleted since the last build began. */
     static boolean check(Repository repository) throws IOException {
         return exist(repository.brokerJar(), repository.commandJar(), repository.buildStamp())
-            && areBrokersSourcesOlder(repository, repository.buildStamp(), "labs/tools/broker-processes",
+            && areBrokersSourcesOlder(repository, repository.buildStamp(), "mini-broker/cluster",
                 "labs/tools/lab-command");
     }
 
     /** The same for the jars that the checks of labs need. */
     static boolean checkForLabs(Repository repository) throws IOException {
         return exist(repository.testkitJar(), repository.listOfJars(), repository.labsStamp())
-            && areBrokersSourcesOlder(repository, repository.labsStamp(), "labs/tools/broker-processes", "labs/tools/simulator",
+            && areBrokersSourcesOlder(repository, repository.labsStamp(), "mini-broker/cluster", "labs/tools/simulator",
                 "labs/tools/handler-testkit", "labs/tools/lab-testkit");
     }
 
@@ -51,7 +51,7 @@ final class UpToDate {
     /** The same for the console and the incidents. */
     static boolean checkForConsole(Repository repository) throws IOException {
         return exist(repository.consoleJar(), repository.incidentsJar(), repository.consoleStamp())
-            && areBrokersSourcesOlder(repository, repository.consoleStamp(), "labs/tools/broker-processes",
+            && areBrokersSourcesOlder(repository, repository.consoleStamp(), "mini-broker/cluster",
                 "labs/tools/web-console", "labs/tools/incidents");
     }
 

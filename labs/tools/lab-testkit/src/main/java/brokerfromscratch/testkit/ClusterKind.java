@@ -62,13 +62,13 @@ public enum ClusterKind {
 
     /**
      * Apache Kafka in a container. This needs a running Docker engine with the image, the option
-     * {@code -Dcluster=TESTCONTAINERS}, and the module labs/tools/container-clusters on the class path.
+     * {@code -Dcluster=TESTCONTAINERS}, and the module mini-broker/cluster-containers on the class path.
      */
     TESTCONTAINERS("Apache Kafka in a container") {
         @Override
         public Cluster start(Map<String, String> settings) {
             var factory = ServiceLoader.load(ClusterFactory.class).findFirst().orElseThrow(() -> new IllegalStateException(
-                "a cluster in a container needs the module labs/tools/container-clusters: mvn -pl labs/tools/broker-checks -am verify -Pcontainers"));
+                "a cluster in a container needs the module mini-broker/cluster-containers: mvn -pl labs/tools/broker-checks -am verify -Pcontainers"));
             return factory.start(settings);
         }
     };

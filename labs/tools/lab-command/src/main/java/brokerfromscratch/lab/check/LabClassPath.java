@@ -23,10 +23,10 @@ import java.util.regex.Pattern;
  */
 record LabClassPath(List<Path> thirdParty, List<Path> ours) {
     private static final String GROUP = "brokerfromscratch";
-    private static final List<String> OUR_FOLDERS = List.of("solutions", "mini-broker", "labs/tools/broker-processes",
+    private static final List<String> OUR_FOLDERS = List.of("solutions", "mini-broker",
         "labs/tools/lab-testkit", "labs/tools/simulator", "labs/tools/handler-testkit");
     private static final Map<String, String> TOOL_FOLDERS =
-        Map.of("brokers", "broker-processes", "wire-testkit", "handler-testkit");
+        Map.of("wire-testkit", "handler-testkit");
     private static final Pattern LAYER = Pattern.compile("(?:solution-|solutions[/\\\\])(\\d\\d)-");
 
     /** Reads the list of the last build. */
@@ -61,6 +61,7 @@ record LabClassPath(List<Path> thirdParty, List<Path> ours) {
      */
     private static Path jarOf(Repository repository, String artifact) {
         var module = artifact.startsWith("solution-") ? "solutions/" + artifact.substring("solution-".length())
+            : artifact.equals("brokers") ? "mini-broker/cluster"
             : artifact.equals("mini-broker") ? artifact : "labs/tools/" + TOOL_FOLDERS.getOrDefault(artifact, artifact);
         return repository.root().resolve(module).resolve("target").resolve(artifact + "-4-SNAPSHOT.jar");
     }

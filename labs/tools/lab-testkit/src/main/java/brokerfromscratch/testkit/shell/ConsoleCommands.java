@@ -14,7 +14,7 @@ import java.util.List;
 public final class ConsoleCommands {
     private static final String MODULE = "labs/tools/web-console";
     private static final List<String> SOURCES =
-        List.of("pom.xml", MODULE + "/pom.xml", MODULE + "/src/main", "labs/tools/broker-processes/src/main");
+        List.of("pom.xml", MODULE + "/pom.xml", MODULE + "/src/main", "mini-broker/cluster/src/main");
     private static final String READY = "Open in a browser: ";
 
     private static Process process;                       // null if there is no console

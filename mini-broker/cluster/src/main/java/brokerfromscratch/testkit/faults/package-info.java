@@ -8,7 +8,7 @@
  *   └──────── LinkedCluster ───────┘   └─────────── BrokersInThisJvm ────────────┘
  * </pre>
  *
- * In other projects, the module {@code junit-extension} loads this package with nothing but the broker's jar and the module
- * {@code broker-processes}. So it must not use JUnit, AssertJ or Awaitility.
+ * In other projects, {@code mini-broker-junit} loads this module with nothing but the broker's jar.
+ * So it must not use JUnit, AssertJ or Awaitility.
  */
 package brokerfromscratch.testkit.faults;

@@ -6,16 +6,22 @@
     <groupId>brokerfromscratch</groupId>
     <artifactId>broker-from-scratch</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../../pom.xml</relativePath>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>containers</artifactId>
-  <name>labs/tools/container-clusters</name>
-  <description>The testkit's clusters in containers: a module of its own, because Testcontainers is 24 MB that no learner needs</description>
+  <name>mini-broker/cluster-containers</name>
+  <description>Nodes in containers: a module of its own, because Testcontainers is 24 MB that no learner needs</description>
 
   <dependencies>
     <dependency>
       <groupId>brokerfromscratch</groupId>
-      <artifactId>testkit</artifactId>
+      <artifactId>brokers</artifactId>
+    </dependency>
+    <dependency>
+      <!-- a check that reads a container's data is skipped -->
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.testcontainers</groupId>

@@ -2,7 +2,7 @@ package brokerfromscratch.testkit.faults;
 
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.Link;
-import brokerfromscratch.testkit.TemporaryFolders;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -133,7 +133,13 @@ final class BrokersInThisJvm implements LinkedBrokers {
     public void close() {
         brokerIds().forEach(this::kill);
         nodes.forEach(node -> node.links.forEach(Link::close));
-        TemporaryFolders.delete(folder);
+        delete(folder.toFile());
+    }
+
+    private static void delete(File file) {
+        var entries = Files.isSymbolicLink(file.toPath()) ? null : file.listFiles();
+        Stream.ofNullable(entries).flatMap(Stream::of).forEach(BrokersInThisJvm::delete);
+        file.delete();
     }
 
     private Node node(int brokerId) {

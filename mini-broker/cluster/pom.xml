@@ -6,13 +6,19 @@
     <groupId>brokerfromscratch</groupId>
     <artifactId>broker-from-scratch</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../../pom.xml</relativePath>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>brokers</artifactId>
-  <name>labs/tools/broker-processes</name>
-  <description>Starts, stops and kills brokers in separate processes, for the lab command and for tests</description>
+  <name>mini-broker/cluster</name>
+  <description>Clusters on one machine: for tests, JShell and the lab command</description>
 
   <dependencies>
+    <dependency>
+      <!-- for nodes in threads; a program that starts only processes has no layer on its class path -->
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>mini-broker</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>

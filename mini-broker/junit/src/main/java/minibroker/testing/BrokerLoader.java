@@ -22,7 +22,7 @@ import java.util.zip.ZipFile;
 final class BrokerLoader extends ClassLoader {
     private static final String VERSION = "4-SNAPSHOT";
     private static final List<String> JARS = List.of("mini-broker.jar", "brokers-" + VERSION + ".jar",
-        "testkit-" + VERSION + ".jar", "containers-" + VERSION + ".jar");
+        "containers-" + VERSION + ".jar");
     private static BrokerLoader instance;
 
     static {
@@ -55,7 +55,7 @@ final class BrokerLoader extends ClassLoader {
         try (var jar = BrokerLoader.class.getResourceAsStream("/META-INF/mini-broker/" + name)) {
             if (jar == null) {
                 throw new IllegalStateException("mini-broker-junit was built without " + name
-                    + ". Build it with: mvn -Dlab.jars -pl labs/tools/junit-extension -am install");
+                    + ". Build it with: mvn -Dlab.jars -pl mini-broker/junit -am install");
             }
             var copy = Files.createTempFile("mini-broker-", ".jar");
             try (var out = Files.newOutputStream(copy)) {

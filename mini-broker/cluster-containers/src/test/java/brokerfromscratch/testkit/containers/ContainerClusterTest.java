@@ -3,8 +3,9 @@ package brokerfromscratch.testkit.containers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import brokerfromscratch.testkit.ClusterKind;
+import brokerfromscratch.testkit.ClusterFactory;
 import java.util.Map;
+import java.util.ServiceLoader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,9 @@ class ContainerClusterTest {
     void isRefusedQuickly() {
         System.setProperty("kafka.image", "broker-from-scratch/no-such-image:1");
 
-        assertThatThrownBy(() -> ClusterKind.TESTCONTAINERS.start(Map.of())).isInstanceOf(IllegalStateException.class)
+        var containers = ServiceLoader.load(ClusterFactory.class).findFirst().orElseThrow();
+
+        assertThatThrownBy(() -> containers.start(Map.of())).isInstanceOf(IllegalStateException.class)
             .message().contains("Docker engine").hasLineCount(1);
     }
 

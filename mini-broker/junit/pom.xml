@@ -6,10 +6,10 @@
     <groupId>brokerfromscratch</groupId>
     <artifactId>broker-from-scratch</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../../pom.xml</relativePath>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>mini-broker-junit</artifactId>
-  <name>labs/tools/junit-extension</name>
+  <name>mini-broker/junit</name>
   <description>Brokers that fail on request, for the tests of other projects, with any Kafka client</description>
 
   <properties>
@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>brokerfromscratch</groupId>
-      <artifactId>testkit</artifactId>
+      <artifactId>brokers</artifactId>
       <scope>provided</scope>
       <exclusions>
         <exclusion>
@@ -69,35 +69,28 @@
       </resource>
       <!-- the interfaces that a test shares with the brokers; JShell has them, too -->
       <resource>
-        <directory>../lab-testkit/target/classes</directory>
+        <directory>../cluster/target/classes</directory>
         <includes>
           <include>minibroker/testing/*.class</include>
         </includes>
       </resource>
       <!-- jars inside of this jar, which only BrokerLoader can see -->
       <resource>
-        <directory>../../../mini-broker/target</directory>
+        <directory>../target</directory>
         <targetPath>META-INF/mini-broker</targetPath>
         <includes>
           <include>mini-broker.jar</include>
         </includes>
       </resource>
       <resource>
-        <directory>../broker-processes/target</directory>
+        <directory>../cluster/target</directory>
         <targetPath>META-INF/mini-broker</targetPath>
         <includes>
           <include>brokers-${project.version}.jar</include>
         </includes>
       </resource>
       <resource>
-        <directory>../lab-testkit/target</directory>
-        <targetPath>META-INF/mini-broker</targetPath>
-        <includes>
-          <include>testkit-${project.version}.jar</include>
-        </includes>
-      </resource>
-      <resource>
-        <directory>../container-clusters/target</directory>
+        <directory>../cluster-containers/target</directory>
         <targetPath>META-INF/mini-broker</targetPath>
         <includes>
           <include>containers-${project.version}.jar</include>
