@@ -12,6 +12,7 @@
   <!-- bottom to top: a layer knows only the layers before it -->
   <modules>
     <module>labs/tools/style-rules</module>
+    <module>labs/tools/assertions</module>
     <module>solutions/00-event-loop</module>
     <module>labs/tools/simulator</module>
     <module>solutions/01-records</module>
@@ -20,11 +21,13 @@
     <module>solutions/04-wire</module>
     <module>labs/tools/handler-testkit</module>
     <module>solutions/05-metadata</module>
+    <module>labs/tools/stories</module>
     <module>solutions/05-produce</module>
     <module>solutions/06-fetch</module>
     <module>solutions/07-groups</module>
     <module>solutions/08-assignment</module>
     <module>solutions/09-offsets</module>
+    <module>labs/tools/stream-testkit</module>
     <module>solutions/10-clients</module>
     <module>solutions/11-compaction</module>
     <module>solutions/12-word-count</module>
@@ -256,6 +259,21 @@
       <dependency>
         <groupId>brokerfromscratch</groupId>
         <artifactId>simulator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>assertions</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>stories</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>stream-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

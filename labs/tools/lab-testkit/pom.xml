@@ -15,6 +15,18 @@
   <dependencies>
     <dependency>
       <groupId>brokerfromscratch</groupId>
+      <artifactId>assertions</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>stories</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>stream-testkit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
       <artifactId>brokers</artifactId>
     </dependency>
     <dependency>
@@ -38,11 +50,6 @@
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>compile</scope>
-    </dependency>
-    <dependency>
-      <!-- CheckRun starts checks with it -->
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
     </dependency>
     <!-- what a lab's checks may use besides -->
     <dependency>
@@ -70,14 +77,10 @@
       <groupId>brokerfromscratch</groupId>
       <artifactId>solution-10-clients</artifactId>
     </dependency>
-    <!-- for lab 12: Kafka Streams, and its driver for tests without a broker -->
+    <!-- for lab 12: Kafka Streams -->
     <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>solution-12-word-count</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-streams-test-utils</artifactId>
     </dependency>
     <!-- for the other labs about stream processing -->
     <dependency>
@@ -106,6 +109,34 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <!-- The fixtures of a lab are beside its checks. This jar has them, too, for JShell and for the checks of other labs. -->
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.sourceDirectory}</root>
+                <root>${project.basedir}/../../12-word-count/src/test/java</root>
+                <root>${project.basedir}/../../13-replication/src/test/java</root>
+                <root>${project.basedir}/../../15-controller/src/test/java</root>
+                <root>${project.basedir}/../../16-zookeeper/src/test/java</root>
+                <root>${project.basedir}/../../17-raft-election/src/test/java</root>
+                <root>${project.basedir}/../../18-raft-log/src/test/java</root>
+                <root>${project.basedir}/../../23-tables-and-windows/src/test/java</root>
+                <root>${project.basedir}/../../24-stream-engine/src/test/java</root>
+                <root>${project.basedir}/../../27-security/src/test/java</root>
+                <root>${project.basedir}/../../28-operations/src/test/java</root>
+                <root>${project.basedir}/../../29-two-sites/src/test/java</root>
+              </compileSourceRoots>
+              <includes>
+                <include>brokerfromscratch/testkit/**/*.java</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import brokerfromscratch.lab.course.LabFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,10 +50,10 @@ class PrintedTest {
     static void begin() throws IOException {
         forTranscripts = Executors.newSingleThreadExecutor();
         transcripts = submit(pagesWith(Block.Kind.transcript), forTranscripts,
-            page -> new Shell(ROOT, WORK, packageOf(page)).answers(exchanges(page, Block.Kind.transcript)));
+            page -> new Shell(ROOT, WORK, labOf(page)).answers(exchanges(page, Block.Kind.transcript)));
         forExplorations = Executors.newSingleThreadExecutor();
         explorations = submit(explorationFiles(), forExplorations,
-            file -> new Shell(ROOT, WORK, packageOf(file)).play(Files.readString(ROOT.resolve(file))));
+            file -> new Shell(ROOT, WORK, labOf(file)).play(Files.readString(ROOT.resolve(file))));
         forLab = Executors.newSingleThreadExecutor();
         var sandbox = forLab.submit(() -> SandboxRepository.copyOf(ROOT, WORK.resolve("sandbox"), chosenLabs()));
         sessions = submit(pagesWith(Block.Kind.session), forLab, page -> sandbox.get().answers(exchanges(page, Block.Kind.session)));
@@ -185,12 +184,12 @@ class PrintedTest {
     }
 
     /** What {@code lab jshell NN} imports, for a page or a file that belongs to lab NN. */
-    private static String packageOf(Path file) throws IOException {
+    private static Path labOf(Path file) throws IOException {
         var relative = Sources.slashes(file);
         for (var chapter : Sources.of(ROOT).course().chapters()) {
             var yaml = ROOT.resolve("labs").resolve(chapter.folder()).resolve("lab.yaml");
             if (relative.contains(chapter.folder()) && Files.exists(yaml)) {
-                return LabFile.read(yaml).packageName();
+                return yaml.getParent();
             }
         }
         return null;

@@ -1,5 +1,6 @@
 package brokerfromscratch.book;
 
+import brokerfromscratch.lab.course.LabFile;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -26,15 +27,16 @@ final class Shell {
 
     private final List<String> options;
 
-    /** @param packageName of the lab that the page belongs to; null for none */
-    Shell(Path root, Path work, String packageName) throws Exception {
+    /** @param lab the folder of the lab that the page belongs to; null for none */
+    Shell(Path root, Path work, Path lab) throws Exception {
         var verbs = root.resolve("labs/tools/lab-testkit/src/main/jshell/verbs.jsh");
         var startup = new ArrayList<>(List.of("--startup", "DEFAULT", "--startup", verbs.toString()));
-        if (packageName != null) {
+        if (lab != null) {
+            var packageName = LabFile.read(lab.resolve("lab.yaml")).packageName();
             Files.createDirectories(work);
             var imports = Files.writeString(Files.createTempFile(work, packageName, ".jsh"), "import " + packageName + ".*\n");
             startup.addAll(List.of("--startup", imports.toString()));
-            var own = verbs.resolveSibling(packageName + ".jsh");
+            var own = lab.resolve("commands.jsh");
             if (Files.exists(own)) {
                 startup.addAll(List.of("--startup", own.toString()));
             }

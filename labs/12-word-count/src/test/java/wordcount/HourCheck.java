@@ -1,13 +1,13 @@
 package wordcount;
 
-import static brokerfromscratch.testkit.shell.ReadingCommands.at;
-
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.random.RandomCalls;
 import brokerfromscratch.testkit.streams.StreamDriver;
 import brokerfromscratch.testkit.streams.StreamOutput;
+import java.time.Instant;
+import java.time.LocalTime;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
@@ -59,6 +59,10 @@ class HourCheck {
             }
             return driver.longs(HourlyTopology.OUTPUT);
         }
+    }
+
+    private static Instant at(String time) {
+        return Instant.parse("2026-01-01T00:00:00Z").plusNanos(LocalTime.parse(time).toNanoOfDay());
     }
 
     @RandomCheck

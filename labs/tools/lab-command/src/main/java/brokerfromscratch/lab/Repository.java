@@ -2,12 +2,17 @@ package brokerfromscratch.lab;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The repository's folder and the places in it. The {@code lab} command writes below {@code target}, so {@code mvn clean} deletes
  * it. Only the learner's progress and saved files are in {@code .lab}.
  */
 public record Repository(Path root) {
+    /** The testkit, and the tools that it brings to the checks of a lab. */
+    public static final List<String> TESTKIT_MODULES = List.of("labs/tools/lab-testkit", "labs/tools/assertions",
+        "labs/tools/handler-testkit", "labs/tools/simulator", "labs/tools/stories", "labs/tools/stream-testkit");
+
     public Repository {
         root = root.toAbsolutePath().normalize();
     }

@@ -38,8 +38,8 @@ final class UpToDate {
     /** The same for the jars that the checks of labs need. */
     static boolean checkForLabs(Repository repository) throws IOException {
         return exist(repository.testkitJar(), repository.listOfJars(), repository.labsStamp())
-            && areBrokersSourcesOlder(repository, repository.labsStamp(), "mini-broker/cluster", "labs/tools/simulator",
-                "labs/tools/handler-testkit", "labs/tools/lab-testkit");
+            && areBrokersSourcesOlder(repository, repository.labsStamp(), "mini-broker/cluster")
+            && of(repository.labsStamp()).isTestkitOlder(repository);
     }
 
     /** The same for the commands for authors. */
@@ -67,6 +67,19 @@ final class UpToDate {
         var upToDate = of(stamp);
         return upToDate.isOlder(repository.root().resolve("pom.xml")) && upToDate.areModulesOlder(repository, "mini-broker")
             && upToDate.areModulesOlder(repository.root().resolve("solutions")) && upToDate.areModulesOlder(repository, others);
+    }
+
+    /** The testkit also contains the fixtures, which are beside the checks of their labs. */
+    private boolean isTestkitOlder(Repository repository) throws IOException {
+        try (var labs = Files.newDirectoryStream(repository.root().resolve("labs"))) {
+            for (var lab : labs) {
+                var fixtures = lab.resolve("src/test/java/brokerfromscratch/testkit");
+                if (Files.exists(fixtures) && !isTreeOlder(fixtures)) {
+                    return false;
+                }
+            }
+        }
+        return areModulesOlder(repository, Repository.TESTKIT_MODULES.toArray(String[]::new));
     }
 
     private boolean areModulesOlder(Repository repository, String... modules) throws IOException {

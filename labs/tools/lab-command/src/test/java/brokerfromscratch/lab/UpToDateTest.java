@@ -107,16 +107,18 @@ class UpToDateTest {
     void forLabs() throws IOException {
         assertThat(UpToDate.checkForLabs(repository)).isFalse();
 
+        var assertion = "labs/tools/assertions/src/main/java/Expect.java";
+        var fixture = "labs/17-raft-election/src/test/java/brokerfromscratch/testkit/election/Voter.java";
         for (var made : List.of(repository.testkitJar(), repository.listOfJars(), repository.labsStamp(),
-            root.resolve("labs/tools/lab-testkit/src/main/java/Cluster.java"), root.resolve("labs/tools/lab-testkit/pom.xml"))) {
+            root.resolve(assertion), root.resolve(fixture))) {
             Files.createDirectories(made.getParent());
             Files.createFile(made);
         }
-        setBefore(root.resolve("labs/tools/lab-testkit"));
+        setBefore(root.resolve("labs"));
         Files.setLastModifiedTime(repository.labsStamp(), BUILT);
         assertThat(UpToDate.checkForLabs(repository)).isTrue();
 
-        for (var source : List.of("labs/tools/lab-testkit/src/main/java/Cluster.java", "solutions/02-segments/pom.xml")) {
+        for (var source : List.of(assertion, fixture, "solutions/02-segments/pom.xml")) {
             Files.setLastModifiedTime(root.resolve(source), AFTER);
             assertThat(UpToDate.checkForLabs(repository)).as(source).isFalse();
             Files.setLastModifiedTime(root.resolve(source), BEFORE);

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The jars that the learner's code is compiled and run with. The last build has written the list into the manifest of an empty
@@ -23,8 +24,8 @@ import java.util.regex.Pattern;
  */
 record LabClassPath(List<Path> thirdParty, List<Path> ours) {
     private static final String GROUP = "brokerfromscratch";
-    private static final List<String> OUR_FOLDERS = List.of("solutions", "mini-broker",
-        "labs/tools/lab-testkit", "labs/tools/simulator", "labs/tools/handler-testkit");
+    private static final List<String> OUR_FOLDERS =
+        Stream.concat(Stream.of("solutions", "mini-broker"), Repository.TESTKIT_MODULES.stream()).toList();
     private static final Map<String, String> TOOL_FOLDERS =
         Map.of("wire-testkit", "handler-testkit");
     private static final Pattern LAYER = Pattern.compile("(?:solution-|solutions[/\\\\])(\\d\\d)-");

@@ -88,7 +88,7 @@ public final class JShellCommand implements Callable<Integer> {
             lab.requireDownloads();
             Files.createDirectories(work);
             startup.add(Files.writeString(work.resolve("lab.jsh"), "import " + lab.packageName() + ".*\n"));
-            var own = startup.get(0).resolveSibling(lab.packageName() + ".jsh");          // a lab may have commands of its own
+            var own = lab.home().resolve("commands.jsh");          // a lab may have commands of its own
             if (Files.exists(own)) {
                 startup.add(own);
             }

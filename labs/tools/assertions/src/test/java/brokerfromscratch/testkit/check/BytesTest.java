@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
-import minibroker.record.BatchBuilder;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +17,8 @@ class BytesTest {
     private final byte[] batch = batch();
 
     private static byte[] batch() {
-        var bytes = BatchBuilder.startingAt(3).leaderEpoch(0).append(1_000, "cold-7".getBytes(), "-18.5 C".getBytes()).build();
+        var record = new SimpleRecord(1_000, "cold-7".getBytes(), "-18.5 C".getBytes());
+        var bytes = MemoryRecords.withRecords(3, Compression.NONE, 0, record).buffer();
         var copy = new byte[bytes.remaining()];
         bytes.get(copy);
         return copy;

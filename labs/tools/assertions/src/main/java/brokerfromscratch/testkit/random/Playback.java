@@ -6,7 +6,6 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import minibroker.runtime.TodoError;
 
 /** Runs cases on one version of the classes: the learner's, or the finished one. */
 final class Playback {
@@ -87,7 +86,7 @@ final class Playback {
     private static Outcome failed(Throwable thrown) {
         var text = FailureText.of(thrown);
         if (text.get("kind").equals("todo")) {
-            throw new TodoError(text.get("message"));                    // not a difference, but a step that is open
+            throw new Error(text.get("message"), thrown);                // not a difference, but a step that is open
         }
         return new Outcome(text.get("message"), "", thrown);
     }
