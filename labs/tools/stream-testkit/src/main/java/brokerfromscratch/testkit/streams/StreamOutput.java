@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.streams.KeyValue;
 
 /**
@@ -20,6 +21,8 @@ public final class StreamOutput {
     private final List<KeyValue<String, String>> records;
     private final boolean heldBack;
     private String cause;                   // null: no cause fits
+    private String ifNothing;               // null: no advice
+    private String ifWrongKey;              // null: no advice
 
     StreamOutput(String topic, List<KeyValue<String, String>> records, boolean heldBack) {
         this.topic = topic;
@@ -43,6 +46,18 @@ public final class StreamOutput {
         return ifSo(output -> newest().equals(texts(wrong)), cause);
     }
 
+    /** Sets the advice for an empty topic. It is shown if no other cause fits. */
+    public StreamOutput ifNothing(String advice) {
+        ifNothing = advice;
+        return this;
+    }
+
+    /** Sets the advice for other keys in place of the expected ones. It is shown if no other cause fits. */
+    public StreamOutput ifWrongKey(String advice) {
+        ifWrongKey = advice;
+        return this;
+    }
+
     /** Returns all records as {@code key = value}, in their order. */
     public List<String> lines() {
         return records.stream().map(record -> record.key + " = " + record.value).toList();
@@ -57,22 +72,27 @@ public final class StreamOutput {
 
     /** Fails unless the topic has exactly these keys. */
     public void toHaveKeys(Set<String> expected, String facts) {
-        withCauses("keys in " + topic, newest().keySet()).toBe(new TreeSet<>(expected), facts);
+        withCauses("keys in " + topic, newest().keySet(), expected).toBe(new TreeSet<>(expected), facts);
     }
 
     /** Fails unless these are the newest values, compared as text. */
     public void toEndWith(Map<String, ?> expected, String facts) {
-        withCauses("the newest values in " + topic, newest()).toBe(texts(expected), facts);
+        withCauses("the newest values in " + topic, newest(), expected.keySet()).toBe(texts(expected), facts);
     }
 
     /** Fails unless the topic has exactly these {@link #lines}. */
     public void toBe(List<String> expected, String facts) {
-        withCauses("records in " + topic, lines()).toBe(expected, facts);
+        var keys = expected.stream().map(line -> line.split(" = ")[0]).collect(Collectors.toSet());
+        withCauses("records in " + topic, lines(), keys).toBe(expected, facts);
     }
 
-    private <T> Expect<T> withCauses(String what, T got) {
+    private <T> Expect<T> withCauses(String what, T got, Set<String> expectedKeys) {
+        var keys = newest().keySet();
+        var hasWrongKey = !keys.containsAll(expectedKeys) && !expectedKeys.containsAll(keys);
         return expect(what, got).ifSo(heldBack && records.isEmpty(), "the results are held back by suppress. They leave its "
-                + "buffer only when a record with a later timestamp arrives, not when time passes.").ifSo(cause != null, cause);
+                + "buffer only when a record with a later timestamp arrives, not when time passes.").ifSo(cause != null, cause)
+                .ifSo(ifWrongKey != null && hasWrongKey, "wrong key. " + ifWrongKey)
+                .ifSo(ifNothing != null && records.isEmpty(), "nothing arrived. " + ifNothing);
     }
 
     private static Map<String, String> texts(Map<String, ?> values) {
