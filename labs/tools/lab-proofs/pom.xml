@@ -10,7 +10,7 @@
   </parent>
   <artifactId>proofs</artifactId>
   <name>labs/tools/lab-proofs</name>
-  <description>Proves that each lab fits its finished layer. A module of its own, so that it runs beside the checks of the broker</description>
+  <description>Proves that each lab fits its finished layer, and that what a release has promised is still there</description>
 
   <dependencies>
     <dependency>
@@ -42,6 +42,12 @@
     <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>mini-broker-junit</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
