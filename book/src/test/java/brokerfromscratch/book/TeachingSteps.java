@@ -2,7 +2,7 @@ package brokerfromscratch.book;
 
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.CourseLab;
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,13 +4,14 @@
  *
  * <pre>
  *   lab          the repository, the terminal, folders, errors
- *   course       the labs, and the learner's progress
+ *   steps        lab.yaml and wrong answers
  *   marks        lessons in the finished code, and the starters that are made from them
+ *   check        runs checks of the learner's code
+ *   course       the two kinds of lab, and the learner's progress
  *   demo         a test of a running broker, for lab demo and lab check --mine
- *   check        checks of the learner's code
  *   sites        two sites with MirrorMaker between them: lab site
  *   explore      starts brokers, looks at them, and makes them fail: lab run, lab look, lab break
- *   learner      lab start, lab hint and other commands for one's own code
+ *   learner      lab start, lab check and other commands for one's own code
  *   classroom    lab hand-in and lab grade
  *   pages        the book and the slides
  *   main         lists the commands

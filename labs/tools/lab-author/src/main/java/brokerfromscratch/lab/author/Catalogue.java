@@ -1,8 +1,8 @@
 package brokerfromscratch.lab.author;
 
 import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.course.Mistake;
 import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.steps.Mistake;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

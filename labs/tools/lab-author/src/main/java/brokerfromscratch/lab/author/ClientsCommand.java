@@ -2,8 +2,8 @@ package brokerfromscratch.lab.author;
 
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.course.LabProgram;
 import brokerfromscratch.lab.explore.KafkaLibs;
-import brokerfromscratch.lab.explore.LabProgram;
 import brokerfromscratch.lab.main.AuthorTool;
 import java.io.IOException;
 import java.nio.file.Path;

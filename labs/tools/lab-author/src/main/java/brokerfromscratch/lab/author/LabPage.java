@@ -1,6 +1,6 @@
 package brokerfromscratch.lab.author;
 
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.steps.LabFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -4,8 +4,8 @@ import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
-import brokerfromscratch.lab.course.LabFile;
 import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.steps.LabFile;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -16,9 +16,9 @@ record LabPlaces(CourseLab course, LabFile lab) {
     static List<LabPlaces> of(Repository repository, List<String> names) {
         var course = Course.of(repository);
         if (!names.isEmpty()) {
-            return names.stream().map(course::lab).filter(lab -> !lab.isOwnBroker()).map(LabPlaces::of).toList();
+            return course.named(names, course.layerLabs()).stream().map(LabPlaces::of).toList();
         }
-        var all = course.labs().stream().filter(lab -> lab.exists() && !lab.isOwnBroker()).map(LabPlaces::of).toList();
+        var all = course.layerLabs().stream().filter(CourseLab::exists).map(LabPlaces::of).toList();
         if (all.isEmpty()) {
             throw new LabException("there is no lab yet: no folder in " + repository.root().resolve("labs") + " has a lab.yaml");
         }
@@ -38,11 +38,11 @@ record LabPlaces(CourseLab course, LabFile lab) {
     }
 
     Path starters() {
-        return course.home().resolve("src/main/java");
+        return course.sourceRoot();
     }
 
     Path checks() {
-        return course.home().resolve("src/test/java");
+        return course.programs();
     }
 
     Path readme() {
@@ -54,7 +54,7 @@ record LabPlaces(CourseLab course, LabFile lab) {
     }
 
     Path finished() {
-        return course.solution().resolve("src/main/java");
+        return course.finishedRoot();
     }
 
     Path mistakes() {

@@ -1,8 +1,8 @@
 package brokerfromscratch.lab.author;
 
 import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.course.LabFile;
 import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.steps.LabFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -6,8 +6,8 @@ import brokerfromscratch.lab.check.CheckJob.When;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.Status;
-import brokerfromscratch.lab.course.Mistake;
 import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.steps.Mistake;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -159,7 +159,7 @@ final class RunProofs {
     }
 
     private CheckJob job(String name, TrialSources trial) {
-        return CheckJob.of(places.course()).withSources(trial.writeTo(places.tried().resolve(name))).withSignatures(signatures)
+        return places.course().check().withSources(trial.writeTo(places.tried().resolve(name))).withSignatures(signatures)
                 .withWork(places.tried().resolve("work"));
     }
 

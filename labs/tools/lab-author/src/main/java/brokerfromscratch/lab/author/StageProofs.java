@@ -6,11 +6,13 @@ import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.Status;
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,14 +26,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The proofs of one of the labs 31 to 38. */
-record StageProofs(LabPlaces places, CheckEngine engine) {
+record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine) {
     private static final int MAX_MINUTES = 180;
     private static final int MAX_LINES_OF_CODE = 1_500;
 
     Proof textsAgree() {
         var against = new ArrayList<>(Catalogue.read(places).unreadable());
         var chapter = Files.exists(places.chapter()) ? MarkedLayer.text(places.chapter()) : "";
-        var ours = OwnBrokerSource.after(places.course());
+        var ours = lab.oursAfter();
         for (var step : places.lab().steps()) {
             var name = "step " + step.number();
             require(chapter.contains("== Step %d: %s\n\n*%d minutes*".formatted(step.number(), step.title(), step.minutes())),
@@ -71,7 +73,7 @@ record StageProofs(LabPlaces places, CheckEngine engine) {
     }
 
     Proof failsBefore() throws IOException {
-        var report = run(OwnBrokerSource.before(places.course()), null, Set.of(CheckJob.step(1)));
+        var report = run(lab.oursBefore(), null, Set.of(CheckJob.step(1)));
         var isRed = report.checks().stream().anyMatch(check -> check.status() == Status.FAILED);
         return new Proof("our broker of the evening before fails step 1", isRed ? List.of() : inWords(report));
     }
@@ -79,7 +81,7 @@ record StageProofs(LabPlaces places, CheckEngine engine) {
     /** Runs the checks of this lab, without those of the labs before it. */
     Proof passes(String commandOrNull, boolean onlyMoment) throws IOException {
         var classes = checkClasses(text -> !onlyMoment || text.contains("@Moment"));
-        var report = run(OwnBrokerSource.after(places.course()), commandOrNull, classes);
+        var report = run(lab.oursAfter(), commandOrNull, classes);
         var wanted = report.checks().stream().filter(check -> classes.contains(check.className())).toList();
         var seconds = wanted.stream().collect(Collectors.groupingBy(check -> check.isMoment() ? "moment" : "step " + check.step(),
             LinkedHashMap::new, Collectors.summingDouble(CheckResult::seconds)));
@@ -103,13 +105,13 @@ record StageProofs(LabPlaces places, CheckEngine engine) {
 
     private OwnBrokerSource withMistake(String name) {
         var mistake = Catalogue.read(places).mistakes().get(name);
-        var ours = OwnBrokerSource.after(places.course());
+        var ours = lab.oursAfter();
         var file = "ownbroker/" + mistake.file();
         return ours.with(file, mistake.applyTo(ours.files().getOrDefault(file, ""), places.mistakes().resolve(name + ".yaml")));
     }
 
     private Set<String> checkClasses(Predicate<String> byText) {
-        return MarkedLayer.sourceFiles(places.checks().resolve(places.course().packageOfChecks())).stream()
+        return MarkedLayer.sourceFiles(lab.checks()).stream()
             .filter(file -> byText.test(MarkedLayer.text(file))).map(Path::getFileName)
             .map(name -> name.toString().replace(".java", "")).collect(Collectors.toSet());
     }
@@ -118,8 +120,8 @@ record StageProofs(LabPlaces places, CheckEngine engine) {
     private LabReport run(OwnBrokerSource source, String commandOrNull, Set<String> only) throws IOException {
         var work = places.tried().resolve("process-" + ProcessHandle.current().pid());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> Folders.deleteIfPossible(work)));
-        return engine.check(CheckJob.of(places.course()).withSources(source.writeTo(work.resolve("sources"))).withWork(work)
-            .withOnly(only).withMoment(CheckJob.When.ALWAYS).withOutside(run -> run.of(commandOrNull)));
+        return engine.check(lab.check().withSources(source.writeTo(work.resolve("sources"))).withWork(work)
+            .withOnly(only).withMoment(CheckJob.When.ALWAYS).withJudge(OutsideRun.complete().of(commandOrNull)));
     }
 
     private List<String> inWords(LabReport report) {

@@ -6,7 +6,6 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.course.Course;
-import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.main.AuthorTool;
 import java.io.File;
 import java.io.IOException;
@@ -45,15 +44,14 @@ public final class StagesCommand implements AuthorTool {
     @Override
     public Integer call() throws IOException {
         var course = Course.of(Repository.ofThisCommand());
-        var chosen = labs.isEmpty() ? course.labs().stream().filter(CourseLab::isOwnBroker).toList()
-            : labs.stream().map(course::lab).toList();
-        if (!chosen.stream().allMatch(CourseLab::isOwnBroker)) {
+        var chosen = labs.isEmpty() ? course.ownBrokerLabs() : course.named(labs, course.ownBrokerLabs());
+        if (chosen.size() < labs.size()) {
             throw new WrongUse("this command is for labs 31 to 38. For the others: lab author verify");
         }
         try (var engine = CheckEngine.open(Repository.ofThisCommand())) {
             for (var lab : chosen) {
                 terminal.say("%s", lab.folder());
-                prove(new StageProofs(LabPlaces.of(lab), engine));
+                prove(new StageProofs(lab, LabPlaces.of(lab), engine));
             }
         }
         return holds ? 0 : 1;

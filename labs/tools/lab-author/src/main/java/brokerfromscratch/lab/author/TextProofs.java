@@ -1,9 +1,9 @@
 package brokerfromscratch.lab.author;
 
-import brokerfromscratch.lab.course.LabFile;
-import brokerfromscratch.lab.course.Mistake;
 import brokerfromscratch.lab.marks.LessonRegion;
 import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.steps.LabFile;
+import brokerfromscratch.lab.steps.Mistake;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

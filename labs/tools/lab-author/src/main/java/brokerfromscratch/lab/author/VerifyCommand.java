@@ -6,8 +6,8 @@ import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.LabReport;
-import brokerfromscratch.lab.check.LearnerCode;
-import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.LayerLab;
+import brokerfromscratch.lab.course.LearnerCode;
 import brokerfromscratch.lab.demo.WholeBroker;
 import brokerfromscratch.lab.main.AuthorTool;
 import java.io.IOException;
@@ -76,13 +76,13 @@ public final class VerifyCommand implements AuthorTool {
      * Each run has one answer of each lab. The build leaves out the answers of the edition that is here, which pass its checks.
      */
     private void verifyTogether(List<LabPlaces> all, Repository repository) throws IOException, InterruptedException {
-        var answers = new LinkedHashMap<CourseLab, List<Path>>();
-        all.forEach(places -> answers.put(places.course(),
+        var answers = new LinkedHashMap<LayerLab, List<Path>>();
+        all.forEach(places -> answers.put(places.course().layerFor("author verify"),
             Catalogue.programs(places, build ? places.lab().edition() - 1 : places.lab().edition())));
         answers.values().removeIf(List::isEmpty);
         var runs = answers.values().stream().mapToInt(List::size).max().orElse(0);
         for (int run = 0; run < runs; run++) {
-            var folders = new LinkedHashMap<CourseLab, Path>();
+            var folders = new LinkedHashMap<LayerLab, Path>();
             for (var lab : answers.entrySet()) {
                 folders.put(lab.getKey(), lab.getValue().get(run % lab.getValue().size()));
             }

@@ -71,12 +71,13 @@ class RunProofsTest {
     @Test
     @DisplayName("do not hold if the checks did not run")
     void problem() {
-        var proofs = proofs(job -> new LabReport(job.lab(), new Problem(Problem.Kind.DOES_NOT_COMPILE, List.of("Tally.java:3")),
+        var proofs = proofs(job -> new LabReport(job.lab(), job.judge(),
+            new Problem(Problem.Kind.DOES_NOT_COMPILE, List.of("Tally.java:3")),
             List.of(), 0));
         assertThat(List.of(proofs.starterScoresNothing(When.ALWAYS), proofs.finishedPasses(), proofs.mistakeIsCaught("by-two")))
             .allSatisfy(proof -> assertThat(proof.against())
                 .containsExactly("the checks could not run: DOES_NOT_COMPILE", "Tally.java:3"));
-        assertThat(proofs(job -> new LabReport(job.lab(), null, List.of(), 0)).finishedPasses().against())
+        assertThat(proofs(job -> new LabReport(job.lab(), job.judge(), null, List.of(), 0)).finishedPasses().against())
             .containsExactly("no check was found");
     }
 
@@ -133,7 +134,7 @@ class RunProofsTest {
 
     private RunProofs proofs(Function<CheckJob, LabReport> engine) {
         var places = repository.lab();
-        return new RunProofs(places, Starters.generate(places), MarkedLayer.read(places.course()), Catalogue.read(places),
+        return new RunProofs(places, Starters.generate(places), places.course().layerFor("test").layer(), Catalogue.read(places),
             engine);
     }
 
@@ -142,7 +143,8 @@ class RunProofsTest {
     }
 
     private static LabReport report(CheckJob job, Status status) {
-        return new LabReport(job.lab(), null, List.of(new CheckResult("UpCheck", "up", "up counts", "up", false, 1, false, status,
+        return new LabReport(job.lab(), job.judge(), null,
+            List.of(new CheckResult("UpCheck", "up", "up counts", "up", false, 1, false, status,
             "counted by two", "1", "2", "It counts twice.", List.of(), List.of(), 0, 0)), 0);
     }
 }

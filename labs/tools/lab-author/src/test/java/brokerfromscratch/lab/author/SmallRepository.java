@@ -2,7 +2,7 @@ package brokerfromscratch.lab.author;
 
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.Course;
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,7 @@ package brokerfromscratch.lab.author;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import brokerfromscratch.lab.course.Mistake;
-import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.steps.Mistake;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -165,10 +164,10 @@ class TextProofsTest {
     void holes() throws IOException {
         var repository = SmallRepository.in(folder);
         var texts = texts(CHAPTER, CHECKS);
-        assertThat(texts.stepsHaveLessons(MarkedLayer.read(repository.lab().course())).against()).isEmpty();
+        assertThat(texts.stepsHaveLessons(repository.lab().course().layerFor("test").layer()).against()).isEmpty();
 
         repository.write(SmallRepository.FINISHED_TALLY, SmallRepository.FINISHED.replaceAll("(?m)^.*step2.*$", ""));
-        assertThat(texts.stepsHaveLessons(MarkedLayer.read(repository.lab().course())).against())
+        assertThat(texts.stepsHaveLessons(repository.lab().course().layerFor("test").layer()).against())
             .containsExactly("no mark in the finished layer is lesson::step2");
     }
 

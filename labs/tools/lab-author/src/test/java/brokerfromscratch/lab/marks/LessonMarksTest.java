@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.author.LessonRules;
 import brokerfromscratch.lab.author.SmallRepository;
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;

@@ -18,8 +18,6 @@ import java.util.function.Consumer;
  */
 public final class CheckEngine implements AutoCloseable {
     private static final long LIMIT_MS = 10_000;
-    /** Checks that judge from outside wait for elections, and give up by themselves. */
-    private static final int LIMITS_FROM_OUTSIDE = 30;
 
     private final LabClassPath classPath;
     private final Path commandJar;
@@ -75,7 +73,7 @@ public final class CheckEngine implements AutoCloseable {
     }
 
     private LabReport checkAlone(CheckJob job, JobListener listener) {
-        var progress = new JobProgress(job, job.outside() == null ? limitMs : LIMITS_FROM_OUTSIDE * limitMs, listener);
+        var progress = new JobProgress(job, job.judge().limitMs(limitMs), listener);
         while (!progress.isOver()) {
             var running = take(job, listener);
             begin(running);
@@ -98,7 +96,7 @@ public final class CheckEngine implements AutoCloseable {
     }
 
     /** Cancels the current job and ends its process. Called from another thread. */
-    synchronized void abandon() {
+    public synchronized void abandon() {
         if (inUse != null) {
             isAbandoned = true;
             inUse.close();
@@ -158,7 +156,7 @@ public final class CheckEngine implements AutoCloseable {
     }
 
     /** Starts another process in the background, for the next job or if the current process ends. */
-    void keepSpare() {
+    public void keepSpare() {
         if (spare == null) {
             spare = CompletableFuture.supplyAsync(() -> RunnerProcess.start(classPath, commandJar, folder, 0));
         }

@@ -1,11 +1,9 @@
 package brokerfromscratch.lab.check;
 
-import brokerfromscratch.lab.course.CourseLab;
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.steps.LabFile;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 
 /**
  * What is to be checked.
@@ -20,10 +18,9 @@ import java.util.function.UnaryOperator;
  * @param moment     when the lab's moment is to run
  * @param debug      the process waits for a debugger, and nothing has a time limit
  * @param seed       the only seed for checks that run with many seeds; null for all of them
- * @param outside    null, except in labs 31 to 38
  */
 public record CheckJob(LabFile lab, Path sources, Path finished, Path checks, Path signatures, Path work, Set<String> only,
-        Set<Integer> replaced, When moment, boolean debug, Long seed, OutsideRun outside) {
+        Set<Integer> replaced, When moment, boolean debug, Long seed, Judge judge) {
 
     /** When the checks of the lab's last class run. */
     public enum When { NEVER, AFTER_GREEN_CORE, ALWAYS }
@@ -31,22 +28,6 @@ public record CheckJob(LabFile lab, Path sources, Path finished, Path checks, Pa
     public CheckJob {
         only = Set.copyOf(only);
         replaced = Set.copyOf(replaced);
-    }
-
-    public CheckJob(LabFile lab, Path sources, Path finished, Path checks, Path signatures, Path work, Set<String> only,
-            Set<Integer> replaced, When moment, boolean debug, Long seed) {
-        this(lab, sources, finished, checks, lab.isOwnBroker() ? null : signatures, work, only, replaced, moment, debug, seed,
-            lab.isOwnBroker() ? OutsideRun.complete() : null);
-    }
-
-    /** All checks of a lab against what the learner has written. */
-    public static CheckJob of(CourseLab lab) {
-        var home = lab.home();
-        var file = lab.file();
-        lab.requireDownloads();
-        return new CheckJob(file, home.resolve("src/main/java"),
-            lab.solution().resolve("src/main/java"), home.resolve("src/test/java"), home.resolve("signatures.txt"),
-            home.resolve("target/lab"), Set.of(), Set.of(), When.AFTER_GREEN_CORE, false, null);
     }
 
     /** What stands in {@link #only} for all checks of a step. */
@@ -64,40 +45,38 @@ public record CheckJob(LabFile lab, Path sources, Path finished, Path checks, Pa
 
     /** The same checks against other sources: a finished layer with a mistake in it, another correct solution. */
     public CheckJob withSources(Path sources) {
-        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, outside);
+        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, judge);
     }
 
     public CheckJob withSignatures(Path signatures) {
-        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, outside);
+        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, judge);
     }
 
     public CheckJob withWork(Path work) {
-        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, outside);
+        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, judge);
     }
 
     public CheckJob withOnly(Set<String> only) {
-        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, outside);
+        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, judge);
     }
 
     public CheckJob withReplaced(Set<Integer> replaced) {
-        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, outside);
+        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, judge);
     }
 
     public CheckJob withMoment(When moment) {
-        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, outside);
+        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, judge);
     }
 
     public CheckJob withDebug(boolean debug) {
-        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, outside);
+        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, judge);
     }
 
-    /** Changes how the checks of labs 31 to 38 run. Other labs stay as they are. */
-    public CheckJob withOutside(UnaryOperator<OutsideRun> change) {
-        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed,
-            outside == null ? null : change.apply(outside));
+    public CheckJob withJudge(Judge judge) {
+        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, judge);
     }
 
     public CheckJob withSeed(Long seed) {
-        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, outside);
+        return new CheckJob(lab, sources, finished, checks, signatures, work, only, replaced, moment, debug, seed, judge);
     }
 }

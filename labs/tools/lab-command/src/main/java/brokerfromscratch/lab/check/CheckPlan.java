@@ -61,14 +61,14 @@ final class CheckPlan {
         }
 
         /** Separates the requirements from the code review, because the second runs only if all of the first have passed. */
-        private List<CheckClass> parts() {
+        List<CheckClass> parts() {
             return checks.stream().collect(Collectors.partitioningBy(CheckResult::isReview)).values().stream()
                 .filter(part -> !part.isEmpty()).map(part -> new CheckClass(type, methods, part,
                     part.stream().map(CheckResult::method).filter(wanted::contains).collect(Collectors.toSet()))).toList();
         }
 
         /** Returns each check as a class of its own, so that a run can end after any of them. */
-        private List<CheckClass> oneByOne() {
+        List<CheckClass> oneByOne() {
             return checks.stream().map(check -> new CheckClass(type, methods, List.of(check),
                 wanted.contains(check.method()) ? Set.of(check.method()) : Set.of())).toList();
         }
@@ -99,7 +99,7 @@ final class CheckPlan {
         for (var name : classNames) {
             if (name.endsWith("Check") && !name.contains("$") && labOf(name, request).compareTo(request.lab().lab()) <= 0) {
                 var checks = read(name, request, loader, calls);
-                classes.addAll(request.outside() == null ? checks.parts() : checks.oneByOne());
+                classes.addAll(request.judge().parts(checks));
             }
         }
         var steps = request.steps();

@@ -1,6 +1,6 @@
 package brokerfromscratch.lab.check;
 
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.steps.LabFile;
 import java.io.Serializable;
 import java.util.List;
 
@@ -90,7 +90,7 @@ public record CheckResult(String className, String method, String title, String 
     }
 
     /** True for a result of {@link #fromLab}. */
-    boolean isOfEarlierLab() {
+    public boolean isOfEarlierLab() {
         return isMoment && title.matches("Lab \\d\\d, .*");
     }
 

@@ -1,6 +1,5 @@
 package brokerfromscratch.lab.check;
 
-import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.check.CheckJob.When;
 import brokerfromscratch.lab.check.Problem.Kind;
@@ -19,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.JavaFileObject;
 
@@ -67,10 +65,7 @@ final class CheckSession {
         }
         System.setProperty("lab.output", request.work());           // a check may keep something for the reader
         System.setProperty("lab.check", OperatingSystem.labCommand() + " check " + request.lab().lab());
-        if (request.outside() != null) {
-            request.outside().announce(ChildProcess.joined(
-                Stream.concat(Stream.of(classes.program()), classPath.forOwnBroker().stream()).toList()));
-        }
+        request.judge().announce(classes, classPath);
         if (request.seed() == null) {
             System.clearProperty("seed");
         } else {
@@ -83,22 +78,21 @@ final class CheckSession {
     }
 
     private Optional<Problem> compileAll(RunnerRequest request, LearnerClasses classes, Path checkClasses) {
-        var problem = request.outside() == null ? compileSources(request, classes) : compileProgram(request, classes);
+        var problem = request.judge().compile(this, request, classes);
         return problem.isPresent() ? problem : compileChecks(request, classes, checkClasses);
     }
 
     /** The checks of labs 31 to 38 know no class of the learner, so these are not in the folders that they load. */
-    private Optional<Problem> compileProgram(RunnerRequest request, LearnerClasses classes) {
+    Optional<Problem> compileProgram(List<Path> sources, RunnerRequest request, LearnerClasses classes) {
         declared = Set.of();
         unrepeatable = List.of();
         compilation.compile(List.of(), List.of(), classes.folder());
-        var sources = request.outside().command().isEmpty() ? List.of(Path.of(request.sources())) : List.<Path>of();
         var errors = compilation.compile(sources, classPath.forOwnBroker(), classes.program());
         classes.separate(List.of());
         return problem(Kind.DOES_NOT_COMPILE, errors, request);
     }
 
-    private Optional<Problem> compileSources(RunnerRequest request, LearnerClasses classes) {
+    Optional<Problem> compileSources(RunnerRequest request, LearnerClasses classes) {
         var sources = Path.of(request.sources());
         var signatures = Signatures.read(request.signatures());
         var problem = signatures.inSources(sources, request.lab().lab(), shownFrom(request));
@@ -163,7 +157,7 @@ final class CheckSession {
             if (!mustWait && new ClassRun(checkClass, request, loaders, inProgress, send).isRed(red, unrepeatable)
                     && !checkClass.isReview()) {
                 red.add(checkClass.step());
-                if (request.outside() != null && request.outside().untilRed()) {
+                if (request.judge().untilRed()) {
                     break;
                 }
             }

@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.check;
 
 import brokerfromscratch.lab.check.UnrepeatableCode.Place;
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.steps.LabFile;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -20,21 +20,21 @@ record ClassRun(CheckPlan.CheckClass checks, RunnerRequest request, RunLoaders l
         Consumer<RunnerMessage> send) {
 
     /**
-     * The finished files take the place of open ones, except in the step that is checked. Of the classes that belong to a step as
-     * a whole, it sees only those that are green, and its own. A step can also be checked without the learner's code of later
-     * steps, so that their mistakes do not make it red.
-     *
      * @param red          the steps that have failed so far
      * @param unrepeatable in all files of the learner
      */
     boolean isRed(Set<Integer> red, List<Place> unrepeatable) {
-        var without = new HashSet<>(request.replaced());
-        red.stream().filter(request.lab()::isReplacedIfRed).forEach(without::add);
-        request.lab().steps().stream().filter(step -> step.number() == checks.step())
-            .forEach(step -> without.addAll(step.without()));
-        without.remove(checks.step());
-        var results = run(checks, loaders.without(without), false);
-        if (results.stream().anyMatch(ClassRun::hasFailed) && request.outside() == null && request.limitMs() > 0) {
+        return request.judge().run(this, red, unrepeatable).stream().anyMatch(check -> !check.passed());
+    }
+
+    List<CheckResult> once(Set<Integer> red) {
+        return run(checks, loaders.without(replaced(red)), false);
+    }
+
+    List<CheckResult> withExperiments(Set<Integer> red, List<Place> unrepeatable) {
+        var results = once(red);
+        var without = replaced(red);
+        if (results.stream().anyMatch(ClassRun::hasFailed) && request.limitMs() > 0) {
             var suspects = unrepeatable.stream().filter(this::isInThisStep).toList();
             var places = thatFit(suspects, results, without);
             if (!places.isEmpty()) {
@@ -43,7 +43,21 @@ record ClassRun(CheckPlan.CheckClass checks, RunnerRequest request, RunLoaders l
                 results = withoutFaultsOfOthers(results, without, red);
             }
         }
-        return results.stream().anyMatch(check -> !check.passed());
+        return results;
+    }
+
+    /**
+     * The finished files take the place of open ones, except in the step that is checked. Of the classes that belong to a step as
+     * a whole, it sees only those that are green, and its own. A step can also be checked without the learner's code of later
+     * steps, so that their mistakes do not make it red.
+     */
+    private Set<Integer> replaced(Set<Integer> red) {
+        var without = new HashSet<>(request.replaced());
+        red.stream().filter(request.lab()::isReplacedIfRed).forEach(without::add);
+        request.lab().steps().stream().filter(step -> step.number() == checks.step())
+            .forEach(step -> without.addAll(step.without()));
+        without.remove(checks.step());
+        return without;
     }
 
     private boolean isInThisStep(Place place) {
@@ -113,7 +127,6 @@ record ClassRun(CheckPlan.CheckClass checks, RunnerRequest request, RunLoaders l
 
     private List<CheckResult> run(CheckPlan.CheckClass some, ClassLoader loader, boolean silently) {
         inProgress.prepare(new CheckCalls(loader), loaders.learner(), request.limitMs());
-        inProgress.blameBusyComputer(request.outside() == null);
         return inProgress.run(some.in(loader), loader, silently);
     }
 

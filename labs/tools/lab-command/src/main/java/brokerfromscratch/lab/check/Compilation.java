@@ -31,13 +31,13 @@ import javax.tools.ToolProvider;
  * Compiles Java sources, and copies manifests. In the same process, the second compilation takes a tenth of the first. Old class
  * files are deleted before.
  */
-final class Compilation {
+public final class Compilation {
     private static final boolean IS_17 = Runtime.version().feature() == 17;
 
     private final JavaCompiler compiler;
     private final StandardJavaFileManager files;
 
-    Compilation() {
+    public Compilation() {
         compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new LabException("this Java has no compiler: " + System.getProperty("java.home")
@@ -60,8 +60,8 @@ final class Compilation {
     }
 
     /** @param texts are compiled instead of the files with these names, which need not exist */
-    List<Diagnostic<? extends JavaFileObject>> compile(List<Path> sourceRoots, Map<Path, String> texts, List<Path> classPath,
-            Path output) {
+    public List<Diagnostic<? extends JavaFileObject>> compile(List<Path> sourceRoots, Map<Path, String> texts,
+            List<Path> classPath, Path output) {
         return compile(sourceRoots, texts, classPath, output, (task, elements) -> Optional.empty()).errors();
     }
 

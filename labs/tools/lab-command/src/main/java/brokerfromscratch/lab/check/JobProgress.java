@@ -57,7 +57,7 @@ final class JobProgress {
             .map(CheckResult::step).collect(Collectors.toSet());
         return new RunnerRequest(job.lab(), isPlanned ? null : job.sources().toString(), job.finished().toString(),
             job.checks().toString(), text(job.signatures()), job.work().toAbsolutePath().toString(), job.only(), job.moment(),
-            replaced(), over, red, job.debug() ? 0 : limitMs, job.seed(), job.outside());
+            replaced(), over, red, job.debug() ? 0 : limitMs, job.seed(), job.judge());
     }
 
     private Set<Integer> replaced() {
@@ -116,9 +116,7 @@ final class JobProgress {
         // The next checks often reach the same endless loop, and take ten seconds each.
         isOver |= check.tookTooLong() && !check.isReview();
         listener.ended(check);
-        if (job.outside() != null && !check.isMoment() && report().isGreen(check.step())) {
-            listener.stepIsGreen(check.step(), report());
-        }
+        job.judge().ended(check, report(), listener);
     }
 
     /** The process has ended without a message. Between two checks, another one can continue. */
@@ -135,7 +133,7 @@ final class JobProgress {
     }
 
     LabReport report() {
-        return new LabReport(job.lab(), problem, Explanations.bestFirst(List.copyOf(checks.values())),
+        return new LabReport(job.lab(), job.judge(), problem, Explanations.bestFirst(List.copyOf(checks.values())),
             (System.nanoTime() - began) / 1e9);
     }
 }

@@ -1,6 +1,6 @@
 package brokerfromscratch.lab.check;
 
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.steps.LabFile;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param problem null if the checks ran
  * @param checks  in order: core steps, stretch steps, the moment
  */
-public record LabReport(LabFile lab, Problem problem, List<CheckResult> checks, double seconds) {
+public record LabReport(LabFile lab, Judge judge, Problem problem, List<CheckResult> checks, double seconds) {
     public LabReport {
         checks = List.copyOf(checks);
     }

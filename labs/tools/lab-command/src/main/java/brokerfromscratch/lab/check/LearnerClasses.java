@@ -1,8 +1,8 @@
 package brokerfromscratch.lab.check;
 
 import brokerfromscratch.lab.Folders;
-import brokerfromscratch.lab.course.LabFile;
 import brokerfromscratch.lab.marks.LessonRegion;
+import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,14 +1,15 @@
 package brokerfromscratch.lab.check;
 
+import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.WrongUse;
-import brokerfromscratch.lab.course.LabFile;
-import brokerfromscratch.lab.course.LabProgress;
 import java.io.File;
-import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * How the checks of labs 31 to 38 run. They judge a program from outside, and each one starts processes, so their order matters.
@@ -18,20 +19,20 @@ import java.util.regex.Pattern;
  * @param firstStep is checked before the others
  * @param untilRed  the first check that fails ends the run
  */
-public record OutsideRun(List<String> command, String directory, int firstStep, boolean untilRed) implements Serializable {
-    static final String HELP = "Labs 31 to 38: judge the program that this command starts, in any language. "
+public record OutsideRun(List<String> command, String directory, int firstStep, boolean untilRed) implements Judge {
+    public static final String HELP = "Labs 31 to 38: judge the program that this command starts, in any language. "
         + "It gets one more argument, the file with its settings.";
+    /** These checks wait for elections, and give up by themselves. */
+    private static final int USUAL_LIMITS = 30;
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
 
     /** All checks of the learner's sources, in the order of the lab. */
-    static OutsideRun complete() {
+    public static OutsideRun complete() {
         return new OutsideRun(List.of(), Path.of("").toAbsolutePath().toString(), 1, false);
     }
 
-    /** Begins with the step on which the learner works, and ends with the first failure. */
-    OutsideRun fromCurrentStep(LabFile lab, LabProgress progress) {
-        var current = lab.steps().stream().map(LabFile.Step::number).filter(step -> !progress.isGreen(step)).findFirst();
-        return new OutsideRun(command, directory, current.orElse(lab.steps().size()), true);
+    public OutsideRun from(int step) {
+        return new OutsideRun(command, directory, step, untilRed);
     }
 
     public OutsideRun untilRed(boolean isUntilRed) {
@@ -55,19 +56,65 @@ public record OutsideRun(List<String> command, String directory, int firstStep, 
         return new OutsideRun(List.copyOf(words), directory, firstStep, untilRed);
     }
 
+    @Override
+    public long limitMs(long usualMs) {
+        return USUAL_LIMITS * usualMs;
+    }
+
     /** Returns the files that the command names, such as a script or a compiled program. */
-    List<Path> files() {
+    @Override
+    public List<Path> files() {
         return command.stream().map(File::new).filter(File::isFile).map(File::toPath).toList();
     }
 
-    /** Tells the checks in this process what to start. */
-    void announce(String classPath) {
-        System.setProperty("own.classpath", classPath);
+    @Override
+    public Optional<Problem> compile(CheckSession session, RunnerRequest request, LearnerClasses classes) {
+        return session.compileProgram(command.isEmpty() ? List.of(Path.of(request.sources())) : List.of(), request, classes);
+    }
+
+    @Override
+    public void announce(LearnerClasses classes, LabClassPath classPath) {
+        System.setProperty("own.classpath",
+            ChildProcess.joined(Stream.concat(Stream.of(classes.program()), classPath.forOwnBroker().stream()).toList()));
         System.setProperty("own.directory", directory);
         if (command.isEmpty()) {
             System.clearProperty("own.command");
         } else {
             System.setProperty("own.command", String.join("\n", command));
         }
+    }
+
+    @Override
+    public List<Integer> inOrder(Stream<Integer> steps) {
+        return Stream.concat(Stream.of(firstStep), steps).distinct().toList();
+    }
+
+    @Override
+    public List<CheckPlan.CheckClass> parts(CheckPlan.CheckClass checks) {
+        return checks.oneByOne();
+    }
+
+    @Override
+    public List<CheckResult> run(ClassRun part, Set<Integer> red, List<UnrepeatableCode.Place> unrepeatable) {
+        part.inProgress().blameBusyComputer(false);
+        return part.once(red);
+    }
+
+    @Override
+    public void ended(CheckResult check, LabReport soFar, JobListener listener) {
+        if (!check.isMoment() && soFar.isGreen(check.step())) {
+            listener.stepIsGreen(check.step(), soFar);
+        }
+    }
+
+    /** One failure is enough, because it may have ended the run. */
+    @Override
+    public boolean isDecided(List<CheckResult> checks) {
+        return Judge.super.isDecided(checks) || checks.stream().anyMatch(check -> check.status() == Status.FAILED);
+    }
+
+    @Override
+    public ReportText text(LabReport report, Path home, boolean symbols) {
+        return new ReportText.FromOutside(report, home, symbols);
     }
 }

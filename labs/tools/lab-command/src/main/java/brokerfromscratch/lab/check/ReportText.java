@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.check;
 
 import brokerfromscratch.lab.OperatingSystem;
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.steps.LabFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * A report as lines for the reader: the first requirement that fails in full, then a line for each step. If none fails, the
  * remarks of the code review take its place.
  */
-public final class ReportText {
+public sealed class ReportText {
+    private static final String AFTER_CORE = "runs when all core steps are green";
     private static final int WIDTH = 110;
     private static final int PRINTED_LINES = 20;
     /** Begins the message if a YAML file cannot be read. No requirement was checked then. */
@@ -26,9 +27,9 @@ public final class ReportText {
     private final LabFile lab;
     private final Requirements musts;
     private final boolean symbols;
-    private final List<String> lines = new ArrayList<>();
+    final List<String> lines = new ArrayList<>();
 
-    private ReportText(LabReport report, Path home, boolean symbols) {
+    ReportText(LabReport report, Path home, boolean symbols) {
         this.report = report;
         this.lab = report.lab();
         this.musts = new Requirements(home.resolve("README.adoc"));
@@ -42,7 +43,7 @@ public final class ReportText {
      * @param symbols false if the terminal supports only ASCII
      */
     public static List<String> of(LabReport report, Path home, boolean all, boolean part, boolean symbols) {
-        var text = new ReportText(report, home, symbols);
+        var text = report.judge().text(report, home, symbols);
         if (report.problem() != null) {
             text.problem(report.problem());
         } else if (report.checks().stream().allMatch(check -> check.status() == Status.NOT_RUN)) {
@@ -52,7 +53,7 @@ public final class ReportText {
             text.storyOfMoment();
             text.steps(part);
             text.skipped();
-            if (!part && !report.lab().isOwnBroker()) {
+            if (!part) {
                 text.notRun();
             }
             text.next();
@@ -61,14 +62,14 @@ public final class ReportText {
     }
 
     /** Returns what is known before the moment runs: the failed steps that do not block it. Empty if there are none. */
-    static List<String> beforeMoment(LabReport report, Path home, boolean symbols) {
+    public static List<String> beforeMoment(LabReport report, Path home, boolean symbols) {
         return report.checks().stream().anyMatch(check -> check.status() == Status.FAILED && !check.isReview())
             ? of(report, home, false, true, symbols) : List.of();
     }
 
     /** Returns the report of one failed check, without the output of its code. */
-    public static List<String> failure(CheckResult check, LabFile lab, Path home) {
-        var text = new ReportText(new LabReport(lab, null, List.of(check), check.seconds()), home, false);
+    public static List<String> failure(CheckResult check, LabFile lab, Judge judge, Path home) {
+        var text = judge.text(new LabReport(lab, judge, null, List.of(check), check.seconds()), home, false);
         text.inFull(check.printing(List.of(), 0));
         return text.lines;
     }
@@ -195,11 +196,7 @@ public final class ReportText {
         labelled(label, wrapped.append(line).toString());
     }
 
-    private void printed(CheckResult check) {
-        if (lab.isOwnBroker()) {                            // the check has printed the last requests, and they are its story
-            check.output().forEach(line -> lines.add("  " + clipped(line)));
-            return;
-        }
+    void printed(CheckResult check) {
         var shown = Math.min(check.output().size(), PRINTED_LINES);
         labelled("printed    ", String.join("\n", check.output().subList(0, shown)));
         var unshown = check.unshown() + check.output().stream().skip(shown).mapToLong(line -> line.length() + 1).sum();
@@ -227,7 +224,7 @@ public final class ReportText {
     private void steps(boolean part) {
         for (var step : lab.steps()) {
             var checks = report.ofStep(step.number());
-            if (checks.stream().anyMatch(check -> check.status() != Status.NOT_RUN) || lab.isOwnBroker() && !part) {
+            if (hasLine(checks, part)) {
                 var stretch = step.kind() == LabFile.Kind.stretch ? " (stretch)" : "";
                 lines.add(line("Step " + step.number(), checks, step.title() + stretch + remarks(step.number())));
             }
@@ -235,15 +232,21 @@ public final class ReportText {
         if (!report.ofMoment().isEmpty() && !(part && !isMomentRun())) {
             var byLab = report.ofMoment().stream().collect(Collectors.partitioningBy(CheckResult::isOfEarlierLab));
             lines.add(line("Moment", byLab.get(false),
-                report.isMomentGreen() || isMomentRun() ? report.ofMoment().get(0).title()
-                : !lab.isOwnBroker() && lab.steps().stream().anyMatch(step -> report.isGreen(step.number()))
-                    ? "You can run it now: `%s moment %s`. `check` runs it when all core steps are green.".formatted(
-                        OperatingSystem.labCommand(), lab.lab())
-                    : "runs when all core steps are green"));
+                report.isMomentGreen() || isMomentRun() ? report.ofMoment().get(0).title() : whenMomentRuns()));
             if (!byLab.get(true).isEmpty()) {
                 lines.add(line("Before", byLab.get(true), "the checks of the earlier evenings, after the moment"));
             }
         }
+    }
+
+    boolean hasLine(List<CheckResult> ofStep, boolean part) {
+        return ofStep.stream().anyMatch(check -> check.status() != Status.NOT_RUN);
+    }
+
+    String whenMomentRuns() {
+        return lab.steps().stream().noneMatch(step -> report.isGreen(step.number())) ? AFTER_CORE
+            : "You can run it now: `%s moment %s`. `check` runs it when all core steps are green.".formatted(
+                OperatingSystem.labCommand(), lab.lab());
     }
 
     private void skipped() {
@@ -257,7 +260,7 @@ public final class ReportText {
     }
 
     /** Explains why some checks were not run. */
-    private void notRun() {
+    void notRun() {
         var requirements = report.checks().stream().filter(check -> !check.isMoment() && !check.isReview()).toList();
         var count = requirements.stream().filter(check -> check.status() == Status.NOT_RUN).count();
         var tooLong = requirements.stream().filter(CheckResult::tookTooLong).findFirst();
@@ -295,6 +298,34 @@ public final class ReportText {
         if (report.isMomentGreen() && report.isCoreGreen()) {
             lines.add("");
             wrapped("", "All core steps are green, and so is the moment: " + lab.moment());
+        }
+    }
+
+    /** The report of an {@link OutsideRun}, which usually ends with its first failure. */
+    static final class FromOutside extends ReportText {
+        FromOutside(LabReport report, Path home, boolean symbols) {
+            super(report, home, symbols);
+        }
+
+        /** The check has printed the last requests, and they are its story. */
+        @Override
+        void printed(CheckResult check) {
+            check.output().forEach(line -> lines.add("  " + clipped(line)));
+        }
+
+        @Override
+        boolean hasLine(List<CheckResult> ofStep, boolean part) {
+            return !part || super.hasLine(ofStep, part);
+        }
+
+        @Override
+        String whenMomentRuns() {
+            return AFTER_CORE;
+        }
+
+        @Override
+        void notRun() {
+            // the failure is the reason
         }
     }
 }

@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.check;
 
 import brokerfromscratch.lab.NotJudged;
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.steps.LabFile;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
@@ -21,7 +21,7 @@ public final class ResultsFile {
     private ResultsFile() {}
 
     /** Deletes the results of an earlier run, so that nobody takes them for those of this one. */
-    static void delete(Path folder) {
+    public static void delete(Path folder) {
         var file = folder.resolve(NAME);
         try {
             Files.deleteIfExists(file);
@@ -33,7 +33,7 @@ public final class ResultsFile {
     }
 
     /** Replaces the file in one step. Writes nothing if the checks could not begin, because the folder may be the problem. */
-    static void write(LabReport report, Path folder) {
+    public static void write(LabReport report, Path folder) {
         if (!isFor(report)) {
             return;
         }
@@ -48,7 +48,7 @@ public final class ResultsFile {
     }
 
     /** False if no check could run, for a reason that is not in the learner's code. */
-    static boolean isFor(LabReport report) {
+    public static boolean isFor(LabReport report) {
         return report.problem() == null || report.problem().kind() != Problem.Kind.CANNOT_BEGIN;
     }
 

@@ -1,6 +1,6 @@
 package brokerfromscratch.lab.check;
 
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.steps.LabFile;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Set;
@@ -18,11 +18,10 @@ import java.util.stream.Stream;
  * @param red        the steps of those among them that are requirements and did not pass
  * @param limitMs    for a check; 0 for none
  * @param seed       the only seed to run; null for all
- * @param outside    null, except in labs 31 to 38
  */
 record RunnerRequest(LabFile lab, String sources, String finished, String checks, String signatures, String work,
         Set<String> only, CheckJob.When moment, Set<Integer> replaced, Set<String> over, Set<Integer> red, long limitMs,
-        Long seed, OutsideRun outside)
+        Long seed, Judge judge)
         implements Serializable {
 
     /** The numbers of the core steps. */
@@ -32,8 +31,7 @@ record RunnerRequest(LabFile lab, String sources, String finished, String checks
 
     /** The numbers of all steps, in the order in which they are checked. */
     List<Integer> steps() {
-        var steps = Stream.concat(numbers(LabFile.Kind.core), numbers(LabFile.Kind.stretch));
-        return (outside == null ? steps : Stream.concat(Stream.of(outside.firstStep()), steps).distinct()).toList();
+        return judge.inOrder(Stream.concat(numbers(LabFile.Kind.core), numbers(LabFile.Kind.stretch)));
     }
 
     private Stream<Integer> numbers(LabFile.Kind kind) {

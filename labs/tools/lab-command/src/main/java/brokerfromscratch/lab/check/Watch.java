@@ -1,7 +1,5 @@
 package brokerfromscratch.lab.check;
 
-import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -9,7 +7,7 @@ import java.util.stream.Stream;
 /**
  * Runs the checks whenever a file of the lab changes. If a file changes while they run, they are cancelled and start again.
  */
-final class Watch {
+public final class Watch {
     private static final long POLL_MS = 150;
     /** An editor may write a file in several steps. */
     private static final long SETTLE_MS = 20;
@@ -27,7 +25,7 @@ final class Watch {
      * @param seconds    since the file was changed
      * @param isComplete false if the moment runs now
      */
-    record Result(LabReport report, double seconds, boolean isComplete) {}
+    public record Result(LabReport report, double seconds, boolean isComplete) {}
 
     Watch(CheckEngine engine, CheckJob job, Consumer<Result> told) {
         this(engine, () -> job, new JobListener() {}, told);
@@ -37,7 +35,7 @@ final class Watch {
      * @param jobs  is asked before each run
      * @param steps hears of each check that ends, and of each step that is green
      */
-    Watch(CheckEngine engine, Supplier<CheckJob> jobs, JobListener steps, Consumer<Result> told) {
+    public Watch(CheckEngine engine, Supplier<CheckJob> jobs, JobListener steps, Consumer<Result> told) {
         this.engine = engine;
         this.jobs = jobs;
         this.job = jobs.get();
@@ -46,7 +44,7 @@ final class Watch {
     }
 
     /** Runs the checks: the first time now, later after a change. Tells nothing if another change cancels them. */
-    void next() throws InterruptedException {
+    public void next() throws InterruptedException {
         var changed = seen == null ? begin() : awaitChange();
         job = jobs.get();
         ResultsFile.delete(job.work());
@@ -132,7 +130,6 @@ final class Watch {
     }
 
     private Snapshot look() {
-        var ofCommand = job.outside() == null ? List.<Path>of() : job.outside().files();
-        return Snapshot.of(Stream.concat(Stream.of(job.sources(), job.checks()), ofCommand.stream()).toList());
+        return Snapshot.of(Stream.concat(Stream.of(job.sources(), job.checks()), job.judge().files().stream()).toList());
     }
 }

@@ -12,7 +12,10 @@
  *                                                child loader, one for each run {learner, checks, testkit, broker, layers}
  * </pre>
  *
- * Only the learner's classes are graded: they are compiled for each run, come first in the child loader, and are compared with
+ * The {@code Judge} of a job decides how its checks reach the learner's code: {@code InsideRun} for a layer, and
+ * {@code OutsideRun} for a whole program.
+ *
+ * <p>Only the learner's classes are graded: they are compiled for each run, come first in the child loader, and are compared with
  * {@code signatures.txt}. Finished files take the place of those that are still open ({@code LearnerClasses}).
  *
  * <p>A problem in the learner's code affects one check, not the others. Only an endless loop ends the run, because the next

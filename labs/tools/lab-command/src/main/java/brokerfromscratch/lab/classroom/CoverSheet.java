@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.classroom;
 
-import brokerfromscratch.lab.course.LabFile;
 import brokerfromscratch.lab.course.LabProgress;
+import brokerfromscratch.lab.steps.LabFile;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

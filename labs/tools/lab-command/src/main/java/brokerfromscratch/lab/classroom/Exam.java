@@ -2,13 +2,10 @@ package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.check.Status;
-import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.AnswerKey;
 import brokerfromscratch.lab.course.CourseLab;
-import brokerfromscratch.lab.course.LabFile;
-import brokerfromscratch.lab.learner.StarterFiles;
-import brokerfromscratch.lab.marks.LessonRegion;
-import brokerfromscratch.lab.marks.MarkedLayer;
-import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.course.StarterFiles;
+import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,29 +22,28 @@ import java.util.stream.Stream;
  * @param extra the instructor's own checks
  * @param plan  all checks that earn a point
  */
-record Exam(CourseLab lab, MarkedLayer layer, Map<String, String> extra, List<Outcome.Check> plan, Examiner examiner) {
+record Exam(CourseLab lab, AnswerKey key, Map<String, String> extra, List<Outcome.Check> plan, Examiner examiner) {
 
     /** Fails if the extra checks do not pass with the finished code, because then they would be unfair to everybody. */
     static Exam of(CourseLab lab, Map<String, String> extra, Examiner examiner) throws IOException {
-        var layer = lab.isOwnBroker() ? new MarkedLayer(List.of()) : MarkedLayer.read(lab);
-        var steps = lab.file().steps().stream().map(LabFile.Step::number).collect(Collectors.toSet());
-        var outcome = examiner.rehearsal(lab, lab.isOwnBroker() ? OwnBrokerSource.after(lab).files() : layer.starters(steps),
-            extra);
+        var key = lab.answerKey();
+        var outcome = examiner.rehearsal(lab, key.finished(), extra);
         Optional.ofNullable(outcome.problem()).or(() -> failureIn(outcome, check -> check.status() == Status.FAILED))
             .ifPresent(why -> {
                 throw new LabException("the checks of lab %s fail with the finished code. %s".formatted(lab.folder(), why));
             });
-        return new Exam(lab, layer, extra, outcome.checks(), examiner);
+        return new Exam(lab, key, extra, outcome.checks(), examiner);
     }
 
     /** A file that is missing is replaced by its starter, never by the finished one. */
     Grade grade(Submission submission, Grade.Origin origin) throws IOException {
-        var sources = new TreeMap<>(StarterFiles.of(lab).texts());
+        var sources = new TreeMap<>(lab.starters().texts());
         sources.putAll(submission.written());
         var outcome = examiner.outcome(lab, sources, extra);
         var core = steps().filter(step -> lab.file().step(step).kind() == LabFile.Kind.core).toList();
         var scores = new TreeMap<Integer, Grade.Score>();
-        steps().forEach(step -> scores.put(step, score(step, outcome, isTheirs(step, submission))));
+        steps().forEach(step -> scores.put(step,
+            score(step, outcome, key.isTheirs(step, submission.written(), submission.given().contains(step)))));
         var isCoreGreen = core.stream().map(scores::get).allMatch(Grade.Score::isGreen);
         scores.put(Grade.MOMENT, score(Grade.MOMENT, outcome, isCoreGreen));
 
@@ -79,37 +74,9 @@ record Exam(CourseLab lab, MarkedLayer layer, Map<String, String> extra, List<Ou
         return outcome.checks().stream().filter(which).map(Outcome.Check::failure).findFirst();
     }
 
-    private boolean isTheirs(int step, Submission submission) {
-        return lab.isOwnBroker() || layer.regionsOf(step).stream().map(LessonRegion::file)
-            .anyMatch(submission.written()::containsKey)
-            && !(submission.given().contains(step) && hasFinishedCode(step, submission));
-    }
-
-    private boolean hasFinishedCode(int step, Submission submission) {
-        if (lab.isOwnBroker()) {
-            return hasOurFiles(step, submission);
-        }
-        return layer.regionsOf(step).stream()
-            .allMatch(lesson -> bare(submission.written().getOrDefault(lesson.file(), "")).contains(bare(lesson.text())));
-    }
-
-    /** True if each of our files of a step is there, as it is after this lab or a later one. */
-    private boolean hasOurFiles(int step, Submission submission) {
-        var theirs = submission.written().values().stream().map(Exam::bare).collect(Collectors.toSet());
-        return Course.of(lab.repository()).labs().stream()
-            .filter(each -> each.isOwnBroker() && each.lab().compareTo(lab.lab()) >= 0)
-            .map(OwnBrokerSource::after).anyMatch(ours -> Stream.of(lab.file().step(step).file().split(", "))
-                .allMatch(name -> theirs.contains(bare(ours.files().get(lab.packageName() + "/" + name)))));
-    }
-
-    /** Removes blanks and the comments at the ends of lines. */
-    private static String bare(String code) {
-        return code.replaceAll("(?<!\\S)(//|#).*|\\s", "");
-    }
-
     private List<String> notes(Submission submission) {
         Predicate<Integer> given = submission.given()::contains;
-        Predicate<Integer> finished = step -> hasFinishedCode(step, submission);
+        Predicate<Integer> finished = step -> key.hasFinishedCode(step, submission.written());
         var missing = String.join(", ", submission.work().missing());
         return Stream.of(submission.notes().stream(),
             Stream.of("Missing or empty, and graded as not written: " + missing + ".").filter(any -> !missing.isEmpty()),
@@ -125,22 +92,14 @@ record Exam(CourseLab lab, MarkedLayer layer, Map<String, String> extra, List<Ou
         submission.written().forEach((path, text) ->
             own.fingerprint(text).ifPresent(print -> fingerprints.put(StarterFiles.simple(path), print)));
         return new Grade.Copies(note("Contains the finished code", step -> !submission.given().contains(step)
-            && hasFinishedCode(step, submission) && !mayBeFromHints(step, submission, own)).toList(), fingerprints);
+            && key.hasFinishedCode(step, submission.written())
+            && !key.mayBeFromHints(step, submission.written(), code -> own.fingerprint(code).isEmpty())).toList(), fingerprints);
     }
 
-    /** Returns what a participant gets without copying. In Part VIII, anybody may begin with our broker. */
+    /** Returns what a participant gets without copying. */
     private Stream<String> known(Submission submission) {
-        var given = lab.isOwnBroker() ? Course.of(lab.repository()).labs().stream().filter(CourseLab::isOwnBroker)
-            .flatMap(each -> OwnBrokerSource.after(each).files().values().stream())
-            : layer.starters(Set.copyOf(submission.given())).values().stream();
+        var given = key.free(Set.copyOf(submission.given()));
         return Stream.concat(given, lab.file().steps().stream().flatMap(step -> step.hints().stream()).map(LabFile.Hint::text));
-    }
-
-    /** The marks of a lesson are only in our sources, and in no hint. */
-    private boolean mayBeFromHints(int step, Submission submission, OwnCode own) {
-        var finished = layer.regionsOf(step).stream().map(LessonRegion::text).collect(Collectors.joining("\n"));
-        return !lab.isOwnBroker() && own.fingerprint(finished).isEmpty()
-            && submission.written().values().stream().noneMatch(text -> text.contains("lesson::step" + step));
     }
 
     private Stream<String> note(String text, Predicate<Integer> which) {

@@ -11,8 +11,8 @@ import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.Problem;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.course.CourseLab;
-import brokerfromscratch.lab.course.LabFile;
-import brokerfromscratch.lab.learner.StarterFiles;
+import brokerfromscratch.lab.course.StarterFiles;
+import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +81,7 @@ final class Examiner {
 
     private Outcome outcome(CourseLab lab, Map<String, String> sources, Map<String, String> extra, Set<String> only,
             BiFunction<CheckEngine, CheckJob, LabReport> run) throws IOException {
-        var ours = CheckJob.of(lab);
+        var ours = lab.check();
         var checks = TextFiles.sourcesIn(ours.checks());
         checks.putAll(extra);
         var inputs = List.of(sources, checks, only, ours.lab().toString(), TextFiles.sourcesIn(ours.finished()));
@@ -94,7 +94,7 @@ final class Examiner {
         var home = folder.resolve("labs").resolve(lab.home().getFileName());        // so that messages have the usual paths
         var job = new CheckJob(ours.lab(), TextFiles.writeAll(home.resolve("src/main/java"), sources), ours.finished(),
             TextFiles.writeAll(home.resolve("src/test/java"), checks), ours.signatures(), home.resolve("target/lab"), only,
-            Set.of(), ours.moment(), false, null);
+            Set.of(), ours.moment(), false, null, ours.judge());
         try {
             return save(outcomeOf(engines.with(folder, engine -> run.apply(engine, job)), job), file);
         } finally {
@@ -152,7 +152,7 @@ final class Examiner {
                     .withReplaced(Set.copyOf(red)), check -> results.put(check.name(), check));
             }
         }
-        return new LabReport(job.lab(), null, List.copyOf(results.values()), first.seconds());
+        return new LabReport(job.lab(), job.judge(), null, List.copyOf(results.values()), first.seconds());
     }
 
     private static LabReport rehearse(CheckEngine engine, CheckJob job) {

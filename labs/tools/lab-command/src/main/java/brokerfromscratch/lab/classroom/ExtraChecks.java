@@ -4,7 +4,7 @@ import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.PackageLine;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
-import brokerfromscratch.lab.learner.StarterFiles;
+import brokerfromscratch.lab.course.StarterFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

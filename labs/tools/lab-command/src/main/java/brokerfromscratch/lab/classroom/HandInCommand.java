@@ -11,7 +11,6 @@ import brokerfromscratch.lab.check.ResultsFile;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.Progress;
-import brokerfromscratch.lab.marks.MarkedLayer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,24 +44,21 @@ public final class HandInCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         var repository = Repository.ofThisCommand();
         try (var engine = CheckEngine.open(repository)) {
-            handIn(repository, Terminal.ofThisProcess(), engine);
+            handIn(Course.of(repository).labOrCurrent(typed, Progress.of(repository)), Terminal.ofThisProcess(), engine);
         }
         return 0;
     }
 
-    Path handIn(Repository repository, Terminal terminal, CheckEngine engine) throws IOException {
-        var progress = Progress.of(repository);
-        var lab = Course.of(repository).labOrCurrent(typed, progress);
-        var job = CheckJob.of(lab);
+    Path handIn(CourseLab lab, Terminal terminal, CheckEngine engine) throws IOException {
+        var repository = lab.repository();
+        var job = lab.check();
         if (Files.isRegularFile(out)) {
             throw new WrongUse("--out needs a folder, but " + out + " is a file");
         }
-        var sheet = CoverSheet.of(name(terminal), job.lab(), progress.lab(lab.lab()));
+        var sheet = CoverSheet.of(name(terminal), job.lab(), Progress.of(repository).lab(lab.lab()));
         var entries = new TreeMap<>(Map.of(CoverSheet.FILE, TextFiles.JSON.writeValueAsBytes(sheet)));
-        for (var source : MarkedLayer.sourceFiles(job.sources())) {
-            entries.put(MarkedLayer.name(repository.root(), source), Files.readAllBytes(source));
-        }
-        results(lab, engine, terminal).ifPresent(results -> entries.put("results.json", results));
+        entries.putAll(lab.handIn());
+        results(lab, job, engine, terminal).ifPresent(results -> entries.put("results.json", results));
         sheet.given().forEach(step -> terminal.say("Step %d was filled in by `lab start --step`: its finished code earns no "
             + "points.", step));
 
@@ -79,10 +75,11 @@ public final class HandInCommand implements Callable<Integer> {
     }
 
     /** Empty if the checks cannot run. That must not keep anybody from handing in. */
-    private static Optional<byte[]> results(CourseLab lab, CheckEngine engine, Terminal terminal) throws IOException {
+    private static Optional<byte[]> results(CourseLab lab, CheckJob job, CheckEngine engine, Terminal terminal)
+            throws IOException {
         terminal.say("Checking your code ...");
         try {
-            var report = engine.check(CheckJob.of(lab));
+            var report = engine.check(job);
             ReportText.of(report, lab.home(), false, false, terminal.showsBlocks()).forEach(line -> terminal.say("%s", line));
             return Optional.of(TextFiles.JSON.writeValueAsBytes(ResultsFile.content(report)));
         } catch (NotJudged e) {

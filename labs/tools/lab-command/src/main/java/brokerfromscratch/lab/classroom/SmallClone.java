@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.Repository;
-import brokerfromscratch.lab.learner.StarterFiles;
+import brokerfromscratch.lab.course.StarterFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.course.CourseLab;
-import brokerfromscratch.lab.learner.StarterFiles;
+import brokerfromscratch.lab.course.StarterFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -7,11 +7,10 @@ import brokerfromscratch.lab.check.PackageLine;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.Progress;
-import brokerfromscratch.lab.learner.StarterFiles;
+import brokerfromscratch.lab.course.StarterFiles;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,8 +31,8 @@ final class SubmissionReader {
     /** @param only the lab to grade; null for all in which something is written */
     SubmissionReader(Course course, CourseLab only) {
         this.only = only;
-        course.labs().stream().filter(lab -> lab.exists() && (lab.hasLayer() || lab.isOwnBroker()))
-            .forEach(lab -> starters.put(lab, StarterFiles.of(lab).texts()));
+        course.labs().stream().filter(lab -> lab.exists() && lab.hasSolution())
+            .forEach(lab -> starters.put(lab, lab.starters().texts()));
     }
 
     List<String> labFolders() {
@@ -46,12 +45,9 @@ final class SubmissionReader {
         if (!file.matches("[^.:][^:]*\\.(java|yaml)") || text.contains("import org.junit.")) {
             return Optional.empty();
         }
-        return starters.keySet().stream()
-            .filter(lab -> folder.equals(folderOf(lab)) || (lab.isOwnBroker() ? folder.matches(folderOf(lab) + "/(?!checks).+")
-                : folder.isEmpty() && hasStarter(lab, file)))
-            .filter(lab -> lab.isOwnBroker() || !Files.exists(lab.program(file.replaceAll("\\.java$|\\W", ""))))
-            .map(lab -> "%s/%s/%s".formatted(MarkedLayer.name(lab.repository().root(), sources(lab)),
-                folder.isEmpty() ? folderOf(lab) : folder, file)).findFirst();
+        return starters.keySet().stream().filter(lab -> lab.takes(file, folder, starters.get(lab).keySet()))
+            .map(lab -> "%s/%s/%s".formatted(MarkedLayer.name(lab.repository().root(), lab.sourceRoot()),
+                folder.isEmpty() ? lab.folderOfPackage() : folder, file)).findFirst();
     }
 
     /** Returns the name of the starter that is a part of this name, as {@code a.yaml} is of {@code a-1.yaml}. */
@@ -72,23 +68,15 @@ final class SubmissionReader {
         return starters.values().stream().anyMatch(texts -> texts.containsValue(text));
     }
 
-    private boolean hasStarter(CourseLab lab, String file) {
-        return starters.get(lab).containsKey(folderOf(lab) + "/" + file);
-    }
-
-    static String folderOf(CourseLab lab) {
-        return lab.packageName().replace('.', '/');
-    }
-
     /** Returns a submission for each lab in which something is written, and at least one. */
     List<Submission> read(Repository clone, String file) throws IOException {
         var notes = new ArrayList<String>();
         var sheet = sheet(clone, notes);
         var progress = progress(clone, notes);
         var found = new ArrayList<Submission>();
-        var own = labOfOwnBroker(sheet, progress);
-        for (var lab : starters.keySet().stream().filter(each -> !each.isOwnBroker() || each.equals(own)).toList()) {
-            var theirs = new CourseLab(clone, lab.lab(), lab.name(), lab.packageName(), lab.learn());
+        for (var project : labFolders()) {
+            var lab = labOf(project, sheet, progress);
+            var theirs = lab.in(clone);
             var written = written(theirs, lab);
             if (!written.isEmpty() || lab.lab().equals(sheet.lab())) {
                 var edition = sheet.edition() > 0 ? sheet.edition() : edition(theirs, progress, lab);
@@ -102,14 +90,14 @@ final class SubmissionReader {
         return wanted.isEmpty() ? List.of(Submission.rejected(file, sheet, only, nothingWanted(found))) : wanted;
     }
 
-    /** Labs 31 to 38 share their sources. These are graded once: for the lab that is named, or else the last one begun. */
-    private CourseLab labOfOwnBroker(CoverSheet sheet, Progress progress) {
-        var labs = starters.keySet().stream().filter(CourseLab::isOwnBroker).toList();
+    /** Several labs can share a project. It is graded once: for the lab that is named, or else the last one begun. */
+    private CourseLab labOf(String project, CoverSheet sheet, Progress progress) {
+        var labs = starters.keySet().stream().filter(lab -> lab.home().endsWith(project)).toList();
         return Stream.of(labs.stream().filter(lab -> lab.equals(only)),
                 labs.stream().filter(lab -> lab.lab().equals(sheet.lab())),
                 labs.stream().filter(lab -> progress.lab(lab.lab()).isStarted()).reduce((earlier, later) -> later).stream(),
                 labs.stream())
-            .flatMap(candidates -> candidates).findFirst().orElse(null);
+            .flatMap(candidates -> candidates).findFirst().orElseThrow();
     }
 
     private static String nothingWanted(List<Submission> others) {
@@ -141,17 +129,17 @@ final class SubmissionReader {
 
     /** Returns the sources that are neither our starters nor those of their own clone. */
     private Map<String, String> written(CourseLab theirs, CourseLab ours) throws IOException {
-        var texts = TextFiles.sourcesIn(sources(theirs));
+        var texts = TextFiles.sourcesIn(theirs.sourceRoot());
         texts.values().removeIf(String::isBlank);
         texts.entrySet().removeAll(starters.get(ours).entrySet());
         if (!texts.isEmpty()) {
-            ifReadable(() -> StarterFiles.of(theirs).changed()).ifPresent(texts.keySet()::retainAll);
+            ifReadable(() -> theirs.starters().changed()).ifPresent(texts.keySet()::retainAll);
         }
         return texts;
     }
 
     private List<String> missing(CourseLab theirs, CourseLab ours) throws IOException {
-        var texts = TextFiles.sourcesIn(sources(theirs));
+        var texts = TextFiles.sourcesIn(theirs.sourceRoot());
         return starters.get(ours).keySet().stream().filter(name -> texts.getOrDefault(name, "").isBlank())
             .map(StarterFiles::simple).toList();
     }
@@ -167,10 +155,6 @@ final class SubmissionReader {
         return "it is written for edition %d of the lab, but this clone has edition %d, with other steps. %s".formatted(edition,
             here, edition > here ? "Update this clone: git pull"
                 : "Copy its sources into a clone of your own with that edition, and run there: lab check " + lab.lab());
-    }
-
-    private static Path sources(CourseLab lab) {
-        return lab.home().resolve("src/main/java");
     }
 
     /** Empty if the clone lacks its lab.yaml or its finished layer, or if they are damaged. Neither is graded. */

@@ -2,7 +2,7 @@ package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.learner.StarterFiles;
+import brokerfromscratch.lab.course.StarterFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

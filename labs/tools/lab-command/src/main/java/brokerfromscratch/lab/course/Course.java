@@ -4,42 +4,59 @@ import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.steps.YamlFile;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** All labs in teaching order, including planned ones. They are listed in {@code course.yaml}. */
 public final class Course {
     /** The lab for a newcomer: it needs no other lab, and no knowledge of networks. */
     private static final String FIRST_LAB = "02";
 
-    private final Repository repository;
-    private final List<Part> parts;
+    private final List<Part> parts = new ArrayList<>();
+    private final List<LayerLab> layerLabs = new ArrayList<>();
+    private final List<OwnBrokerLab> ownBrokerLabs = new ArrayList<>();
 
     /** @param title as in "I. One partition on disk" */
     public record Part(String title, List<CourseLab> labs) {}
 
-    private record PartRow(String title, List<LabRow> labs) {}
+    /** The key under which a lab is listed decides its kind. Its number does not matter. */
+    private record PartRow(String title, List<CourseLab.Row> labs, List<CourseLab.Row> ownBroker) {
+        PartRow {
+            labs = Objects.requireNonNullElse(labs, List.of());
+            ownBroker = Objects.requireNonNullElse(ownBroker, List.of());
+        }
+    }
 
-    private record LabRow(String lab, String name, String packageName, String learn) {}
-
-    private Course(Repository repository, List<Part> parts) {
-        this.repository = repository;
-        this.parts = parts;
+    private Course(Repository repository, PartRow[] rows) {
+        for (var part : rows) {
+            var layers = part.labs().stream().map(row -> new LayerLab(repository, row)).toList();
+            var own = part.ownBroker().stream().map(row -> new OwnBrokerLab(repository, row)).toList();
+            layerLabs.addAll(layers);
+            ownBrokerLabs.addAll(own);
+            parts.add(new Part(part.title(), Stream.<CourseLab>concat(layers.stream(), own.stream()).toList()));
+        }
     }
 
     public static Course of(Repository repository) {
         try (var table = Course.class.getResourceAsStream("course.yaml")) {
-            var rows = YamlFile.read(table, PartRow[].class);
-            return new Course(repository, Arrays.stream(rows).map(part -> new Part(part.title, part.labs.stream()
-                .map(lab -> new CourseLab(repository, lab.lab, lab.name, lab.packageName, lab.learn)).toList())).toList());
+            return of(repository, table);
         } catch (IOException e) {
             throw new IllegalStateException("broken invariant: this jar has a course.yaml that can be read", e);
         }
+    }
+
+    /** The same with another {@code course.yaml}. */
+    public static Course of(Repository repository, InputStream table) throws IOException {
+        return new Course(repository, YamlFile.read(table, PartRow[].class));
     }
 
     /** Returns what a newcomer does after the demo. The README and the book use the same words. */
@@ -48,11 +65,24 @@ public final class Course {
     }
 
     public List<Part> parts() {
-        return parts;
+        return List.copyOf(parts);
     }
 
     public List<CourseLab> labs() {
         return parts.stream().flatMap(part -> part.labs.stream()).toList();
+    }
+
+    public List<LayerLab> layerLabs() {
+        return List.copyOf(layerLabs);
+    }
+
+    public List<OwnBrokerLab> ownBrokerLabs() {
+        return List.copyOf(ownBrokerLabs);
+    }
+
+    /** Returns those of some labs that these words name, in the order of the words. */
+    public <T extends CourseLab> List<T> named(List<String> typed, List<T> among) {
+        return typed.stream().map(this::lab).flatMap(lab -> among.stream().filter(lab::equals)).toList();
     }
 
     /** Returns the lab for {@code 2}, {@code 02}, {@code segments} or {@code 02-segments}. It may be only planned. */
@@ -91,8 +121,9 @@ public final class Course {
         return open.stream().filter(lab -> lab.compareTo(done) > 0).findFirst().or(() -> open.stream().findFirst());
     }
 
+    /** Only the lab of a layer has folders of its own. */
     private Optional<CourseLab> labOfFolder(Path folder) {
-        return labs().stream().filter(lab -> !lab.isOwnBroker())
+        return layerLabs.stream().map(CourseLab.class::cast)
             .filter(lab -> folder.startsWith(lab.home()) || folder.startsWith(lab.solution())).findFirst();
     }
 

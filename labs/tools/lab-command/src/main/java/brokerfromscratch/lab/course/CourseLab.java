@@ -3,38 +3,151 @@ package brokerfromscratch.lab.course;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.ZooKeeperJar;
+import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.Judge;
+import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.steps.LabFile;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
-/**
- * A lab of the course. It may be only planned.
- *
- * @param lab         two digits
- * @param packageName of the classes that the learner writes
- * @param learn       one line for the list of labs
- */
-public record CourseLab(Repository repository, String lab, String name, String packageName, String learn) {
+/** A lab of the course. It may be only planned. Commands use these methods, and do not know which kind of lab they have. */
+public abstract sealed class CourseLab permits LayerLab, OwnBrokerLab {
     /** The program that shows the failures of a chapter without a lab. */
     public static final String OF_CHAPTER = "ItBreaks";
+    /** The folder in {@link #home} for sources that were completed for the moment. */
+    public static final String COMPLETED = "target/lab/completed";
 
-    /** The folder that labs 31 to 38 share, because the learner has one project for all of them. */
-    private static final String OWN_BROKER = "31-38-own-broker";
+    private final Repository repository;
+    private final Row row;
 
-    /** True for labs 31 to 38, in which the learner writes a whole program that is judged from outside. */
-    public boolean isOwnBroker() {
-        return packageName.equals(LabFile.OWN_BROKER);
+    /**
+     * A line of {@code course.yaml}.
+     *
+     * @param lab         two digits
+     * @param packageName of the classes that the learner writes
+     * @param learn       one line for the list of labs
+     */
+    record Row(String lab, String name, String packageName, String learn) {}
+
+    CourseLab(Repository repository, Row row) {
+        this.repository = repository;
+        this.row = row;
     }
 
-    private String project() {
-        return isOwnBroker() ? OWN_BROKER : folder();
+    // ---- what commands ask for ----
+
+    /**
+     * Makes this the current lab, and tells the learner what to open.
+     *
+     * @param stepOrNull the step to begin at
+     * @param withOurs   begin with our code of the lab before
+     */
+    public abstract void start(Integer stepOrNull, boolean withOurs, LearnerContext context) throws IOException;
+
+    /** Returns the job with all checks of what the learner has written. */
+    public abstract CheckJob check();
+
+    /**
+     * Returns the job for somebody who works on this lab now.
+     *
+     * @param commandOrNull starts the program to judge
+     * @param all           the learner wants to see all failures, not only the first
+     */
+    public abstract CheckJob check(String commandOrNull, boolean debug, boolean all);
+
+    /** Returns the learner's sources by their path in the clone. */
+    public Map<String, byte[]> handIn() throws IOException {
+        var files = new TreeMap<String, byte[]>();
+        for (var source : MarkedLayer.sourceFiles(sourceRoot())) {
+            files.put(MarkedLayer.name(repository.root(), source), Files.readAllBytes(source));
+        }
+        return files;
     }
+
+    /** Returns what a submission is compared with. */
+    public abstract AnswerKey answerKey();
+
+    /** Returns the files that a learner begins with. */
+    public abstract StarterFiles starters();
+
+    /** Shows the finished code of a step. */
+    public abstract void showSolution(LabFile.Step step, LearnerContext context) throws IOException;
+
+    /** Shows the failure at the beginning of the chapter. Returns the exit code. */
+    public abstract int showFailure(Terminal terminal) throws IOException, InterruptedException;
+
+    /** Returns a source folder with the finished code of this lab. */
+    public abstract Path finishedForMoment() throws IOException;
+
+    /** Returns a source folder with the learner's code, as complete as the moment needs it. */
+    public abstract Path learnersForMoment(Terminal terminal);
+
+    /** Draws the conclusions from a moment that has run with the learner's code. Returns the exit code. */
+    public abstract int afterMoment(LabReport report, LearnerContext context);
+
+    /** Returns this lab for a command that works on a layer of our broker, or fails with the reason. */
+    public abstract LayerLab layerFor(String command);
+
+    /** True if a source that was sent without its folders belongs to this lab. */
+    public abstract boolean takes(String file, String folderOfPackage, Set<String> starters);
+
+    /** Returns the same lab in another clone. */
+    public abstract CourseLab in(Repository clone);
+
+    /** Returns a job for all checks. */
+    CheckJob job(Path signaturesOrNull, Judge judge) {
+        var file = file();
+        requireDownloads();
+        return new CheckJob(file, sourceRoot(), finishedRoot(), programs(), signaturesOrNull, home().resolve("target/lab"),
+            Set.of(), Set.of(), CheckJob.When.AFTER_GREEN_CORE, false, null, judge);
+    }
+
+    // ---- names and places ----
+
+    public Repository repository() {
+        return repository;
+    }
+
+    Row row() {
+        return row;
+    }
+
+    public String lab() {
+        return row.lab();
+    }
+
+    public String name() {
+        return row.name();
+    }
+
+    public String packageName() {
+        return row.packageName();
+    }
+
+    /** {@code minibroker/segment}. */
+    public String folderOfPackage() {
+        return packageName().replace('.', '/');
+    }
+
+    public String learn() {
+        return row.learn();
+    }
+
+    /** The name of the learner's folder. Several labs can share it. */
+    abstract String project();
 
     /** {@code 02-segments}. */
     public String folder() {
-        return lab + "-" + name;
+        return lab() + "-" + name();
     }
 
     /** {@code labs/02-segments}: the learner's folder. */
@@ -48,13 +161,21 @@ public record CourseLab(Repository repository, String lab, String name, String p
     }
 
     /** {@code solutions/02-segments/answers}: wrong answers that the checks must catch, and other correct ones. */
-    public Path answers() {
-        return solution().resolve(isOwnBroker() ? "answers/" + folder() : "answers");
+    public abstract Path answers();
+
+    /** {@code labs/02-segments/src/main/java}. */
+    public Path sourceRoot() {
+        return home().resolve("src/main/java");
+    }
+
+    /** {@code solutions/02-segments/src/main/java}. */
+    public Path finishedRoot() {
+        return solution().resolve("src/main/java");
     }
 
     /** The learner's classes. */
     public Path sources() {
-        return home().resolve("src/main/java").resolve(packageName.replace('.', '/'));
+        return sourceRoot().resolve(folderOfPackage());
     }
 
     /** {@code labs/02-segments/src/test/java}: checks, and programs such as the opening failure. */
@@ -63,13 +184,14 @@ public record CourseLab(Repository repository, String lab, String name, String p
     }
 
     /** Returns the package of the lab's checks, with slashes. */
-    public String packageOfChecks() {
-        return isOwnBroker() ? packageName + "/checks/lab" + lab : packageName.replace('.', '/');
-    }
+    public abstract String packageOfChecks();
+
+    /** The folder with the checks of this lab alone. */
+    public abstract Path checks();
 
     /** The source of a program in the lab's package. It need not exist. */
     public Path program(String name) {
-        return programs().resolve(packageName.replace('.', '/')).resolve(name + ".java");
+        return programs().resolve(folderOfPackage()).resolve(name + ".java");
     }
 
     /** {@code .lab/aside/02-segments}: saved files of the learner, with a folder for each time. */
@@ -104,22 +226,13 @@ public record CourseLab(Repository repository, String lab, String name, String p
     public void rejectChapterOnly() {
         if (isChapterOnly()) {
             throw new LabException("chapter %1$s has no code to write. Read it: %2$s book %1$s. Run its failures: %2$s break %1$s"
-                .formatted(lab, OperatingSystem.labCommand()));
+                .formatted(lab(), OperatingSystem.labCommand()));
         }
     }
 
-    /** Fails for labs 31 to 38, in which this command has nothing to do. */
-    public CourseLab rejectOwnBroker(String command) {
-        if (isOwnBroker()) {
-            throw new LabException("`lab %s` needs a layer of our broker, but in lab %s you write a program of your own. See %s"
-                .formatted(command, lab, repository.show(home().resolve("README.md"))));
-        }
-        return this;
-    }
-
-    /** True if the finished layer exists. Some layers have no lab yet. */
-    public boolean hasLayer() {
-        return !isOwnBroker() && Files.isDirectory(solution().resolve("src/main/java"));
+    /** True if the finished code exists. Some layers have no lab yet. */
+    public boolean hasSolution() {
+        return Files.isDirectory(finishedRoot());
     }
 
     /** Reads the lab's {@code lab.yaml}. */
@@ -128,7 +241,8 @@ public record CourseLab(Repository repository, String lab, String name, String p
         if (!exists()) {
             var isBegun = Files.isDirectory(home()) && !Files.isDirectory(programs());
             throw new LabException("lab %s is planned%s. Labs that exist: %s".formatted(folder(), isBegun
-                ? ": its folder has no lab.yaml yet" : hasLayer() ? "; until it exists, the broker uses its finished layer" : "",
+                ? ": its folder has no lab.yaml yet"
+                : hasSolution() ? "; until it exists, the broker uses its finished layer" : "",
                 Course.of(repository).existing()));
         }
         return LabFile.read(yaml());
@@ -136,12 +250,20 @@ public record CourseLab(Repository repository, String lab, String name, String p
 
     /** Downloads what only the checks and programs of this lab need, unless it is there. */
     public void requireDownloads() {
-        if (name.equals("zookeeper")) {
+        if (name().equals("zookeeper")) {
             ZooKeeperJar.require(repository);
         }
     }
 
-    private Path yaml() {
-        return home().resolve(isOwnBroker() ? "steps/" + folder() + ".yaml" : "lab.yaml");
+    abstract Path yaml();
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof CourseLab that && repository.equals(that.repository) && row.equals(that.row);
+    }
+
+    @Override
+    public int hashCode() {
+        return row.hashCode();
     }
 }

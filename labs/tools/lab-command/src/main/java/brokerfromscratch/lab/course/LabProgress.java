@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.course;
 
+import brokerfromscratch.lab.steps.LabFile;
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;

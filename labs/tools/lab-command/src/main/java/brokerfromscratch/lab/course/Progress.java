@@ -2,6 +2,7 @@ package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.steps.LabFile;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;

@@ -4,8 +4,8 @@ import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.Layers;
-import brokerfromscratch.lab.check.LearnerCode;
 import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.LearnerCode;
 import brokerfromscratch.lab.course.Progress;
 import java.io.IOException;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class CompareCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         var repository = Repository.ofThisCommand();
         var terminal = Terminal.ofThisProcess();
-        var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository)).rejectOwnBroker("compare");
+        var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository)).layerFor("compare");
         lab.file();                                             // fails if the lab is only planned
         var broker = reference ? finished(repository, terminal) : mine(repository, terminal);
         var libs = kafka.libs(repository, terminal);

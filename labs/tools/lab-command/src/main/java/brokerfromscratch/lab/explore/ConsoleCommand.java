@@ -3,7 +3,7 @@ package brokerfromscratch.lab.explore;
 import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
-import brokerfromscratch.lab.check.LearnerCode;
+import brokerfromscratch.lab.course.LearnerCode;
 import brokerfromscratch.lab.demo.DemoFolder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
-import brokerfromscratch.lab.check.LearnerCode;
+import brokerfromscratch.lab.course.LearnerCode;
 import brokerfromscratch.lab.demo.Demo;
 import brokerfromscratch.lab.demo.DemoFolder;
 import brokerfromscratch.lab.demo.DemoReport;

@@ -4,8 +4,10 @@ import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.course.CataloguedMistake;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.LayerLab;
 import brokerfromscratch.lab.course.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +54,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         terminal = Terminal.ofThisProcess();
         var repository = Repository.ofThisCommand();
-        var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository)).rejectOwnBroker("diagnose");
+        var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository)).layerFor("diagnose");
         var chosenSeed = seed == null ? ThreadLocalRandom.current().nextInt(1, 10_000) : seed;
         var diagnosis = Diagnosis.of(CataloguedMistake.of(lab), chosenSeed);
         if (diagnosis == null) {
@@ -65,18 +67,17 @@ public final class DiagnoseCommand implements Callable<Integer> {
         }
         terminal.say("We have put one bug into this code.");
         terminal.say("");
-        BreakCommand.run(repository, lab, lab.packageName() + "." + APPLICATION, diagnosis.mistake());
+        lab.run(lab.packageName() + "." + APPLICATION, diagnosis.mistake());
         terminal.say("");
         return judge(diagnosis, chosenSeed, repository, lab);
     }
 
     /** The broker runs until there is an answer. */
-    private int examineBroker(Diagnosis diagnosis, long chosenSeed, Repository repository, CourseLab lab)
+    private int examineBroker(Diagnosis diagnosis, long chosenSeed, Repository repository, LayerLab lab)
             throws IOException, InterruptedException {
         terminal.say("Building a broker that has a bug in its layer %s ...", lab.folder());
-        var layer = FaultyLayer.write(lab, diagnosis.mistake(), repository.root().resolve("target/lab/layer-" + lab.lab()));
         var main = (Files.exists(lab.program(BROKER)) ? lab.packageName() : SHARED) + "." + BROKER;
-        var process = LabProgram.withLayer(layer, repository, "diagnose-" + lab.lab(), lab.programs())
+        var process = lab.withMistake(diagnosis.mistake(), "diagnose-" + lab.lab())
             .start(main, List.of(String.valueOf(chosenSeed)));
         try (var output = process.inputReader(); var input = process.outputWriter()) {
             for (var line = output.readLine(); !READY.equals(line); line = output.readLine()) {

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.explore;
 
+import brokerfromscratch.lab.course.CataloguedMistake;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

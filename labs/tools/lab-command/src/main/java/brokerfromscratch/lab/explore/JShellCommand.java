@@ -5,9 +5,9 @@ import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.Layers;
-import brokerfromscratch.lab.check.LearnerCode;
 import brokerfromscratch.lab.course.Course;
-import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.LayerLab;
+import brokerfromscratch.lab.course.LearnerCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,8 +45,8 @@ public final class JShellCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         var repository = Repository.ofThisCommand();
-        var lab = typed == null ? null : Course.of(repository).lab(typed).rejectOwnBroker("jshell");
-        if (lab != null && !lab.hasLayer()) {
+        var lab = typed == null ? null : Course.of(repository).lab(typed).layerFor("jshell");
+        if (lab != null && !lab.hasSolution()) {
             lab.rejectChapterOnly();
             throw new LabException("lab " + lab.folder() + " is planned, but has no layer yet");
         }
@@ -73,7 +73,7 @@ public final class JShellCommand implements Callable<Integer> {
         }
     }
 
-    private List<Path> classPath(Repository repository, CourseLab lab) {
+    private List<Path> classPath(Repository repository, LayerLab lab) {
         if (lab == null || finished || !lab.exists()) {
             return Layers.classPath(repository);
         }
@@ -82,7 +82,7 @@ public final class JShellCommand implements Callable<Integer> {
         return mine.classPath();
     }
 
-    private static List<Path> startup(Repository repository, CourseLab lab, Path work) throws IOException {
+    private static List<Path> startup(Repository repository, LayerLab lab, Path work) throws IOException {
         var startup = new ArrayList<>(List.of(repository.root().resolve("labs/tools/lab-testkit/src/main/jshell/verbs.jsh")));
         if (lab != null) {
             lab.requireDownloads();

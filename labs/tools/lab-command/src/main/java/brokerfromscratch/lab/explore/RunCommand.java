@@ -9,7 +9,7 @@ import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
-import brokerfromscratch.lab.check.LearnerCode;
+import brokerfromscratch.lab.course.LearnerCode;
 import brokerfromscratch.lab.sites.SitesRun;
 import java.io.IOException;
 import java.net.BindException;

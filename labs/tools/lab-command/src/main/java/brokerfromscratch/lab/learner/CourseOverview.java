@@ -2,8 +2,11 @@ package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
-import brokerfromscratch.lab.course.LabFile;
 import brokerfromscratch.lab.course.LabProgress;
+import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.NextStep;
+import brokerfromscratch.lab.course.Paragraph;
+import brokerfromscratch.lab.steps.LabFile;
 import java.util.Objects;
 import java.util.stream.Collectors;
 

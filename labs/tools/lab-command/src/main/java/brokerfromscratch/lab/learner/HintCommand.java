@@ -1,7 +1,9 @@
 package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Paragraph;
+import brokerfromscratch.lab.steps.LabFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

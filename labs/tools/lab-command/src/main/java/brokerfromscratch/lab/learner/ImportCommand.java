@@ -6,7 +6,10 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.course.StarterFiles;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +66,7 @@ public final class ImportCommand extends LearnerCommand {
         if (root.equals(here.root().toRealPath())) {
             throw new LabException(root + " is this clone. Name the older one");
         }
-        if (Course.of(new Repository(root)).labs().stream().noneMatch(lab -> lab.exists() && lab.hasLayer())) {
+        if (Course.of(new Repository(root)).layerLabs().stream().noneMatch(lab -> lab.exists() && lab.hasSolution())) {
             throw new LabException(root + " is not a clone of Broker from Scratch: it has no labs");
         }
         return new Repository(root);
@@ -72,14 +75,14 @@ public final class ImportCommand extends LearnerCommand {
     private static List<OldLab> read(Repository old, Progress progress, LearnerContext context) {
         var editions = progress.editions();
         var labs = new ArrayList<OldLab>();
-        var theirs = Course.of(old).labs().stream().filter(lab -> lab.exists() && (lab.hasLayer() || lab.isOwnBroker()));
+        var theirs = Course.of(old).labs().stream().filter(lab -> lab.exists() && lab.hasSolution());
         for (var lab : theirs.toList()) {
             var here = context.course().lab(lab.lab());
             if (!here.exists() || edition(lab) > here.file().edition()) {
                 throw new LabException("%s is newer than this clone: see its lab %s. Update this one first: git pull"
                     .formatted(old.root(), lab.folder()));
             }
-            var starters = StarterFiles.of(lab);
+            var starters = lab.starters();
             var changed = starters.changed().stream().filter(name -> !starters.isMissing(name)).toList();
             labs.add(new OldLab(here, starters, changed, editions.getOrDefault(lab.lab(), lab.file().edition())));
         }
@@ -99,7 +102,7 @@ public final class ImportCommand extends LearnerCommand {
     private static boolean take(OldLab old, Progress progress, LearnerContext context) throws IOException {
         var lab = old.lab;
         var from = old.starters.root();
-        var here = StarterFiles.of(lab);
+        var here = lab.starters();
         var mine = here.changed().stream().filter(name -> !here.isMissing(name)).toList();
         var isOlder = old.edition < lab.file().edition();
         var isFree = !isOlder && old.changed.containsAll(mine) && !StarterFiles.differs(from, mine, here.root());
@@ -133,10 +136,10 @@ public final class ImportCommand extends LearnerCommand {
     public static void startNewEditions(Repository repository) throws IOException {
         var context = LearnerContext.at(repository, Terminal.into(System.err));         // the output of `lab run` is for a script
         var editions = context.progress().editions();
-        for (var lab : context.course().labs()) {
+        for (var lab : context.course().layerLabs()) {
             var edition = editions.get(lab.lab());
-            if (edition != null && lab.exists() && lab.hasLayer() && edition < lab.file().edition()) {
-                var here = StarterFiles.of(lab);
+            if (edition != null && lab.exists() && lab.hasSolution() && edition < lab.file().edition()) {
+                var here = lab.starters();
                 var saved = here.restore(here.changed(), lab.aside(edition));
                 context.progress().newEdition(lab.file());
                 sayNewEdition(lab, saved, context);

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.learner;
 
+import brokerfromscratch.lab.course.LearnerContext;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 

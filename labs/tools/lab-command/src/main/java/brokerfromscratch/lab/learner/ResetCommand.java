@@ -1,6 +1,8 @@
 package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.StarterFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -25,7 +27,7 @@ public final class ResetCommand extends LearnerCommand {
             typed = null;
         }
         var lab = context.existingLab(typed);
-        var given = StarterFiles.of(lab);
+        var given = lab.starters();
         var changed = typedFile == null ? given.changed()
             : List.of(given.named(typedFile)).stream().filter(given::isChanged).toList();
         if (changed.isEmpty()) {

@@ -1,10 +1,8 @@
 package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.marks.LessonRegion;
-import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.course.LearnerContext;
 import java.io.IOException;
-import java.util.Comparator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -21,25 +19,12 @@ public final class SolutionCommand extends LearnerCommand {
     @Override
     int at(LearnerContext context) throws IOException {
         var lab = context.labForStep("solution", typed, typedStep);
-        if (!lab.hasLayer() && !lab.isOwnBroker()) {
+        if (!lab.hasSolution()) {
             throw new LabException("lab " + lab.folder() + " has no finished code to show");
         }
         var step = context.step(lab.file(), typedStep);
         context.terminal().say("Lab %s, step %d: %s", lab.folder(), step.number(), step.title());
-        if (lab.isOwnBroker()) {
-            new OwnBrokerLab(lab, context).showSolution(step);
-            return 0;
-        }
-        MarkedLayer.read(lab).regionsOf(step.number()).stream()
-            .sorted(Comparator.comparing(region -> !region.file().endsWith("/" + step.file())))    // the file to open comes first
-            .forEach(region -> show(region, context));
+        lab.showSolution(step, context);
         return 0;
-    }
-
-    private static void show(LessonRegion region, LearnerContext context) {
-        context.terminal().say("");
-        context.terminal().say("%s, %s", StarterFiles.simple(region.file()),
-            region.isWholeMembers() ? "to add" : region.member() == null ? region.todo() : "the end of " + region.member());
-        context.terminal().say("%s", region.text().stripTrailing());
     }
 }

@@ -1,8 +1,11 @@
 package brokerfromscratch.lab.learner;
 
-import brokerfromscratch.lab.check.LearnerCode;
 import brokerfromscratch.lab.course.CourseLab;
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.course.LearnerCode;
+import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Paragraph;
+import brokerfromscratch.lab.course.StarterFiles;
+import brokerfromscratch.lab.steps.LabFile;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -15,12 +18,12 @@ public final class WhichCommand extends LearnerCommand {
     int at(LearnerContext context) {
         LearnerCode.of(context.repository()).inWords().forEach(line -> context.terminal().say("%s", line));
         context.terminal().say("");
-        context.course().labs().stream().filter(lab -> lab.exists() && lab.hasLayer()).forEach(lab -> show(lab, context));
+        context.course().layerLabs().stream().filter(lab -> lab.exists() && lab.hasSolution()).forEach(lab -> show(lab, context));
         return 0;
     }
 
     private static void show(CourseLab lab, LearnerContext context) {
-        var given = StarterFiles.of(lab);
+        var given = lab.starters();
         var files = given.changed().stream().collect(Collectors.partitioningBy(given::isMissing));
         if (!given.changed().isEmpty()) {
             var progress = context.progress().lab(lab.lab());

@@ -1,8 +1,7 @@
 package brokerfromscratch.lab.marks;
 
 import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.course.CourseLab;
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,13 +22,8 @@ public record MarkedLayer(List<MarkedSource> sources) {
         sources = List.copyOf(sources);
     }
 
-    /** Reads the layer of a lab. The exception for wrong marks lists one error for each file. */
-    public static MarkedLayer read(CourseLab lab) {
-        return read(lab.solution().resolve("src/main/java"), lab.file(), source -> {});
-    }
-
     /**
-     * The same with rules for authors.
+     * Reads the layer of a lab. The exception for wrong marks lists one error for each file.
      *
      * @param finished the source folder of the layer
      * @param rules    may throw an exception that names a line

@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.marks;
 
 import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.steps.LabFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,7 +1,6 @@
 package brokerfromscratch.lab.marks;
 
 import brokerfromscratch.lab.Folders;
-import brokerfromscratch.lab.course.CourseLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,19 +42,11 @@ public record OwnBrokerSource(Map<String, String> files) {
     private static final Pattern TAG = Pattern.compile("\\s*// (tag|end)::[\\w-]+\\[]");
     private static final Pattern IMPORT = Pattern.compile("import .*\\.(\\w+);");
 
-    public static OwnBrokerSource after(CourseLab lab) {
-        return after(lab, Integer.parseInt(lab.lab()));
-    }
-
-    public static OwnBrokerSource before(CourseLab lab) {
-        return after(lab, Integer.parseInt(lab.lab()) - 1);
-    }
-
-    private static OwnBrokerSource after(CourseLab lab, int number) {
+    /** @param root the source folder of our finished broker */
+    public static OwnBrokerSource after(int number, Path root) {
         if (number < FIRST_LAB) {
             return EMPTY;
         }
-        var root = lab.solution().resolve("src/main/java");
         var files = new TreeMap<String, String>();
         MarkedLayer.sourceFiles(root)
             .forEach(file -> files.put(MarkedLayer.name(root, file), at(number, MarkedLayer.text(file))));

@@ -1,4 +1,5 @@
 # The whole course, in teaching order. A lab that exists says more of itself in labs/NN-name/lab.yaml.
+# Each one under `labs` is a LayerLab, and each one under `ownBroker` is an OwnBrokerLab.
 - title: I. One partition on disk
   labs:
     - {lab: "00", name: event-loop, packageName: minibroker.runtime, learn: one turn of the loop and its timers; why one writer}
@@ -47,7 +48,7 @@
   labs:
     - {lab: "30", name: next-generation-groups, packageName: minibroker.reconciliation, learn: "member epochs, assignment by the broker, reconciliation"}
 - title: VIII. A broker of your own
-  labs:
+  ownBroker:
     - {lab: "31", name: own-topics, packageName: ownbroker, learn: "a socket, frames, versions; a client lists and creates topics"}
     - {lab: "32", name: own-records, packageName: ownbroker, learn: "Produce and Fetch: a producer and a consumer exchange records"}
     - {lab: "33", name: own-disk, packageName: ownbroker, learn: "a journal, a torn file, retries, a Fetch that waits"}

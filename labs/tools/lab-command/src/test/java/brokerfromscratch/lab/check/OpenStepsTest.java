@@ -2,8 +2,8 @@ package brokerfromscratch.lab.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import brokerfromscratch.lab.course.LabFile;
 import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -181,7 +181,8 @@ class OpenStepsTest {
     private CheckJob job() {
         var home = root.resolve("labs/98-tally");
         return new CheckJob(LAB, home.resolve("src/main/java"), finished(), home.resolve("src/test/java"), null,
-            home.resolve("target/lab"), Set.of(), Set.of(), CheckJob.When.AFTER_GREEN_CORE, false, null);
+            home.resolve("target/lab"), Set.of(), Set.of(), CheckJob.When.AFTER_GREEN_CORE, false, null,
+            new InsideRun());
     }
 
     private static Path finished() {

@@ -2,7 +2,7 @@ package brokerfromscratch.lab.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ class ReportTextTest {
     }
 
     private List<String> lines(boolean all, CheckResult... checks) {
-        return ReportText.of(new LabReport(LAB, null, List.of(checks), 1), home, all, false, false);
+        return ReportText.of(new LabReport(LAB, new InsideRun(), null, List.of(checks), 1), home, all, false, false);
     }
 
     @Test
@@ -69,10 +69,10 @@ class ReportTextTest {
     @DisplayName("shows a failed stretch step before the moment runs, and nothing if there is none")
     void beforeMoment() {
         var green = check(1, "one", Status.PASSED, "");
-        var report = new LabReport(LAB, null, List.of(green, check(3, "three", Status.FAILED, "")), 1);
+        var report = new LabReport(LAB, new InsideRun(), null, List.of(green, check(3, "three", Status.FAILED, "")), 1);
 
         assertThat(ReportText.beforeMoment(report, home, false).get(0)).startsWith("Step 3  counts three");
-        var notBegun = new LabReport(LAB, null, List.of(green, check(3, "three", Status.TODO, "")), 1);
+        var notBegun = new LabReport(LAB, new InsideRun(), null, List.of(green, check(3, "three", Status.TODO, "")), 1);
         assertThat(ReportText.beforeMoment(notBegun, home, false)).isEmpty();
     }
 
@@ -145,7 +145,7 @@ class ReportTextTest {
     void part() {
         var moment = new CheckResult("Moment", "it", "the moment", "", false, 0, true, Status.NOT_RUN, "", null, null, "", List.of(),
             List.of(), 0, 0);
-        var report = new LabReport(LAB, null, List.of(check(1, "one", Status.PASSED, ""), moment), 1);
+        var report = new LabReport(LAB, new InsideRun(), null, List.of(check(1, "one", Status.PASSED, ""), moment), 1);
 
         assertThat(ReportText.of(report, home, false, true, false)).containsExactly("  + Step 1  green    Count");
         assertThat(ReportText.of(report, home, false, false, false)).anyMatch(line -> line.contains("Moment"));
@@ -154,7 +154,7 @@ class ReportTextTest {
     @Test
     @DisplayName("shows one failure in full, without what was printed, where that was shown as it came")
     void oneFailure() {
-        assertThat(ReportText.failure(check(1, "one", Status.FAILED, ""), LAB, home))
+        assertThat(ReportText.failure(check(1, "one", Status.FAILED, ""), LAB, new InsideRun(), home))
             .contains("  count", "  One too many?", "  your code  Tally.count, Tally.java:5")
             .noneMatch(line -> line.contains("printed"));
     }

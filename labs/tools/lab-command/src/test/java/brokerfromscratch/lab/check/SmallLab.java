@@ -1,6 +1,6 @@
 package brokerfromscratch.lab.check;
 
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -83,7 +83,8 @@ public final class SmallLab {
 
     CheckJob job() {
         return new CheckJob(FILE, home.resolve("src/main/java"), home.resolve("finished"), home.resolve("src/test/java"),
-            home.resolve("signatures.txt"), home.resolve("target/lab"), Set.of(), Set.of(), CheckJob.When.AFTER_GREEN_CORE, false, null);
+            home.resolve("signatures.txt"), home.resolve("target/lab"), Set.of(), Set.of(), CheckJob.When.AFTER_GREEN_CORE,
+            false, null, new InsideRun());
     }
 
     /** An engine on the class path of this test. */

@@ -42,7 +42,7 @@ class GradeTest {
         small.write("extra/ExtraCheck.java", SmallClass.check("ExtraCheck", 2, 2));
         try (var engine = SmallLab.engine(folder, LIMIT_MS)) {
             var file = CommandLine.populateCommand(new HandInCommand(), "02", "--name", "=<b>\"A\"", "--out", path("sent"))
-                .handIn(small.repository(), TERMINAL, engine);
+                .handIn(small.lab(), TERMINAL, engine);
             Files.copy(file, file.resolveSibling("twice.zip"));
             assertThat(grade((any, run) -> run.apply(engine))).isZero();
         }

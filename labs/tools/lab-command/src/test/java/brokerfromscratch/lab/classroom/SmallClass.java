@@ -3,7 +3,6 @@ package brokerfromscratch.lab.classroom;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
-import brokerfromscratch.lab.learner.StarterFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -29,7 +28,7 @@ record SmallClass(Path folder) {
             small.write("clone/" + SOURCES.replace("main", "test") + "Step" + step + "Check.java",
                 check("Step" + step + "Check", step, step));
         }
-        TextFiles.writeAll(small.lab().home().resolve("src/main/java"), StarterFiles.of(small.lab()).texts());
+        TextFiles.writeAll(small.lab().home().resolve("src/main/java"), small.lab().starters().texts());
         return small;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.steps.LabFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -2,7 +2,8 @@ package brokerfromscratch.lab.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import brokerfromscratch.lab.course.Mistake;
+import brokerfromscratch.lab.course.CataloguedMistake;
+import brokerfromscratch.lab.steps.Mistake;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.course.Paragraph;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -2,7 +2,8 @@ package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
-import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.LayerLab;
+import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Progress;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -85,7 +86,7 @@ final class SmallCourse {
         write("solutions/02-segments/src/main/java/" + FILE, FINISHED);
         listJars();
         write("solutions/06-fetch/src/main/java/minibroker/fetch/Fetch.java", "package minibroker.fetch; class Fetch {}");
-        write("labs/02-segments/src/main/java/" + FILE, StarterFiles.of(lab()).texts().get(FILE));
+        write("labs/02-segments/src/main/java/" + FILE, lab().starters().texts().get(FILE));
     }
 
     Repository repository() {
@@ -96,8 +97,8 @@ final class SmallCourse {
         return Progress.of(repository);
     }
 
-    CourseLab lab() {
-        return desk("", System.out).course().lab("02");
+    LayerLab lab() {
+        return desk("", System.out).course().lab("02").layerFor("test");
     }
 
     Path file() {

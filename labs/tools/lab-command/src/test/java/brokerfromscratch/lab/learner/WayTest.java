@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.WrongUse;
-import brokerfromscratch.lab.check.LearnerCode;
+import brokerfromscratch.lab.course.LearnerCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

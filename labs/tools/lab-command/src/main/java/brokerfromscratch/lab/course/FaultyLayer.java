@@ -1,8 +1,7 @@
-package brokerfromscratch.lab.explore;
+package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.course.CourseLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +13,7 @@ final class FaultyLayer {
 
     /** Copies the finished layer, with a mistake if it is not null. {@code into} is emptied before. */
     static Path write(CourseLab lab, CataloguedMistake catalogued, Path into) throws IOException {
-        var sources = lab.solution().resolve("src/main/java");
+        var sources = lab.finishedRoot();
         if (!Files.isDirectory(sources)) {
             throw new LabException("the finished layer's sources are missing: " + sources);
         }

@@ -1,14 +1,18 @@
-package brokerfromscratch.lab.check;
+package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.check.CheckEngine;
+import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
-import brokerfromscratch.lab.course.LabFile;
+import brokerfromscratch.lab.course.LayerLab;
+import brokerfromscratch.lab.course.LearnerCode;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.demo.WholeBroker;
+import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,14 +23,13 @@ final class AllLabs {
     private final Repository repository;
     private final Terminal terminal;
     private final Progress progress;
-    private final List<CourseLab> started;
+    private final List<LayerLab> started;
 
     AllLabs(Repository repository, Terminal terminal) {
         this.repository = repository;
         this.terminal = terminal;
         this.progress = Progress.of(repository);
-        this.started = Course.of(repository).labs().stream()
-            .filter(lab -> lab.exists() && !lab.isOwnBroker())
+        this.started = Course.of(repository).layerLabs().stream().filter(CourseLab::exists)
             .filter(lab -> progress.lab(lab.lab()).isStarted() || progress.lab(lab.lab()).isFinished())
             .toList();
     }
@@ -41,7 +44,7 @@ final class AllLabs {
         try (var engine = CheckEngine.open(repository)) {
             for (var lab : started.stream().filter(lab -> progress.lab(lab.lab()).isStarted()).toList()) {
                 engine.keepSpare();                     // the next process starts while this lab is checked
-                allGreen &= isGreen(engine.check(CheckJob.of(lab)), lab);
+                allGreen &= isGreen(engine.check(lab.check()), lab);
             }
         }
         terminal.say("");

@@ -1,4 +1,4 @@
-package brokerfromscratch.lab.course;
+package brokerfromscratch.lab.steps;
 
 import brokerfromscratch.lab.LabException;
 import java.nio.file.Path;

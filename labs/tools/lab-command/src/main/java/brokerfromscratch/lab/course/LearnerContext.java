@@ -1,44 +1,41 @@
-package brokerfromscratch.lab.learner;
+package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
-import brokerfromscratch.lab.course.Course;
-import brokerfromscratch.lab.course.CourseLab;
-import brokerfromscratch.lab.course.LabFile;
-import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.steps.LabFile;
 
 /** What the learner's commands need: the course, the learner's progress and the terminal. */
-record LearnerContext(Repository repository, Course course, Progress progress, Terminal terminal) {
+public record LearnerContext(Repository repository, Course course, Progress progress, Terminal terminal) {
 
-    static LearnerContext ofThisCommand() {
+    public static LearnerContext ofThisCommand() {
         return at(Repository.ofThisCommand(), Terminal.ofThisProcess());
     }
 
-    static LearnerContext at(Repository repository, Terminal terminal) {
+    public static LearnerContext at(Repository repository, Terminal terminal) {
         return new LearnerContext(repository, Course.of(repository), Progress.of(repository), terminal);
     }
 
     /** Returns the named lab. Without a name, it is the lab of the current directory, or else the current lab. */
-    CourseLab lab(String typedOrNull) {
+    public CourseLab lab(String typedOrNull) {
         return course.labOrCurrent(typedOrNull, progress);
     }
 
     /** The same, but fails if the lab is only planned. */
-    CourseLab existingLab(String typedOrNull) {
+    public CourseLab existingLab(String typedOrNull) {
         var lab = lab(typedOrNull);
         lab.rejectChapterOnly();
         if (!lab.exists()) {
             throw new LabException("lab %s is planned, but does not exist yet%s. Labs that exist: %s".formatted(lab.folder(),
-                lab.hasLayer() ? "; the broker uses its finished layer" : "", course.existing()));
+                lab.hasSolution() ? "; the broker uses its finished layer" : "", course.existing()));
         }
         return lab;
     }
 
     /** The same for commands with a step. Somebody who types {@code lab hint 3} may mean step 3 of the current lab. */
-    CourseLab labForStep(String command, String typedOrNull, String typedStepOrNull) {
+    public CourseLab labForStep(String command, String typedOrNull, String typedStepOrNull) {
         if (typedOrNull != null && typedStepOrNull == null && typedOrNull.matches("\\d") && !lab(typedOrNull).exists()) {
             progress.current().filter(current -> lab(current).exists()).ifPresent(current -> {
                 throw new WrongUse("lab %s is planned, but does not exist yet. Step %s of lab %s: %s".formatted(
@@ -49,7 +46,7 @@ record LearnerContext(Repository repository, Course course, Progress progress, T
     }
 
     /** Returns the given step. Without a number, it is the first open step, or else the first one. */
-    LabFile.Step step(LabFile lab, String typedOrNull) {
+    public LabFile.Step step(LabFile lab, String typedOrNull) {
         if (typedOrNull != null) {
             return lab.step(number(typedOrNull, lab));
         }
@@ -70,7 +67,7 @@ record LearnerContext(Repository repository, Course course, Progress progress, T
     }
 
     /** Returns a command for the user to type, for example {@code ./lab hint 02 3}. */
-    static String type(String command, Object... words) {
+    public static String type(String command, Object... words) {
         var typed = new StringBuilder(OperatingSystem.labCommand()).append(' ').append(command);
         for (var word : words) {
             typed.append(' ').append(word);

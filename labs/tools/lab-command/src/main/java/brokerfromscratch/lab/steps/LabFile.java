@@ -1,4 +1,4 @@
-package brokerfromscratch.lab.course;
+package brokerfromscratch.lab.steps;
 
 import brokerfromscratch.lab.WrongUse;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
@@ -25,7 +25,6 @@ import java.util.List;
 @JsonIgnoreProperties("page")                    // in older clones, which `lab import` reads
 public record LabFile(String lab, String name, String title, String packageName, String learn, String moment,
         List<Step> steps, Breaks breaks, int edition, String changes, int minutes) implements Serializable {
-    static final String OWN_BROKER = "ownbroker";
 
     /**
      * A step. Its checks are in classes with {@code @Step(number)}.
@@ -78,11 +77,6 @@ public record LabFile(String lab, String name, String title, String packageName,
     /** {@code 02-segments}. */
     public String folder() {
         return lab + "-" + name;
-    }
-
-    /** See {@link CourseLab#isOwnBroker}. */
-    public boolean isOwnBroker() {
-        return OWN_BROKER.equals(packageName);
     }
 
     /** The step with this number. */

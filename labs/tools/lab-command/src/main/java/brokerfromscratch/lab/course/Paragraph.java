@@ -1,11 +1,11 @@
-package brokerfromscratch.lab.learner;
+package brokerfromscratch.lab.course;
 
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /** Breaks text into lines of {@value #WIDTH} columns, but not at a no-break space. */
-final class Paragraph {
-    static final char NO_BREAK = '\u00a0';
+public final class Paragraph {
+    public static final char NO_BREAK = '\u00a0';
     private static final int WIDTH = 80;
 
     private Paragraph() {}
@@ -14,14 +14,14 @@ final class Paragraph {
      * Indents each line. Paragraphs are broken into lines again, unless some of their lines begin with a blank: these were
      * arranged by hand.
      */
-    static String indented(String indent, String text) {
+    public static String indented(String indent, String text) {
         return Arrays.stream(text.strip().split("\\R[ \\t]*\\R"))
             .map(part -> part.lines().anyMatch(line -> line.startsWith(" ")) ? asWritten(indent, part) : wrapped(indent, part))
             .collect(Collectors.joining(System.lineSeparator() + System.lineSeparator()));
     }
 
     /** Indents code without changing its lines. */
-    static String asWritten(String indent, String text) {
+    public static String asWritten(String indent, String text) {
         return text.strip().lines().map(line -> (indent + line).stripTrailing())
             .collect(Collectors.joining(System.lineSeparator()));
     }

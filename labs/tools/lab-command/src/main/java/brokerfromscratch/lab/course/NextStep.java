@@ -1,13 +1,11 @@
-package brokerfromscratch.lab.learner;
+package brokerfromscratch.lab.course;
 
-import brokerfromscratch.lab.course.CourseLab;
-import brokerfromscratch.lab.course.LabFile;
-import brokerfromscratch.lab.course.LabProgress;
+import brokerfromscratch.lab.steps.LabFile;
 
 /** Tells the learner what to do next. */
-record NextStep(LearnerContext context) {
+public record NextStep(LearnerContext context) {
 
-    String inOneLine() {
+    public String inOneLine() {
         var current = context.progress().current().map(context.course()::lab).filter(CourseLab::exists);
         return current.map(lab -> "You are in lab " + lab.folder() + ". " + next(lab.file()))
             .orElseGet(() -> "No lab is in progress. Start one: "
@@ -32,7 +30,7 @@ record NextStep(LearnerContext context) {
     }
 
     /** Returns {@code , but step 3 is red now} for a finished lab. Empty if its core steps and its moment are still green. */
-    static String redNow(LabFile lab, LabProgress progress) {
+    public static String redNow(LabFile lab, LabProgress progress) {
         var red = lab.steps().stream().filter(step -> step.kind() == LabFile.Kind.core && !progress.isGreen(step.number()))
             .map(step -> String.valueOf(step.number())).toList();
         if (red.isEmpty()) {

@@ -1,9 +1,14 @@
-package brokerfromscratch.lab.check;
+package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.check.CheckEngine;
+import brokerfromscratch.lab.check.OutsideRun;
+import brokerfromscratch.lab.check.ReportText;
+import brokerfromscratch.lab.check.ResultsFile;
+import brokerfromscratch.lab.check.Watch;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.Progress;
@@ -34,7 +39,7 @@ public final class WatchCommand implements Callable<Integer> {
             Runtime.getRuntime().addShutdownHook(new Thread(engine::abandon, "ending"));
             engine.keepSpare();
             var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository));
-            var watch = new Watch(engine, () -> CheckCommand.forLearner(lab, command),
+            var watch = new Watch(engine, () -> lab.check(command, false, false),
                 new StepByStep(Progress.of(repository), terminal), result -> show(result, lab, repository, terminal));
             terminal.say("Checking %s whenever you save. In a second terminal: %s hint %s. Ctrl-C stops this.", lab.folder(),
                 OperatingSystem.labCommand(), lab.lab());

@@ -1,13 +1,11 @@
-package brokerfromscratch.lab.check;
+package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
-import brokerfromscratch.lab.course.Course;
-import brokerfromscratch.lab.course.CourseLab;
-import brokerfromscratch.lab.course.LabProgress;
-import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.check.Compilation;
+import brokerfromscratch.lab.check.Layers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -42,18 +40,18 @@ public final class LearnerCode {
     }
 
     /** Compiles what the learner has written in these labs, also for earlier editions that are finished. */
-    public static LearnerCode of(Repository repository, List<CourseLab> labs) {
+    public static LearnerCode of(Repository repository, List<LayerLab> labs) {
         return of(repository, labs, true, LabProgress::isLearners);
     }
 
     /** Compiles all that the learner has written in a lab, whether its steps are green or not. */
-    public static LearnerCode written(Repository repository, CourseLab lab) {
+    public static LearnerCode written(Repository repository, LayerLab lab) {
         return of(repository, List.of(lab), true, (progress, step) -> progress.isLearners(step)
             || !progress.isGreen(step) && lab.file().step(step).file().endsWith(".java"));
     }
 
     /** Compiles what the learner has written in the edition of a lab that is here. */
-    public static LearnerCode ofThisEdition(Repository repository, CourseLab lab) {
+    public static LearnerCode ofThisEdition(Repository repository, LayerLab lab) {
         return of(repository, List.of(lab), false, LabProgress::isLearners);
     }
 
@@ -62,24 +60,24 @@ public final class LearnerCode {
      *
      * @param folders by lab
      */
-    public static LearnerCode ofAnswers(Repository repository, Map<CourseLab, Path> folders) {
+    public static LearnerCode ofAnswers(Repository repository, Map<LayerLab, Path> folders) {
         var files = new ArrayList<LearnerFiles>();
         folders.forEach((lab, folder) -> files.add(LearnerFiles.ofAnswer(lab, folder)));
         return new LearnerCode(repository, files, repository.root().resolve("target/lab/answers"));
     }
 
     /** @param isLearners true for a step whose code is the learner's, if anything is written */
-    private static LearnerCode of(Repository repository, List<CourseLab> labs, boolean withEarlier,
+    private static LearnerCode of(Repository repository, List<LayerLab> labs, boolean withEarlier,
             BiPredicate<LabProgress, Integer> isLearners) {
         var progress = Progress.of(repository);
-        var files = labs.stream().filter(CourseLab::exists).filter(CourseLab::hasLayer)
+        var files = labs.stream().filter(LayerLab::exists).filter(LayerLab::hasSolution)
             .map(lab -> files(lab, progress.lab(lab.lab()), withEarlier, isLearners)).filter(LearnerFiles::hasAny)
             .filter(lab -> labs.size() == 1 || lab.isProgram()).toList();
         var folder = labs.size() == 1 ? "mine-" + labs.get(0).lab() : "mine";
         return new LearnerCode(repository, new ArrayList<>(files), repository.root().resolve("target/lab").resolve(folder));
     }
 
-    private static LearnerFiles files(CourseLab lab, LabProgress progress, boolean withEarlier,
+    private static LearnerFiles files(LayerLab lab, LabProgress progress, boolean withEarlier,
             BiPredicate<LabProgress, Integer> isLearners) {
         var files = LearnerFiles.of(lab, step -> isLearners.test(progress, step));
         if (withEarlier && progress.earlierEdition() > 0) {
@@ -90,7 +88,7 @@ public final class LearnerCode {
 
     /** Compiles what the learner has written in all labs. */
     public static LearnerCode of(Repository repository) {
-        return of(repository, Course.of(repository).labs());
+        return of(repository, Course.of(repository).layerLabs());
     }
 
     /** Compiles the learner's code of all labs, tells what is the learner's, and returns the class path. Fails if nothing is. */

@@ -1,4 +1,4 @@
-package brokerfromscratch.lab.course;
+package brokerfromscratch.lab.steps;
 
 import brokerfromscratch.lab.LabException;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -33,7 +33,7 @@ public final class YamlFile {
     }
 
     /** Reads a resource of this jar. */
-    static <T> T read(InputStream yaml, Class<T> type) throws IOException {
+    public static <T> T read(InputStream yaml, Class<T> type) throws IOException {
         return MAPPER.readValue(yaml, type);
     }
 }

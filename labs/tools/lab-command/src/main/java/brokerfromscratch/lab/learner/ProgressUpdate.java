@@ -1,10 +1,10 @@
-package brokerfromscratch.lab.check;
+package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.course.Progress;
 import java.util.LinkedHashMap;
-import java.util.List;
 
 /** Saves the results of checks in the learner's progress. */
 final class ProgressUpdate {
@@ -18,24 +18,18 @@ final class ProgressUpdate {
         var green = new LinkedHashMap<Integer, Boolean>();
         for (var step : report.lab().steps()) {
             var checks = report.ofStep(step.number());
-            if (isDecided(checks, report)) {
+            if (report.judge().isDecided(checks)) {
                 green.put(step.number(), report.isGreen(step.number()));
             }
         }
         var finished = progress.checked(report.lab(), green);
         var moment = report.ofMoment();
-        if (isDecided(moment, report)) {
+        if (report.judge().isDecided(moment)) {
             finished |= progress.momentChecked(report.lab(), report.isMomentGreen());
         }
         if (finished) {
             terminal.say("The lab is done. The end of its chapter shows what to do next: %s book %s",
                 OperatingSystem.labCommand(), report.lab().lab());
         }
-    }
-
-    /** In labs 31 to 38, the first failure ends a run. */
-    private static boolean isDecided(List<CheckResult> checks, LabReport report) {
-        return !checks.isEmpty() && checks.stream().noneMatch(check -> check.status() == Status.NOT_RUN)
-            || report.lab().isOwnBroker() && checks.stream().anyMatch(check -> check.status() == Status.FAILED);
     }
 }

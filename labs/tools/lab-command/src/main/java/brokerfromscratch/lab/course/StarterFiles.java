@@ -1,11 +1,8 @@
-package brokerfromscratch.lab.learner;
+package brokerfromscratch.lab.course;
 
-import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.WrongUse;
-import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OpenTodo;
-import brokerfromscratch.lab.marks.OwnBrokerSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +11,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -24,34 +20,18 @@ import java.util.stream.Collectors;
  * @param texts by path below {@code src/main/java}, with slashes
  */
 public record StarterFiles(CourseLab lab, Map<String, String> texts) {
-
-    public static StarterFiles of(CourseLab lab) {
-        if (lab.isOwnBroker()) {
-            return new StarterFiles(lab, OwnBrokerSource.EMPTY.files());
-        }
-        if (!lab.hasLayer()) {
-            throw new LabException("lab %s has no finished layer, so its files cannot be restored".formatted(lab.folder()));
-        }
-        return new StarterFiles(lab, MarkedLayer.read(lab).starters());
-    }
-
-    /** The files as they are when these steps are done with the finished code, and the others are open. */
-    static StarterFiles withDone(CourseLab lab, Set<Integer> steps) {
-        return new StarterFiles(lab, MarkedLayer.read(lab).starters(steps));
-    }
-
     /**
      * Makes these files what they are here. A file of the learner's that is not here is deleted. First it saves the learner's
      * files.
      *
      * @return the folder with the saved files; empty if there was nothing to save
      */
-    Optional<Path> restore(List<String> names) throws IOException {
+    public Optional<Path> restore(List<String> names) throws IOException {
         return restore(names, lab.aside().resolve(LocalDateTime.now().format(DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss"))));
     }
 
     /** The same, with the folder to save them in. */
-    Optional<Path> restore(List<String> names, Path folder) throws IOException {
+    public Optional<Path> restore(List<String> names, Path folder) throws IOException {
         var saved = names.stream().allMatch(this::isMissing) ? Optional.<Path>empty()
             : Optional.of(save(root(), names.stream().filter(name -> !isMissing(name)).toList(), folder));
         write(names);
@@ -74,7 +54,7 @@ public record StarterFiles(CourseLab lab, Map<String, String> texts) {
      * Copies files into a folder. If it has other files with these names, it is the next free folder beside it, so that nothing
      * that was saved before is overwritten.
      */
-    static Path save(Path root, List<String> names, Path folder) throws IOException {
+    public static Path save(Path root, List<String> names, Path folder) throws IOException {
         var saved = folder;
         for (int more = 2; differs(root, names, saved); more++) {
             saved = folder.resolveSibling(folder.getFileName() + "-" + more);
@@ -83,7 +63,7 @@ public record StarterFiles(CourseLab lab, Map<String, String> texts) {
         return saved;
     }
 
-    static void copy(Path root, List<String> names, Path folder) throws IOException {
+    public static void copy(Path root, List<String> names, Path folder) throws IOException {
         for (var name : names) {
             Files.createDirectories(folder.resolve(name).getParent());
             Files.write(folder.resolve(name), Files.readAllBytes(root.resolve(name)));      // not read-only, even if the source is
@@ -91,7 +71,7 @@ public record StarterFiles(CourseLab lab, Map<String, String> texts) {
     }
 
     /** True if one of these files exists in both folders, with another content. */
-    static boolean differs(Path root, List<String> names, Path folder) throws IOException {
+    public static boolean differs(Path root, List<String> names, Path folder) throws IOException {
         for (var name : names) {
             if (Files.exists(folder.resolve(name)) && Files.mismatch(root.resolve(name), folder.resolve(name)) >= 0) {
                 return true;
@@ -100,8 +80,8 @@ public record StarterFiles(CourseLab lab, Map<String, String> texts) {
         return false;
     }
 
-    Path root() {
-        return lab.home().resolve("src/main/java");
+    public Path root() {
+        return lab.sourceRoot();
     }
 
     Path path(String name) {
@@ -115,18 +95,18 @@ public record StarterFiles(CourseLab lab, Map<String, String> texts) {
         return names.stream().filter(this::isChanged).toList();
     }
 
-    boolean isMissing(String name) {
+    public boolean isMissing(String name) {
         return !Files.exists(path(name));
     }
 
-    boolean isChanged(String name) {
+    public boolean isChanged(String name) {
         var file = path(name);
         return isMissing(name) || !texts.containsKey(name)
             || !OpenTodo.linesOf(file).equals(texts.get(name).lines().toList());
     }
 
     /** Returns the name of the file that the learner has typed with or without its folder. */
-    String named(String typed) {
+    public String named(String typed) {
         var wanted = typed.replace('\\', '/');
         var names = new TreeSet<>(texts.keySet());
         names.addAll(changed());

@@ -1,6 +1,6 @@
-package brokerfromscratch.lab.check;
+package brokerfromscratch.lab.course;
 
-import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.check.PackageLine;
 import brokerfromscratch.lab.marks.LessonRegion;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.MarkedSource;
@@ -19,28 +19,28 @@ import java.util.stream.Collectors;
 
 /** A learner's files of one lab, with finished code for the steps that are not green. */
 final class LearnerFiles {
-    private final CourseLab lab;
+    private final LayerLab lab;
     private final Map<Path, String> texts = new HashMap<>();
     private final Map<Path, String> finished = new HashMap<>();
     private final Map<Path, List<String>> names = new LinkedHashMap<>();
     private final List<String> problems = new ArrayList<>();
 
-    private LearnerFiles(CourseLab lab) {
+    private LearnerFiles(LayerLab lab) {
         this.lab = lab;
     }
 
     /** A correct answer, as if the learner had written it for an earlier edition. */
-    static LearnerFiles ofAnswer(CourseLab lab, Path folder) {
+    static LearnerFiles ofAnswer(LayerLab lab, Path folder) {
         return new LearnerFiles(lab).withEarlier(folder);
     }
 
     /** @param isLearners true for a step whose code is the learner's, if anything is written */
-    static LearnerFiles of(CourseLab lab, IntPredicate isLearners) {
+    static LearnerFiles of(LayerLab lab, IntPredicate isLearners) {
         var files = new LearnerFiles(lab);
         for (var file : MarkedLayer.sourceFiles(files.sources())) {
             files.texts.put(file, MarkedLayer.text(file));
         }
-        for (var marks : MarkedLayer.read(lab).sources()) {
+        for (var marks : lab.layer().sources()) {
             files.complete(marks, isLearners);
         }
         return files;
@@ -56,7 +56,7 @@ final class LearnerFiles {
         for (var source : MarkedLayer.sourceFiles(folder).stream().filter(path -> path.toString().endsWith(".java")).toList()) {
             var text = MarkedLayer.text(source);
             var file = sources().resolve(PackageLine.folderIn(text)).resolve(source.getFileName());
-            var ours = lab.solution().resolve("src/main/java").resolve(sources().relativize(file));
+            var ours = lab.finishedRoot().resolve(sources().relativize(file));
             if (Files.exists(ours) && names.getOrDefault(file, List.of()).isEmpty() && OpenTodo.in(source).isEmpty()) {
                 finished.put(file, MarkedLayer.text(ours));
                 texts.put(file, text);
@@ -123,12 +123,12 @@ final class LearnerFiles {
         return String.join("\n", marks.lines()) + "\n";
     }
 
-    CourseLab lab() {
+    LayerLab lab() {
         return lab;
     }
 
     Path sources() {
-        return lab.home().resolve("src/main/java");
+        return lab.sourceRoot();
     }
 
     /** What to compile, by file. Empty if nothing is the learner's. */

@@ -1,4 +1,4 @@
-package brokerfromscratch.lab.explore;
+package brokerfromscratch.lab.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
-import brokerfromscratch.lab.course.CourseLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +24,7 @@ class FaultyLayerTest {
 
     @BeforeEach
     void aLayerAndItsCatalogue() throws IOException {
-        lab = new CourseLab(new Repository(root), "02", "segments", "minibroker.segment", "");
+        lab = Course.of(new Repository(root)).lab("02");
         write(lab.solution(), "src/main/java/minibroker/segment/Segment.java",
             "class Segment {\r\n    int cut() {\r\n        return 1;\r\n    }\r\n}\r\n");
         write(lab.answers(), "mistakes/cuts-too-much.yaml", mistake("Segment.java"));

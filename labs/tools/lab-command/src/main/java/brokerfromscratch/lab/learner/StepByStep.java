@@ -1,6 +1,9 @@
-package brokerfromscratch.lab.check;
+package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.check.CheckResult;
+import brokerfromscratch.lab.check.JobListener;
+import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.course.Progress;
 
 /**

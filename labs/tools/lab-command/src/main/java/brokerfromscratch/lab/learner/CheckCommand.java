@@ -1,14 +1,22 @@
-package brokerfromscratch.lab.check;
+package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.check.CheckEngine;
+import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.JobListener;
+import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.OutsideRun;
+import brokerfromscratch.lab.check.ReportText;
+import brokerfromscratch.lab.check.ResultsFile;
+import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
-import brokerfromscratch.lab.course.LabFile;
 import brokerfromscratch.lab.course.LabProgress;
 import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
@@ -64,7 +72,7 @@ public final class CheckCommand implements Callable<Integer> {
                 engine.keepSpare();                 // it starts while this process reads the lab
             }
             var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository));
-            var whole = jobFor(lab).withDebug(debug).withSeed(seed);
+            var whole = jobFor(lab).withSeed(seed);
             ResultsFile.delete(whole.work());
             var job = narrowed(whole, Progress.of(repository).lab(lab.lab()));
             var report = engine.check(job, listener(terminal, lab, sources == null ? Progress.of(repository) : null));
@@ -90,23 +98,8 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     private CheckJob jobFor(CourseLab lab) {
-        if (debug && lab.isOwnBroker()) {
-            throw new WrongUse("your broker is a program of its own. To debug it, start Main in your IDE: see %s"
-                .formatted(lab.repository().show(lab.home().resolve("README.md"))));
-        }
-        var job = forLearner(lab, command).withOutside(run -> run.untilRed(!all));
+        var job = lab.check(command, debug, all);
         return sources == null ? job : job.withSources(sources.toAbsolutePath()).withWork(lab.home().resolve("target/lab/other"));
-    }
-
-    /** Returns the job for somebody who works on this lab now. */
-    static CheckJob forLearner(CourseLab lab, String commandOrNull) {
-        var job = CheckJob.of(lab);
-        if (commandOrNull != null && !lab.isOwnBroker()) {
-            throw new WrongUse("--command is for labs 31 to 38. The checks of lab %s call your Java classes"
-                .formatted(lab.lab()));
-        }
-        var progress = Progress.of(lab.repository()).lab(lab.lab());
-        return job.withOutside(run -> run.of(commandOrNull).fromCurrentStep(job.lab(), progress));
     }
 
     /** Alone, a step is checked with the finished code of all steps that are not green. */

@@ -1,8 +1,7 @@
-package brokerfromscratch.lab.learner;
+package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.check.Layers;
-import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,10 +21,10 @@ final class LayerSources {
 
     static void install(LearnerContext context) {
         var repository = Layers.localRepository(context.repository()).resolve("brokerfromscratch");
-        for (var lab : context.course().labs()) {
+        for (var lab : context.course().layerLabs()) {
             var artifact = "solution-" + lab.folder();
             var folder = repository.resolve(artifact).resolve(VERSION);
-            if (lab.hasLayer() && Files.isDirectory(folder)) {
+            if (lab.hasSolution() && Files.isDirectory(folder)) {
                 var name = artifact + "-" + VERSION;
                 write(lab, folder.resolve(name + ".jar"), folder.resolve(name + "-sources.jar"));
             }
@@ -38,7 +37,7 @@ final class LayerSources {
             if (Files.exists(jar) && Files.getLastModifiedTime(jar).compareTo(Files.getLastModifiedTime(classes)) >= 0) {
                 return;
             }
-            var sources = lab.solution().resolve("src/main/java");
+            var sources = lab.finishedRoot();
             try (var zip = new ZipOutputStream(Files.newOutputStream(jar))) {
                 for (var file : MarkedLayer.sourceFiles(sources)) {
                     var text = MarkedLayer.text(file);

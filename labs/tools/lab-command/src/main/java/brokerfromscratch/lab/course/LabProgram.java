@@ -1,4 +1,4 @@
-package brokerfromscratch.lab.explore;
+package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.Folders;
@@ -76,7 +76,7 @@ public final class LabProgram {
     }
 
     /** Starts it. Its input and output are pipes; its errors appear in this terminal. */
-    Process start(String main, List<String> arguments) throws IOException {
+    public Process start(String main, List<String> arguments) throws IOException {
         return new ProcessBuilder(command(main, arguments)).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     }
 

@@ -1,17 +1,16 @@
-package brokerfromscratch.lab.explore;
+package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.course.CourseLab;
-import brokerfromscratch.lab.course.Mistake;
+import brokerfromscratch.lab.steps.Mistake;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
 /** A mistake and its file. */
-record CataloguedMistake(Path yaml, Mistake mistake) {
+public record CataloguedMistake(Path yaml, Mistake mistake) {
     /** Returns all mistakes of a lab, sorted by name. */
-    static List<CataloguedMistake> of(CourseLab lab) throws IOException {
+    public static List<CataloguedMistake> of(CourseLab lab) throws IOException {
         var folder = lab.answers().resolve("mistakes");
         if (!Files.isDirectory(folder)) {
             return List.of();

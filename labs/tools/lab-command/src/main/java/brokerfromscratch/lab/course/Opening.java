@@ -1,0 +1,49 @@
+package brokerfromscratch.lab.course;
+
+import brokerfromscratch.lab.steps.LabFile;
+import java.nio.file.Files;
+import java.util.function.Function;
+
+/** The part of {@code lab start} that is the same for all labs. */
+record Opening(CourseLab lab, LearnerContext context) {
+    void begin() {
+        context.progress().started(lab.lab());
+        LayerSources.install(context);
+        lab.requireDownloads();
+    }
+
+    /**
+     * Tells the goal of the lab, and what to do next.
+     *
+     * @param alsoRead follows the command that opens the chapter
+     * @param place    returns where the learner writes a step
+     */
+    void tell(String alsoRead, Function<LabFile.Step, String> place) {
+        var file = lab.file();
+        context.terminal().say("Lab %s: %s", lab.folder(), file.learn());
+        context.terminal().say("%s", Paragraph.indented("", "The moment at its end: " + file.moment()));
+        if (file.changes() != null && Files.exists(lab.aside(file.edition() - 1))) {
+            context.terminal().say("%s", Paragraph.indented("", "New in this edition: " + file.changes()));
+            context.terminal().say("Your older files: %s", context.repository().show(lab.aside(file.edition() - 1)));
+        }
+        context.terminal().say("");
+        if (file.steps().isEmpty()) {
+            context.terminal().say("This lab has no steps. Read %s",
+                context.repository().show(lab.home().resolve("README.adoc")));
+        } else {
+            sayWhatToOpen(file, alsoRead, place);
+        }
+    }
+
+    private void sayWhatToOpen(LabFile file, String alsoRead, Function<LabFile.Step, String> place) {
+        var step = context.step(file, null);
+        var terminal = context.terminal();
+        terminal.say("Step %d of %d: %s (%s, %d minutes)", step.number(), file.steps().size(), step.title(), step.kind(),
+            step.minutes());
+        terminal.say("  read    %s%s", LearnerContext.type("book", lab.lab()), alsoRead);
+        terminal.say("  IDE     open the folder labs as your project, not the one above it");
+        terminal.say("  open    %s", place.apply(step));
+        terminal.say("  then    %s", LearnerContext.type("watch", lab.lab()) + "   checks your code whenever you save");
+        terminal.say("  stuck?  %s", LearnerContext.type("hint", lab.lab(), step.number()));
+    }
+}

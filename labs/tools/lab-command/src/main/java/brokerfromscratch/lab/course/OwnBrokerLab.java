@@ -1,0 +1,194 @@
+package brokerfromscratch.lab.course;
+
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.check.CheckEngine;
+import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.OutsideRun;
+import brokerfromscratch.lab.check.ReportText;
+import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.steps.LabFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A lab in which the learner extends a whole program of their own, and its checks judge that from outside. All these labs share
+ * one project, which has only the learner's code.
+ */
+public final class OwnBrokerLab extends CourseLab {
+    OwnBrokerLab(Repository repository, Row row) {
+        super(repository, row);
+    }
+
+    /** Returns our broker as it is before this lab. */
+    public OwnBrokerSource oursBefore() {
+        return OwnBrokerSource.after(Integer.parseInt(lab()) - 1, finishedRoot());
+    }
+
+    /** Returns our broker as it is after this lab. */
+    public OwnBrokerSource oursAfter() {
+        return OwnBrokerSource.after(Integer.parseInt(lab()), finishedRoot());
+    }
+
+    @Override
+    public void start(Integer stepOrNull, boolean withOurs, LearnerContext context) throws IOException {
+        if (stepOrNull != null) {
+            throw new WrongUse("in labs 31 to 38, all code is yours, so no step can be filled in. To check one step alone: "
+                + LearnerContext.type("check", lab(), stepOrNull));
+        }
+        if (withOurs) {
+            beginWithOurs(context.terminal());
+        }
+        var opening = new Opening(this, context);
+        opening.begin();
+        opening.tell("", step -> repository().show(sources().resolve("Main.java")));
+        offerOurs(context.terminal());
+    }
+
+    /** Fills the empty project with our code of the lab before. It never replaces a line of the learner's. */
+    private void beginWithOurs(Terminal terminal) throws IOException {
+        var before = oursBefore();
+        if (!isEmpty()) {
+            throw new LabException("your project has code of your own, which stays as it is. To begin with ours, first run "
+                + LearnerContext.type("reset", lab()) + ": it saves your files, and shows where");
+        }
+        new StarterFiles(this, before.files()).write(List.copyOf(before.files().keySet()));
+        terminal.say("Your project has our code as it is before this lab. From here on, it is yours.");
+        terminal.say("");
+    }
+
+    /** Says how to begin without the evenings before, if the learner has not done them. */
+    private void offerOurs(Terminal terminal) {
+        if (isEmpty() && !oursBefore().equals(OwnBrokerSource.EMPTY)) {
+            terminal.say("%nYour project is empty, and this lab continues the ones before it. Begin with %s,",
+                LearnerContext.type("start", OwnBrokerSource.FIRST_LAB));
+            terminal.say("or take our code of those: %s", LearnerContext.type("start", lab(), "--ours"));
+        }
+    }
+
+    private boolean isEmpty() {
+        var files = starters();
+        return files.changed().stream().allMatch(files::isMissing);
+    }
+
+    @Override
+    public CheckJob check() {
+        return job(null, OutsideRun.complete());
+    }
+
+    /** Begins with the step on which the learner works. */
+    @Override
+    public CheckJob check(String commandOrNull, boolean debug, boolean all) {
+        if (debug) {
+            throw new WrongUse("your broker is a program of its own. To debug it, start Main in your IDE: see " + readme());
+        }
+        var steps = file().steps();
+        var progress = Progress.of(repository()).lab(lab());
+        var current = steps.stream().map(LabFile.Step::number).filter(step -> !progress.isGreen(step)).findFirst();
+        return job(null, OutsideRun.complete().of(commandOrNull).from(current.orElse(steps.size())).untilRed(!all));
+    }
+
+    @Override
+    public AnswerKey answerKey() {
+        return new AnswerKey.OfOwnBroker(this, Course.of(repository()).ownBrokerLabs());
+    }
+
+    @Override
+    public StarterFiles starters() {
+        return new StarterFiles(this, OwnBrokerSource.EMPTY.files());
+    }
+
+    /** Shows our files of a step as they are after this lab, and says where the others are. */
+    @Override
+    public void showSolution(LabFile.Step step, LearnerContext context) throws IOException {
+        var ours = oursAfter();
+        var folder = ours.writeTo(home().resolve("target/ours-after-" + lab()));
+        for (var name : step.file().split(", ")) {
+            context.terminal().say("%n%s", name);
+            context.terminal().say("%s", ours.files().get(packageName() + "/" + name)
+                .replaceAll("(?m)^(package|import) .*\\n+", "").stripTrailing());
+        }
+        context.terminal().say("%nThis is one design of many. All our files after this lab: %s", repository().show(folder));
+    }
+
+    /** The failure is our own broker as it is before the lab. */
+    @Override
+    public int showFailure(Terminal terminal) throws IOException {
+        var job = job(null, OutsideRun.complete().untilRed(true));
+        terminal.say("The opening failure of lab %s: its checks judge our broker as it is before this lab.%n", lab());
+        var work = home().resolve("target/lab/break");
+        try (var engine = CheckEngine.open(repository())) {
+            var report = engine.check(job.withSources(oursBefore().writeTo(work.resolve("sources"))).withWork(work));
+            ReportText.of(report, home(), false, true, terminal.showsBlocks()).stream()
+                .takeWhile(line -> !line.startsWith("  stuck?")).forEach(line -> terminal.say("%s", line));
+        }
+        return 0;
+    }
+
+    @Override
+    public Path finishedForMoment() throws IOException {
+        return oursAfter().writeTo(home().resolve(COMPLETED));
+    }
+
+    @Override
+    public Path learnersForMoment(Terminal terminal) {
+        return sourceRoot();
+    }
+
+    /** Saves nothing: only {@code lab check} finishes such a lab, because it also checks the evenings before. */
+    @Override
+    public int afterMoment(LabReport report, LearnerContext context) {
+        return report.isMomentRed() ? 1 : 0;
+    }
+
+    @Override
+    public LayerLab layerFor(String command) {
+        throw new LabException("`lab %s` needs a layer of our broker, but in lab %s you write a program of your own. See %s"
+            .formatted(command, lab(), readme()));
+    }
+
+    private String readme() {
+        return repository().show(home().resolve("README.md"));
+    }
+
+    /** The learner may add packages of their own. */
+    @Override
+    public boolean takes(String file, String folder, Set<String> starters) {
+        return folder.matches(folderOfPackage() + "(/(?!checks).+)?");
+    }
+
+    @Override
+    public OwnBrokerLab in(Repository clone) {
+        return new OwnBrokerLab(clone, row());
+    }
+
+    @Override
+    String project() {
+        return "31-38-own-broker";
+    }
+
+    @Override
+    public Path answers() {
+        return solution().resolve("answers").resolve(folder());
+    }
+
+    @Override
+    public String packageOfChecks() {
+        return folderOfPackage() + "/checks/lab" + lab();
+    }
+
+    @Override
+    public Path checks() {
+        return programs().resolve(packageOfChecks());
+    }
+
+    @Override
+    Path yaml() {
+        return home().resolve("steps").resolve(folder() + ".yaml");
+    }
+}

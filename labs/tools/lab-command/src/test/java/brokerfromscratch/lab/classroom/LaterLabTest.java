@@ -1,0 +1,84 @@
+package brokerfromscratch.lab.classroom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.check.SmallLab;
+import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Progress;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.SequenceInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+@DisplayName("A lab with a number above 38")
+class LaterLabTest {
+    private static final String PART = """
+        - title: IX. More layers
+          labs:
+            - {lab: "39", name: shares, packageName: minibroker.segment, learn: one more layer}
+        """;
+
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    private final Terminal terminal = Terminal.into(new PrintStream(printed, true, StandardCharsets.UTF_8));
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    @DisplayName("can be a layer: it starts at a step, its checks call the learner's classes, and it is handed in")
+    void isLayer() throws IOException {
+        var clone = cloneWithLab39();
+        var course = courseWithLab39(clone);
+        var lab = course.lab("39");
+
+        lab.start(2, false, new LearnerContext(clone, course, Progress.of(clone), terminal));
+        Files.writeString(lab.sources().resolve("Step2.java"), SmallClass.source(2, "return 7;"));
+        Path file;
+        try (var engine = SmallLab.engine(folder, 10_000)) {
+            file = CommandLine.populateCommand(new HandInCommand(), "--name", "A", "--out", folder.toString())
+                .handIn(lab, terminal, engine);
+        }
+
+        assertThat(printed.toString(StandardCharsets.UTF_8)).contains("Step2.java:").containsPattern("Step 1 +green")
+            .containsPattern("Step 2 +0 of 1");
+        try (var zip = new ZipFile(file.toFile())) {
+            assertThat(zip.getEntry("labs/39-shares/src/main/java/minibroker/segment/Step2.java")).isNotNull();
+        }
+        assertThat(new SubmissionReader(course, null).read(clone, "clone")).extracting(Submission::lab).containsExactly(lab);
+    }
+
+    private Repository cloneWithLab39() throws IOException {
+        var small = SmallClass.in(folder);
+        var clone = small.repository();
+        Files.move(small.lab().home(), clone.root().resolve("labs/39-shares"));
+        Files.move(small.lab().solution(), clone.root().resolve("solutions/39-shares"));
+        small.write("clone/labs/39-shares/lab.yaml", SmallClass.YAML.replace("02", "39").replace("segments", "shares"));
+        var listOfJars = new Manifest();
+        listOfJars.getMainAttributes().putValue("Manifest-Version", "1.0");
+        listOfJars.getMainAttributes().putValue("Local-Repository", folder.toString());
+        Files.createDirectories(clone.listOfJars().getParent());
+        new JarOutputStream(Files.newOutputStream(clone.listOfJars()), listOfJars).close();
+        return clone;
+    }
+
+    private static Course courseWithLab39(Repository clone) throws IOException {
+        try (var table = Course.class.getResourceAsStream("course.yaml")) {
+            var more = new ByteArrayInputStream(PART.getBytes(StandardCharsets.UTF_8));
+            return Course.of(clone, new SequenceInputStream(table, more));
+        }
+    }
+}
