@@ -13,6 +13,7 @@
   <modules>
     <module>labs/tools/style-rules</module>
     <module>labs/tools/assertions</module>
+    <module>solutions</module>
     <module>solutions/00-event-loop</module>
     <module>labs/tools/simulator</module>
     <module>solutions/01-records</module>
@@ -69,6 +70,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
+    <!-- the checks of labs that labs/tools/broker-checks runs; each layer runs the other ones of its lab (solutions/pom.xml) -->
+    <checks.of.higher.layers>**/MomentCheck.java,minibroker/segment/RecoverCheck.java,minibroker/replication/InSyncReplicasCheck.java,kubernetes/*Check.java</checks.of.higher.layers>
     <kafka.version>4.4.0</kafka.version>
     <slf4j.version>1.7.36</slf4j.version>
     <junit.version>6.1.3</junit.version>

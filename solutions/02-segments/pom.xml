@@ -4,13 +4,16 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-02-segments</artifactId>
   <name>solutions/02-segments</name>
   <description>The append-only file, its sparse indexes, recovery of a torn tail</description>
+
+  <properties>
+    <checks.helpers.left.out>**/CrashStory.java</checks.helpers.left.out>
+  </properties>
 
   <dependencies>
     <dependency>

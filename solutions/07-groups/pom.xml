@@ -4,13 +4,16 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-07-groups</artifactId>
   <name>solutions/07-groups</name>
   <description>Consumer groups: who belongs to one, and when they share the partitions anew</description>
+
+  <properties>
+    <checks.helpers.left.out>**/FaultyBroker.java</checks.helpers.left.out>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -4,13 +4,16 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-08-assignment</artifactId>
   <name>solutions/08-assignment</name>
   <description>Not a layer: divides partitions among the members of a group, in their consumers</description>
+
+  <properties>
+    <checks.helpers.left.out>**/Monitors.java</checks.helpers.left.out>
+  </properties>
 
   <dependencies>
     <dependency>

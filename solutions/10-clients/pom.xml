@@ -4,13 +4,17 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-10-clients</artifactId>
   <name>solutions/10-clients</name>
   <description>An application, not a layer: sends readings, and counts them in an SQL database</description>
+
+  <properties>
+    <checks.kit>stream-testkit</checks.kit>
+    <checks.helpers.left.out>**/Voyage.java</checks.helpers.left.out>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -4,13 +4,16 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-12-word-count</artifactId>
   <name>solutions/12-word-count</name>
   <description>An application, not a layer: counts words with Kafka Streams</description>
+
+  <properties>
+    <checks.kit>stream-testkit</checks.kit>
+  </properties>
 
   <dependencies>
     <dependency>

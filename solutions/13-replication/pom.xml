@@ -4,13 +4,16 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-13-replication</artifactId>
   <name>solutions/13-replication</name>
   <description>Followers copy the log of a leader; in-sync replicas, high watermark, acks=all</description>
+
+  <properties>
+    <checks.helpers.left.out>brokerfromscratch/**</checks.helpers.left.out>
+  </properties>
 
   <dependencies>
     <dependency>

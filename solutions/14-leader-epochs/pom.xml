@@ -4,13 +4,18 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-14-leader-epochs</artifactId>
   <name>solutions/14-leader-epochs</name>
   <description>Where the logs of a leader and a follower diverge, and what the follower removes</description>
+
+  <properties>
+    <checks.kit>stories</checks.kit>
+    <checks.helpers.left.out>**/shell/*</checks.helpers.left.out>
+    <checks.fixtures.of>13-replication</checks.fixtures.of>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -20,6 +25,11 @@
     <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>simulator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-11-compaction</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

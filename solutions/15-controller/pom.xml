@@ -4,13 +4,16 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-15-controller</artifactId>
   <name>solutions/15-controller</name>
   <description>Which brokers are alive, and which of them lead</description>
+
+  <properties>
+    <checks.helpers.left.out>**/shell/*</checks.helpers.left.out>
+  </properties>
 
   <dependencies>
     <dependency>

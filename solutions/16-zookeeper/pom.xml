@@ -4,13 +4,16 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-16-zookeeper</artifactId>
   <name>solutions/16-zookeeper</name>
   <description>The controller and the metadata on Apache ZooKeeper</description>
+
+  <properties>
+    <checks.helpers.left.out>**/shell/*</checks.helpers.left.out>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -18,4 +21,23 @@
       <artifactId>solution-15-controller</artifactId>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- the step checks start a ZooKeeper server -->
+    <profile>
+      <id>step-checks</id>
+      <activation>
+        <property>
+          <name>!lab.jars</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>brokerfromscratch</groupId>
+          <artifactId>zookeeper-server</artifactId>
+          <type>pom</type>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

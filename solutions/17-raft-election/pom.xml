@@ -4,11 +4,15 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-17-raft-election</artifactId>
   <name>solutions/17-raft-election</name>
   <description>Raft, first half: at most one leader in each epoch</description>
+
+  <properties>
+    <checks.kit>stories</checks.kit>
+    <checks.helpers.left.out>**/shell/*</checks.helpers.left.out>
+  </properties>
 </project>

@@ -4,13 +4,17 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-18-raft-log</artifactId>
   <name>solutions/18-raft-log</name>
   <description>Raft, second half: the metadata log on a majority of the nodes</description>
+
+  <properties>
+    <checks.kit>stories</checks.kit>
+    <checks.helpers.left.out>**/shell/*</checks.helpers.left.out>
+  </properties>
 
   <dependencies>
     <dependency>

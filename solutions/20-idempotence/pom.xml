@@ -4,13 +4,16 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-20-idempotence</artifactId>
   <name>solutions/20-idempotence</name>
   <description>Producer epochs, sequence numbers, the last five batches</description>
+
+  <properties>
+    <checks.helpers.left.out>**/Relay.java</checks.helpers.left.out>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -4,13 +4,17 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-23-tables-and-windows</artifactId>
   <name>solutions/23-tables-and-windows</name>
   <description>An application, not a layer: averages, reports and alarms with Kafka Streams</description>
+
+  <properties>
+    <checks.kit>stream-testkit</checks.kit>
+    <checks.fixtures.of>12-word-count</checks.fixtures.of>
+  </properties>
 
   <dependencies>
     <dependency>

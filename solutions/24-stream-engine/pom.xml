@@ -4,13 +4,16 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-24-stream-engine</artifactId>
   <name>solutions/24-stream-engine</name>
   <description>A library for clients, not a layer: a small Kafka Streams</description>
+
+  <properties>
+    <checks.kit>stream-testkit</checks.kit>
+  </properties>
 
   <dependencies>
     <dependency>

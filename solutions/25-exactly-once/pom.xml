@@ -4,13 +4,18 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-25-exactly-once</artifactId>
   <name>solutions/25-exactly-once</name>
   <description>An application, not a layer: exactly-once processing on the small engine</description>
+
+  <properties>
+    <checks.kit>stream-testkit</checks.kit>
+    <checks.helpers.left.out>**/Meters.java</checks.helpers.left.out>
+    <checks.fixtures.of>24-stream-engine</checks.fixtures.of>
+  </properties>
 
   <dependencies>
     <dependency>

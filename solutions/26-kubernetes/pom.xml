@@ -4,13 +4,16 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-26-kubernetes</artifactId>
   <name>solutions/26-kubernetes</name>
   <description>Not a layer: the manifests of three brokers on Kubernetes</description>
+
+  <properties>
+    <checks.helpers.left.out>kubernetes/*</checks.helpers.left.out>
+  </properties>
 
   <dependencies>
     <dependency>

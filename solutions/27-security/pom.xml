@@ -4,13 +4,16 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-27-security</artifactId>
   <name>solutions/27-security</name>
   <description>TLS, SASL, ACLs and quotas</description>
+
+  <properties>
+    <checks.helpers.left.out>**/Invoices.java,**/SecuredCluster.java</checks.helpers.left.out>
+  </properties>
 
   <dependencies>
     <dependency>

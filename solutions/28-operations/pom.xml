@@ -4,13 +4,16 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-28-operations</artifactId>
   <name>solutions/28-operations</name>
   <description>Metrics, moving replicas, several data directories</description>
+
+  <properties>
+    <checks.helpers.left.out>**/SmallFleet.java,**/LatencyTrial.java</checks.helpers.left.out>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -4,13 +4,17 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-29-two-sites</artifactId>
   <name>solutions/29-two-sites</name>
   <description>An application, not a layer: clients that survive the loss of one of two sites</description>
+
+  <properties>
+    <checks.kit>stories</checks.kit>
+    <checks.helpers.left.out>**/KafkaUplink.java,**/LostSite.java,**/MovingMonitor.java,**/SmallMirror.java,**/SmallSites.java,**/WithMirrorMaker.java</checks.helpers.left.out>
+  </properties>
 
   <dependencies>
     <dependency>

@@ -4,13 +4,16 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>brokerfromscratch</groupId>
-    <artifactId>broker-from-scratch</artifactId>
+    <artifactId>solutions</artifactId>
     <version>4-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>solution-30-next-generation-groups</artifactId>
   <name>solutions/30-next-generation-groups</name>
   <description>Consumer groups with member epochs, whose partitions the broker assigns</description>
+
+  <properties>
+    <checks.helpers.left.out>**/SlowGroup.java</checks.helpers.left.out>
+  </properties>
 
   <dependencies>
     <dependency>

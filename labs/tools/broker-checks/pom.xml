@@ -58,7 +58,7 @@
 
   <build>
     <plugins>
-      <!-- the checks of all labs run here, too, against the finished layers: a new lab adds its line -->
+      <!-- the checks of all labs are compiled here; those that their layer cannot run, run here. A new lab adds its line -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
@@ -120,7 +120,10 @@
           <!-- the clients wait more than they compute -->
           <forkCount>${checks.forks}</forkCount>
           <includes>
-            <include>**/*Check.java</include>
+            <include>brokerfromscratch/checks/**/*Check.java</include>
+            <include>${checks.of.higher.layers}</include>
+            <!-- ours, in the packages of layers -->
+            <include>**/BrokerRegistrationCheck.java,**/ZooKeeperJournalCheck.java,**/KilledInstancesCheck.java</include>
           </includes>
           <groups>${checks.groups}</groups>
           <excludedGroups>${checks.excludedGroups}</excludedGroups>

@@ -56,11 +56,21 @@
 
   <build>
     <plugins>
+      <!-- both jars are made early, because layer 16 starts the server in `mvn test` -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-jar</id>
+            <phase>process-classes</phase>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
-            <phase>package</phase>
+            <phase>process-classes</phase>
             <goals>
               <goal>shade</goal>
             </goals>

@@ -99,7 +99,7 @@ final class UpToDate {
                 }
             }
         }
-        return isOlder(folder);
+        return isOlder(folder) && isModuleOlder(folder);
     }
 
     private boolean isModuleOlder(Path module) throws IOException {
