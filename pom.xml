@@ -72,6 +72,9 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- the checks of labs that labs/tools/broker-checks runs; each layer runs the other ones of its lab (solutions/pom.xml) -->
     <checks.of.higher.layers>**/MomentCheck.java,minibroker/segment/RecoverCheck.java,minibroker/replication/InSyncReplicasCheck.java,kubernetes/*Check.java</checks.of.higher.layers>
+    <!-- the tags of tests that run (empty: all), and that do not; see the profile `long` -->
+    <groups/>
+    <excludedGroups>long</excludedGroups>
     <kafka.version>4.4.0</kafka.version>
     <slf4j.version>1.7.36</slf4j.version>
     <junit.version>6.1.3</junit.version>
@@ -573,7 +576,8 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- mvn verify -Plong: what the book promises and `mvn verify` has no time for. These tests ask for the property `long` -->
+    <!-- mvn verify -Plong: what the book promises and `mvn verify` has no time for. Tests with the tag `long` run only here.
+         Those with `also-long` run in both builds, and do more if the system property `long` is set -->
     <profile>
       <id>long</id>
       <modules>
@@ -581,7 +585,10 @@
         <module>labs/take-it-to-work</module>
       </modules>
       <properties>
-        <test>BrokerFaultsTest,HostileCodeTest,PrintedTest,LabsHoldTogetherCheck,IncidentProofCheck,MirrorMakerCheck</test>
+        <!-- all classes, so that only the tags decide, and neither a name nor the includes of a module -->
+        <test>*,!*$*</test>
+        <groups>long,also-long</groups>
+        <excludedGroups/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <checkstyle.skip>true</checkstyle.skip>
       </properties>

@@ -16,8 +16,8 @@
     <!-- the profiles overrule these four -->
     <checks.forks>2</checks.forks>
     <checks.cluster/>
-    <checks.groups/>
-    <checks.excludedGroups>needs-apache,differential</checks.excludedGroups>
+    <checks.groups>${groups}</checks.groups>
+    <checks.excludedGroups>needs-apache,differential,${excludedGroups}</checks.excludedGroups>
     <apache.kafka.libs/>
     <fabric8.version>7.4.0</fabric8.version>
   </properties>

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.TestFactory;
  * commands at the same time. The lab commands share a copy of the repository. All begin when the first test does.
  */
 @DisplayName("What is printed in the book runs")
+@Tag("also-long")
 class PrintedTest {
     private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
     private static final Path WORK = ROOT.resolve("book/target/printed");

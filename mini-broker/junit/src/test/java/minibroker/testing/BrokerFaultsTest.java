@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import shop.Orders;
 
 @DisplayName("Three brokers")
-@EnabledIfSystemProperty(named = "long", matches = "true", disabledReason = "each test waits for a timeout of the brokers")
+@Tag("long")          // each test waits for a timeout of the brokers
 @WithCluster(brokers = 3)
 class BrokerFaultsTest {
     TestCluster cluster;

@@ -18,12 +18,12 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Only the long command runs it, because it downloads MirrorMaker. It is one story, because the start takes most of the time. */
-@EnabledIfSystemProperty(named = "long", matches = "true")
+@Tag("long")
 class MirrorMakerCheck {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 

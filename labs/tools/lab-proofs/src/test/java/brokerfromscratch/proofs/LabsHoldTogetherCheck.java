@@ -9,11 +9,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @DisplayName("The labs")
+@Tag("also-long")
 @Timeout(1_200)
 class LabsHoldTogetherCheck {
     private static final Path ROOT = Path.of("../../..").toAbsolutePath().normalize();
@@ -43,7 +44,7 @@ class LabsHoldTogetherCheck {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "long", matches = "true")
+    @Tag("long")
     @DisplayName("have the starters that the marks in the finished layers make")
     void starters() throws IOException, InterruptedException {
         if (Files.exists(ROOT.resolve(".git"))) {                  // it is git's HEAD that is compared; a learner edits the rest

@@ -6,11 +6,11 @@ import brokerfromscratch.incidents.cases.Catalogue;
 import brokerfromscratch.lab.Terminal;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** One incident with real brokers, for the long command. {@code lab incident prove} tries all of them. */
-@EnabledIfSystemProperty(named = "long", matches = "true")
+@Tag("long")
 class IncidentProofCheck {
     @Test
     @DisplayName("an incident is red at first, and green after a repair that destroys data, which the verdict names")

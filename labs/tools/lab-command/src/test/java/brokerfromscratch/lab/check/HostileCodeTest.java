@@ -11,11 +11,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-@EnabledIfSystemProperty(named = "long", matches = "true")          // each case needs a new JVM
+@Tag("long")          // each case needs a new JVM
 @DisplayName("Code that harms the process it runs in")
 class HostileCodeTest {
     private static final long LIMIT_MS = 2_000;
