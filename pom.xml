@@ -607,6 +607,48 @@
         </pluginManagement>
       </build>
     </profile>
+    <!-- -Dtest=NAME runs this test, whether it is long or not. Most modules do not have it, so the root looks for its source -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <groups/>
+        <excludedGroups/>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>named-tests</id>
+                <inherited>false</inherited>
+                <phase>validate</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <environmentVariables>
+                    <!-- not an argument, because Java on Windows would expand a star in it -->
+                    <NAMED_TESTS>${test}</NAMED_TESTS>
+                  </environmentVariables>
+                  <arguments>
+                    <argument>.mvn/NamedTests.java</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- `lab` builds with -Dlab.jars: two jars and no tests, and nothing downloaded that only tests need (18 MB) -->
     <profile>
       <id>lab-jars</id>

@@ -46,6 +46,11 @@
     <module>31-38-own-broker</module>
   </modules>
 
+  <properties>
+    <!-- the root project, which would notice a misspelled -Dtest, is not built with the labs -->
+    <surefire.failIfNoSpecifiedTests>true</surefire.failIfNoSpecifiedTests>
+  </properties>
+
   <dependencies>
     <!-- for your checks: the whole broker, with your classes before its own -->
     <dependency>

@@ -142,7 +142,7 @@ public final class SeededRuns {
     }
 
     private String command(Run run) {
-        return "mvn verify -pl %s -am -Dtest=%s -Dsurefire.failIfNoSpecifiedTests=false -Dseed=%d"
+        return "mvn verify -pl %s -am -Dtest=%s -Dseed=%d"
                 .formatted(module, test.getSimpleName(), run.seed);
     }
 }

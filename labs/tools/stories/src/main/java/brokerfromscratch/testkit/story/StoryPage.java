@@ -57,7 +57,7 @@ record StoryPage(Path folder, String checkClass, String checkMethod) {
         var module = folder.getParent().getParent();
         var lab = System.getProperty("lab.check");
         return lab != null ? lab + " --seed " + seed
-            : "mvn verify -pl %s/%s -am -Dtest=%s -Dsurefire.failIfNoSpecifiedTests=false -Dseed=%d".formatted(
+            : "mvn verify -pl %s/%s -am -Dtest=%s -Dseed=%d".formatted(
                 module.getParent().endsWith("tools") ? "labs/tools" : module.getParent().getFileName(),
                 module.getFileName(), simpleName(), seed);
     }
