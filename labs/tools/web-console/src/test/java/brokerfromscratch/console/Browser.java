@@ -23,12 +23,12 @@ final class Browser implements AutoCloseable {
 
     Browser() throws IOException {
         service = new ChromeDriverService.Builder().usingDriverExecutable(onPath("chromedriver").orElseThrow()).build();
-        service.start();
         var options = new ChromeOptions().setBinary(chromium().orElseThrow()).addArguments("--headless", "--no-sandbox",
             "--disable-gpu", "--disable-dev-shm-usage", "--disable-background-networking", "--no-proxy-server",
             "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI",     // they only cost time
             "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--window-size=1280,860");
         try {
+            service.start();
             driver = new RemoteWebDriver(service.getUrl(), options, false);
         } catch (WebDriverException e) {
             service.stop();
@@ -95,8 +95,10 @@ final class Browser implements AutoCloseable {
 
     @Override
     public void close() {
-        try (service) {
+        try {
             driver.quit();
+        } finally {
+            service.stop();                 // its close() leaves chromedriver running
         }
     }
 }

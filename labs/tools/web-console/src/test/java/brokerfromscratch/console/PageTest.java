@@ -49,7 +49,10 @@ class PageTest {
 
     @AfterAll
     static void end() {
+        var started = ProcessHandle.current().descendants().toList();
         Stream.of(browser, server, console).forEach(part -> Utils.closeQuietly(part, "part of the test"));
+        Browser.eventually(() -> assertThat(started).filteredOn(ProcessHandle::isAlive).extracting(ProcessHandle::info)
+            .as("processes that are left").isEmpty());
     }
 
     @Test
