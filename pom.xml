@@ -72,9 +72,10 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- the checks of labs that labs/tools/broker-checks runs; each layer runs the other ones of its lab (solutions/pom.xml) -->
     <checks.of.higher.layers>**/MomentCheck.java,minibroker/segment/RecoverCheck.java,minibroker/replication/InSyncReplicasCheck.java,kubernetes/*Check.java</checks.of.higher.layers>
-    <!-- the tags of tests that run (empty: all), and that do not; see the profile `long` -->
+    <!-- the tags of tests that run (empty: all), and that do not; see the profile `long`.
+         Random calls would compare the finished classes with themselves here; `lab author verify` runs them with other answers -->
     <groups/>
-    <excludedGroups>long</excludedGroups>
+    <excludedGroups>long,random-calls</excludedGroups>
     <kafka.version>4.4.0</kafka.version>
     <slf4j.version>1.7.36</slf4j.version>
     <junit.version>6.1.3</junit.version>

@@ -47,6 +47,8 @@
   </modules>
 
   <properties>
+    <!-- here, the random calls have your classes to compare -->
+    <excludedGroups/>
     <!-- the root project, which would notice a misspelled -Dtest, is not built with the labs -->
     <surefire.failIfNoSpecifiedTests>true</surefire.failIfNoSpecifiedTests>
   </properties>

@@ -63,10 +63,6 @@
                 <include>**/*Test.java</include>
                 <include>**/*Check.java</include>
               </includes>
-              <systemPropertyVariables>
-                <!-- here, the finished classes are compared with themselves; `lab author verify` runs all cases -->
-                <random.percent>5</random.percent>
-              </systemPropertyVariables>
             </configuration>
           </plugin>
         </plugins>

@@ -131,8 +131,6 @@
             <mini-broker.jar>${project.basedir}/../../../mini-broker/target/mini-broker.jar</mini-broker.jar>
             <cluster>${checks.cluster}</cluster>
             <moment.kills>1</moment.kills>
-            <!-- here, the finished classes are compared with themselves; `lab author verify` runs all cases -->
-            <random.percent>5</random.percent>
             <apache.kafka.libs>${apache.kafka.libs}</apache.kafka.libs>
           </systemPropertyVariables>
         </configuration>
