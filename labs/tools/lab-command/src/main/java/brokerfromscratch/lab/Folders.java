@@ -8,8 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
-/** Deletes folders with their content, and puts them on a class path. */
+/** Fills and deletes folders, and puts them on a class path. */
 public final class Folders {
     private Folders() {}
 
@@ -48,5 +49,20 @@ public final class Folders {
     public static Path empty(Path folder) throws IOException {
         delete(folder);
         return Files.createDirectories(folder);
+    }
+
+    /** Makes these texts, by their paths below a folder, its only content. Returns the folder. */
+    public static Path fill(Path folder, Map<String, String> texts) throws IOException {
+        empty(folder);
+        for (var text : texts.entrySet()) {
+            write(folder.resolve(text.getKey()), text.getValue());
+        }
+        return folder;
+    }
+
+    /** Writes a file, and creates its folders first. */
+    public static void write(Path file, String text) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
     }
 }

@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.author;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * A statement about a lab, and the evidence against it.
@@ -14,5 +15,11 @@ record Proof(String sentence, List<String> against) {
 
     boolean holds() {
         return against.isEmpty();
+    }
+
+    /** Returns the verdict, and below it the evidence. */
+    String inWords() {
+        return "  %-6s %s".formatted(holds() ? "holds" : "FAILS", sentence)
+            + against.stream().map(line -> System.lineSeparator() + "           " + line).collect(Collectors.joining());
     }
 }

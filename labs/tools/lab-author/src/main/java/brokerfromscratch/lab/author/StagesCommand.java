@@ -81,8 +81,7 @@ public final class StagesCommand implements AuthorTool {
     }
 
     private void tell(Proof proof) {
-        terminal.say("  %-6s %s", proof.holds() ? "holds" : "FAILS", proof.sentence());
-        proof.against().forEach(line -> terminal.say("           %s", line));
+        terminal.say("%s", proof.inWords());
         holds &= proof.holds();
     }
 }

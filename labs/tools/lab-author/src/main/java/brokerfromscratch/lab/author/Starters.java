@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.author;
 
+import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import java.io.IOException;
@@ -42,8 +43,7 @@ record Starters(LabPlaces places, Map<String, String> texts) {
         for (var text : texts.entrySet()) {
             var file = places.repository().root().resolve(text.getKey());
             if (!Files.exists(file) || !Files.readString(file).equals(text.getValue())) {
-                Files.createDirectories(file.getParent());
-                Files.writeString(file, text.getValue());
+                Folders.write(file, text.getValue());
                 done.add("wrote    " + text.getKey());
             }
         }

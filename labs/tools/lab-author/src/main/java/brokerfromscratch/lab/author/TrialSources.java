@@ -2,14 +2,13 @@ package brokerfromscratch.lab.author;
 
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.check.PackageLine;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * Sources that are checked instead of a learner's.
@@ -17,8 +16,6 @@ import java.util.regex.Pattern;
  * @param files texts by the path below the source folder, with slashes
  */
 record TrialSources(Map<String, String> files) {
-    private static final Pattern PACKAGE = Pattern.compile("(?m)^package\\s+([\\w.]+)\\s*;");
-
     TrialSources {
         files = new TreeMap<>(files);
     }
@@ -54,23 +51,17 @@ record TrialSources(Map<String, String> files) {
         if (file.toString().endsWith(".yaml") && sameName.isPresent()) {
             return sameName.get().substring(0, sameName.get().lastIndexOf('/'));
         }
-        var packageName = PACKAGE.matcher(text);
-        if (!packageName.find()) {
+        var folder = PackageLine.folderIn(text);
+        if (folder.isEmpty()) {
             throw new LabException(file + " has no package line");
         }
-        return packageName.group(1).replace('.', '/');
+        return folder;
     }
 
     /** Writes the files into a folder, which is emptied before. */
     Path writeTo(Path folder) {
         try {
-            Folders.delete(folder);
-            for (var file : files.entrySet()) {
-                var path = folder.resolve(file.getKey());
-                Files.createDirectories(path.getParent());
-                Files.writeString(path, file.getValue());
-            }
-            return folder;
+            return Folders.fill(folder, files);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -91,9 +91,8 @@ public final class VerifyCommand implements AuthorTool {
             against.addAll(new WholeBroker(repository).problemsWith(code.classPath()));
             var names = folders.entrySet().stream().map(answer -> answer.getKey().lab() + " " + answer.getValue().getFileName())
                 .collect(Collectors.joining(", "));
-            var lines = new ArrayList<String>();
-            add(new Proof("these correct answers work together in a complete broker: " + names, against), lines);
-            terminal.say("%s", String.join(System.lineSeparator(), lines));
+            var proof = new Proof("these correct answers work together in a complete broker: " + names, against);
+            terminal.say("%s", proof.inWords());
             wrong.addAndGet(against.isEmpty() ? 0 : 1);
         }
     }
@@ -102,7 +101,7 @@ public final class VerifyCommand implements AuthorTool {
     private void verify(LabPlaces places, Function<CheckJob, LabReport> engine) {
         var began = System.nanoTime();
         var lines = new ArrayList<>(List.of(places.lab().folder()));
-        var verification = new Verification(places, engine, proof -> add(proof, lines));
+        var verification = new Verification(places, engine, proof -> lines.add(proof.inWords()));
         verification.readTexts();
         if (!textsOnly) {
             verification.runChecks(build);
@@ -112,10 +111,5 @@ public final class VerifyCommand implements AuthorTool {
                 (System.nanoTime() - began) / 1e9));
         terminal.say("%s", String.join(System.lineSeparator(), lines));
         wrong.addAndGet(verification.wrong());
-    }
-
-    private static void add(Proof proof, List<String> lines) {
-        lines.add("  %-6s %s".formatted(proof.holds() ? "holds" : "FAILS", proof.sentence()));
-        proof.against().forEach(line -> lines.add("           " + line));
     }
 }

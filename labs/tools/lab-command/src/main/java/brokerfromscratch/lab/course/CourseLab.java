@@ -89,7 +89,7 @@ public abstract sealed class CourseLab permits LayerLab, OwnBrokerLab {
     public abstract Path finishedForMoment() throws IOException;
 
     /** Returns a source folder with the learner's code, as complete as the moment needs it. */
-    public abstract Path learnersForMoment(Terminal terminal);
+    public abstract Path learnersForMoment(Terminal terminal) throws IOException;
 
     /** Draws the conclusions from a moment that has run with the learner's code. Returns the exit code. */
     public abstract int afterMoment(LabReport report, LearnerContext context);

@@ -164,7 +164,7 @@ public final class LayerLab extends CourseLab {
     }
 
     @Override
-    public Path learnersForMoment(Terminal terminal) {
+    public Path learnersForMoment(Terminal terminal) throws IOException {
         var mine = LearnerCode.ofThisEdition(repository(), this);
         mine.requireAny();
         mine.inWords().forEach(line -> terminal.say("%s", Paragraph.indented("", line)));

@@ -6,9 +6,8 @@ import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.check.Compilation;
 import brokerfromscratch.lab.check.Layers;
+import brokerfromscratch.lab.marks.MarkedLayer;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -159,19 +158,9 @@ public final class LearnerCode {
     }
 
     /** Writes the completed sources, for a process that compiles them again. The folder is emptied before. */
-    public Path writeTo(Path folder) {
-        try {
-            Folders.empty(folder);
-            for (var lab : labs) {
-                for (var text : lab.texts().entrySet()) {
-                    var file = folder.resolve(lab.sources().relativize(text.getKey()).toString());
-                    Files.createDirectories(file.getParent());
-                    Files.writeString(file, text.getValue());
-                }
-            }
-            return folder;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    public Path writeTo(Path folder) throws IOException {
+        var texts = new HashMap<String, String>();
+        labs.forEach(lab -> lab.texts().forEach((file, text) -> texts.put(MarkedLayer.name(lab.sources(), file), text)));
+        return Folders.fill(folder, texts);
     }
 }

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.course;
 
+import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OpenTodo;
@@ -42,8 +43,7 @@ public record StarterFiles(CourseLab lab, Map<String, String> texts) {
     void write(List<String> names) throws IOException {
         for (var name : names) {
             if (texts.containsKey(name)) {
-                Files.createDirectories(path(name).getParent());
-                Files.writeString(path(name), texts.get(name));
+                Folders.write(path(name), texts.get(name));
             } else {
                 Files.delete(path(name));
             }

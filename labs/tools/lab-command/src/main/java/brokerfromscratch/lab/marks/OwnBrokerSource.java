@@ -2,7 +2,6 @@ package brokerfromscratch.lab.marks;
 
 import brokerfromscratch.lab.Folders;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -101,11 +100,6 @@ public record OwnBrokerSource(Map<String, String> files) {
 
     /** Makes these files the only content of a folder, and returns it. */
     public Path writeTo(Path folder) throws IOException {
-        Folders.empty(folder);
-        for (var file : files.entrySet()) {
-            Files.createDirectories(folder.resolve(file.getKey()).getParent());
-            Files.writeString(folder.resolve(file.getKey()), file.getValue());
-        }
-        return folder;
+        return Folders.fill(folder, files);
     }
 }
