@@ -10,12 +10,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Removes the folders in which versions 1 and 2 had their tools. {@code git pull} leaves them between the labs, because git does
- * not delete build output.
+ * Removes the folders in which versions 1 to 3 had their tools. {@code git pull} leaves them, because git does not delete
+ * build output.
  */
 final class OldToolFolders {
     private static final List<String> NAMES = List.of("author", "brokers", "checks", "command", "console", "containers", "proofs",
-        "simulator", "style", "testkit", "wire-testkit", "zookeeper");
+        "simulator", "style", "testkit", "wire-testkit", "zookeeper",
+        "tools/broker-processes", "tools/container-clusters", "tools/junit-extension");
 
     private OldToolFolders() {}
 
