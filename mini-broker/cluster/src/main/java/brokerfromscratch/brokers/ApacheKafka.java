@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
 import java.util.function.Function;
 
 /** Builds the command line that starts Apache Kafka as a {@link Broker}. */
 public final class ApacheKafka {
+    public static final String CLUSTER_ID = "AAAAAAAAAAAAAAAAAAAAAQ";
     private static final String LOGGING = "log4j2.properties";
 
     private ApacheKafka() {}
@@ -34,19 +34,15 @@ public final class ApacheKafka {
 
     /** Kafka needs a data folder that was formatted with the same settings. */
     private static void prepare(String classPath, Path properties) throws IOException {
-        var settings = new Properties();
-        try (var in = Files.newInputStream(properties)) {
-            settings.load(in);
-        }
-        var port = settings.getProperty("listeners").split(",")[0].replaceFirst(".*:", "");
-        Files.write(properties.resolveSibling(LOGGING), logging(port));
-        if (!Files.exists(Path.of(settings.getProperty("log.dirs"), "meta.properties"))) {
+        var settings = NodeSettings.read(properties);
+        Files.write(properties.resolveSibling(LOGGING), logging(settings.port()));
+        if (!Files.exists(Path.of(settings.toMap().get("log.dirs"), "meta.properties"))) {
             format(classPath, properties);
         }
     }
 
     /** The log goes to standard error. Standard output gets the same line as from mini-broker. */
-    private static List<String> logging(String port) {
+    private static List<String> logging(int port) {
         return List.of(
             "appender.log.type=Console", "appender.log.name=log", "appender.log.target=SYSTEM_ERR",
             "appender.log.layout.type=PatternLayout", "appender.log.layout.pattern=%d{HH:mm:ss.SSS} %p %c{1}: %m%n",
@@ -60,7 +56,7 @@ public final class ApacheKafka {
 
     private static void format(String classPath, Path properties) throws IOException {
         var log = properties.resolveSibling("format.log");
-        var command = java(classPath, properties, "kafka.tools.StorageTool", "format", "-t", "AAAAAAAAAAAAAAAAAAAAAQ", "-c",
+        var command = java(classPath, properties, "kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c",
             properties.toString());
         var tool = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
         if (tool.onExit().join().exitValue() != 0) {

@@ -10,10 +10,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 
 /**
- * A broker in a separate process. It can be killed and started again with the same data and the same port.
+ * A node in a separate process. It can be killed and started again with the same data and the same port.
  *
  * <pre>
  *   folder/server.properties   its settings
@@ -25,15 +26,16 @@ import java.util.regex.Pattern;
  * <p>Output goes to files and not to pipes, so that the broker can continue after this command has ended. Only one thread at a
  * time may start, pause and kill the broker; any thread may call {@link #stopForGood} at any time.
  */
-public final class Broker {
+public final class Broker implements Node {
     private static final Pattern READY = Pattern.compile("ready: 127\\.0\\.0\\.1:(\\d+)\\R");       // the complete line
     private static final long START_TIMEOUT_MS = 60_000;
     private static final int STOP_TIMEOUT_SECONDS = 10;
+    private static final int CLEAN_STOP_SECONDS = 20;
 
     private final Path folder;
     private final Function<Path, List<String>> command;
-    private final Map<String, String> settings;
-    private int port;                           // 0 until the first start
+    private final IntFunction<NodeSettings> settings;
+    private volatile int port;                  // 0 until the first start
     private long beganNanos;
     private boolean keepsProperties;
     private volatile Process process;
@@ -46,11 +48,21 @@ public final class Broker {
         this(folder, command, Map.of());
     }
 
-    /** @param settings more lines for server.properties */
+    /** A broker without others. {@code settings} are more lines for server.properties. */
     public Broker(Path folder, Function<Path, List<String>> command, Map<String, String> settings) {
+        this(folder, command, port -> NodeSettings.alone(port).with(settings));
+    }
+
+    /** A node of a {@link ClusterPlan}; see {@link Node.Kind#create}. */
+    public Broker(Path folder, Function<Path, List<String>> command, IntFunction<NodeSettings> settings) {
         this.folder = folder;
         this.command = command;
-        this.settings = Map.copyOf(settings);
+        this.settings = settings;
+    }
+
+    /** Returns what the next start writes into server.properties. */
+    public NodeSettings settings() {
+        return settings.apply(port).data(data());
     }
 
     /** Leaves server.properties to the caller, who may edit it between two starts. Otherwise each start writes it. */
@@ -61,16 +73,17 @@ public final class Broker {
     /** Starts the broker, and returns when it accepts connections. Returns the duration in milliseconds. */
     public long start() throws IOException {
         launch();
-        return awaitReady();
+        awaitReady();
+        return millisSince(beganNanos);
     }
 
-    /** Starts the process only. Call {@link #awaitReady} before using it. */
+    @Override
     public void launch() throws IOException {
         resume();                                // forgets the pause of a process that somebody else has killed
         beganNanos = System.nanoTime();
         Files.createDirectories(data());
         Files.deleteIfExists(output());          // it may still contain the line of an earlier start
-        var properties = keepsProperties ? properties() : BrokerJar.writeProperties(properties(), port, data(), settings);
+        var properties = keepsProperties ? properties() : settings().write(properties(), NodeSettings.REWRITTEN);
         var words = command.apply(properties);
         agents = words.stream().filter(word -> word.startsWith("-javaagent:")).toList();
         process = new ProcessBuilder(words)
@@ -83,14 +96,14 @@ public final class Broker {
         }
     }
 
-    /** Returns when the broker accepts connections. Returns the milliseconds since {@link #launch}. */
-    public long awaitReady() throws IOException {
+    @Override
+    public void awaitReady() throws IOException {
         while (true) {
             var alive = process.isAlive();       // first, because the broker may write its line and end immediately
             var line = READY.matcher(text(output()));
             if (line.find()) {
                 port = Integer.parseInt(line.group(1));
-                return millisSince(beganNanos);
+                return;
             }
             if (!alive) {
                 throw failed("it ended with exit code " + process.exitValue());
@@ -103,9 +116,7 @@ public final class Broker {
         }
     }
 
-    /**
-     * Kills the process with SIGKILL, or the closest equivalent, and waits until it has ended. Has no effect if it does not run.
-     */
+    @Override
     public void kill() throws InterruptedException {
         endPause(Pause::kill);
         if (process != null) {
@@ -114,6 +125,7 @@ public final class Broker {
     }
 
     /** Stops all threads of the broker until {@link #resume}. Its command line must come from {@link Pause#allowedIn}. */
+    @Override
     public synchronized void pause() throws IOException {
         if (!Pause.isPossible()) {
             throw new IOException("this JDK cannot pause a broker, because it has no debugger");
@@ -123,6 +135,7 @@ public final class Broker {
     }
 
     /** Lets the broker continue. Has no effect if it is not paused. */
+    @Override
     public void resume() {
         endPause(Pause::end);
     }
@@ -132,6 +145,16 @@ public final class Broker {
             how.accept(pause);
         }
         pause = null;
+    }
+
+    /** If the broker does not stop, this kills it and throws an exception. */
+    @Override
+    public void stop() throws IOException, InterruptedException {
+        if (isRunning() && !stop(CLEAN_STOP_SECONDS)) {
+            kill();
+            throw new IllegalStateException("a broker did not stop after SIGTERM. Its output:\n"
+                + String.join("\n", lastWords(BrokerCluster.LINES_SHOWN)));
+        }
     }
 
     /** Asks the broker to stop, and waits. Returns false if it is still running after this time. */
@@ -169,6 +192,7 @@ public final class Broker {
     }
 
     /** Returns the last lines of the broker's output and log. */
+    @Override
     public List<String> lastWords(int most) throws IOException {
         var lines = (text(output()) + text(log())).lines().toList();
         return lines.subList(Math.max(0, lines.size() - most), lines.size());
@@ -178,6 +202,7 @@ public final class Broker {
         return Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
     }
 
+    @Override
     public boolean isRunning() {
         var started = process;
         return started != null && started.isAlive();
@@ -188,6 +213,7 @@ public final class Broker {
         return "127.0.0.1:" + port;
     }
 
+    @Override
     public int port() {
         return port;
     }
@@ -201,6 +227,7 @@ public final class Broker {
         return process.pid();
     }
 
+    @Override
     public Path data() {
         return folder.resolve("data");
     }

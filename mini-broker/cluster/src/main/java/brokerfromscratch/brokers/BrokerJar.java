@@ -1,17 +1,14 @@
 package brokerfromscratch.brokers;
 
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Properties;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Builds the command line and the properties file that start a broker. */
+/** Builds the command line that starts mini-broker as a {@link Broker}. */
 public final class BrokerJar {
     private BrokerJar() {}
 
@@ -64,25 +61,5 @@ public final class BrokerJar {
             flags.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xshare:auto", "-Xlog:cds=off", "-Xlog:cds+dynamic=off"));
         }
         return flags;
-    }
-
-    /** Writes the broker's settings. With {@code port} 0, the broker chooses a free port. Returns {@code file}. */
-    public static Path writeProperties(Path file, int port, Path data) throws IOException {
-        return writeProperties(file, port, data, Map.of());
-    }
-
-    static Path writeProperties(Path file, int port, Path data, Map<String, String> more) throws IOException {
-        if (data.toString().contains(",")) {
-            throw new BrokerFailure("log.dirs separates directories with commas, so the data cannot be in " + data);
-        }
-        var properties = new Properties();
-        properties.setProperty("node.id", "1");
-        properties.setProperty("listeners", "PLAINTEXT://127.0.0.1:" + port);
-        properties.setProperty("log.dirs", data.toString());
-        more.forEach(properties::setProperty);
-        try (var out = Files.newOutputStream(file)) {                 // store() escapes all characters that are not ASCII
-            properties.store(out, "written by the lab command at each start");
-        }
-        return file;
     }
 }

@@ -21,7 +21,6 @@ import java.util.stream.Stream;
  */
 public final class TwoSites implements AutoCloseable {
     private static final int BETWEEN_SITES = 1_000;
-    private static final int BETWEEN_BROKERS = 100;
     private static final Duration LONGEST_ROUND_TRIP = Duration.ofMinutes(1);
 
     private final Site east;
@@ -52,7 +51,7 @@ public final class TwoSites implements AutoCloseable {
             return BrokerCluster.freePorts(2 * brokersPerSite * Site.PORTS_PER_BROKER);
         }
         return IntStream.of(first, first + BETWEEN_SITES)
-            .flatMap(site -> IntStream.range(0, brokersPerSite).map(broker -> site + broker * BETWEEN_BROKERS))
+            .flatMap(site -> IntStream.rangeClosed(1, brokersPerSite).map(id -> BrokerCluster.port(site, id)))
             .flatMap(broker -> IntStream.range(broker, broker + Site.PORTS_PER_BROKER)).boxed().toList();
     }
 
@@ -71,7 +70,7 @@ public final class TwoSites implements AutoCloseable {
     /** Starts the brokers only. This needs no download. */
     public void startBrokers() throws IOException {
         for (var site : both()) {
-            site.startBrokers();
+            site.cluster().start();
         }
     }
 
@@ -138,6 +137,6 @@ public final class TwoSites implements AutoCloseable {
     }
 
     private Stream<Link> links() {
-        return both().stream().flatMap(site -> site.links().stream());
+        return both().stream().flatMap(site -> site.cluster().links(Listener.REMOTE).stream());
     }
 }

@@ -1,9 +1,14 @@
 package brokerfromscratch.testkit;
 
+import brokerfromscratch.brokers.ClusterPlan;
 import java.util.Map;
 
-/** Starts a kind of cluster that is in another module, such as mini-broker/cluster-containers. {@link java.util.ServiceLoader} finds it. */
+/** Plans a cluster whose nodes are in another module: mini-broker/cluster-containers. A {@code ServiceLoader} finds it. */
 public interface ClusterFactory {
-    /** Starts a cluster, like {@link ClusterKind#start}. */
-    Cluster start(Map<String, String> settings);
+    ClusterPlan plan();
+
+    /** Starts a cluster with these settings of server.properties. */
+    default Cluster start(Map<String, String> settings) {
+        return plan().with(settings).start();
+    }
 }

@@ -1,12 +1,10 @@
 package brokerfromscratch.brokers;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Properties;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,27 +33,5 @@ class BrokerJarTest {
 
         assertThat(BrokerJar.of(root.resolve("mini-broker.jar")).apply(root.resolve("server.properties"))).containsSubsequence(
             "-XX:SharedArchiveFile=" + archive, "-Xshare:auto", "-Xlog:cds=off", "-Xlog:cds+dynamic=off", "-jar");
-    }
-
-    @Test
-    @DisplayName("told where to listen and where its data lies, also where the path has blanks, accents and backslashes")
-    void properties() throws IOException {
-        var data = root.resolve("K\u00e4se und Brot\\data");
-
-        var file = BrokerJar.writeProperties(root.resolve("server.properties"), 9092, data);
-
-        var read = new Properties();
-        try (var in = Files.newInputStream(file)) {
-            read.load(in);
-        }
-        assertThat(read).containsEntry("node.id", "1").containsEntry("listeners", "PLAINTEXT://127.0.0.1:9092")
-            .containsEntry("log.dirs", data.toString()).hasSize(3);
-    }
-
-    @Test
-    @DisplayName("not with data in a path with a comma: log.dirs would take it for two directories")
-    void comma() {
-        assertThatThrownBy(() -> BrokerJar.writeProperties(root.resolve("server.properties"), 0, root.resolve("a,b")))
-            .isInstanceOf(BrokerFailure.class).hasMessageContaining("comma");
     }
 }

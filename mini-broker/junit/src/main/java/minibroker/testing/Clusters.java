@@ -35,7 +35,7 @@ public final class Clusters {
             return call("faults.LinkedCluster", "inThisJvm", brokers, port, all);
         }
         requireTestcontainers();
-        return call("containers.LinkedContainers", "cluster", brokers, port, all, image);
+        return call("containers.ContainerClusterFactory", "linked", brokers, port, all, image);
     }
 
     private static void check(int brokers, int port, Map<String, String> settings) {
@@ -57,7 +57,7 @@ public final class Clusters {
         }
     }
 
-    /** Calls a static method of the test kit, whose classes only {@link BrokerLoader} has. */
+    /** Calls a static method of the cluster module, whose classes only {@link BrokerLoader} has. */
     private static TestCluster call(String className, String methodName, Object... arguments) {
         try {
             var methods = BrokerLoader.get().loadClass("brokerfromscratch.testkit." + className).getMethods();

@@ -4,15 +4,14 @@ import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.Certificates;
+import brokerfromscratch.brokers.Security;
 import brokerfromscratch.testkit.Clients;
-import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterKind;
 import brokerfromscratch.testkit.TemporaryFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -33,33 +32,22 @@ import org.apache.kafka.common.resource.ResourcePattern;
  * each is NAME-secret.
  */
 public final class SecuredCluster implements AutoCloseable {
-    private static final String MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule required";
     private static final String LOOPBACK = "127.0.0.1";
 
-    private final List<Integer> ports = BrokerCluster.freePorts(2);
-    private final Map<String, String> ofClients = new HashMap<>(Map.of("sasl.mechanism", "PLAIN"));
     private final List<Clients> opened = new ArrayList<>();
-    private final String protocol;
-    private final Cluster cluster;
+    private final Security security;
+    private final Map<String, String> trust;
+    private final BrokerCluster cluster;
 
     /** @param tls the settings of the broker's key; empty for a broker without TLS */
-    private SecuredCluster(ClusterKind kind, Map<String, String> tls, Map<String, String> trust) throws IOException {
-        protocol = tls.isEmpty() ? "SASL_PLAINTEXT" : "SASL_SSL";
-        ofClients.put("security.protocol", protocol);
-        ofClients.putAll(trust);
-        var users = login("admin", "admin-secret") + Stream.of("admin", "ships", "monitor", "billing")
-            .map(" user_%1$s=\"%1$s-secret\""::formatted).collect(Collectors.joining()) + ";";
-        var settings = new HashMap<>(tls);
-        settings.putAll(Map.of("listeners", "CLIENTS://%s:%d,CONTROLLER://%1$s:%3$d".formatted(LOOPBACK, port(), ports.get(1)),
-            "listener.security.protocol.map", "CLIENTS:" + protocol + ",CONTROLLER:SASL_PLAINTEXT",
-            "controller.listener.names", "CONTROLLER", "controller.quorum.voters", "1@" + LOOPBACK + ":" + ports.get(1),
-            "inter.broker.listener.name", "CLIENTS",
-            "group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "1"));
-        settings.putAll(Map.of("sasl.enabled.mechanisms", "PLAIN",
-            "sasl.mechanism.inter.broker.protocol", "PLAIN", "sasl.mechanism.controller.protocol", "PLAIN",
-            "listener.name.clients.plain.sasl.jaas.config", users, "listener.name.controller.plain.sasl.jaas.config", users,
-            "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer", "super.users", "User:admin"));
-        cluster = kind.start(settings);
+    private SecuredCluster(ClusterKind kind, Map<String, String> tls, Map<String, String> trust) {
+        var passwords = Stream.of("admin", "ships", "monitor", "billing")
+            .collect(Collectors.toMap(user -> user, user -> user + "-secret"));
+        this.trust = trust;
+        this.security = new Security(tls.isEmpty() ? "SASL_PLAINTEXT" : "SASL_SSL").with(tls).with(trust)
+            .withPasswords("admin", passwords).withAcls("admin");
+        this.cluster = kind.plan().withQuorum().secured(security)
+            .with(Map.of("group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "1")).start();
     }
 
     /** Starts a broker without TLS. That saves the seconds for its keys, and does no harm while nothing leaves this computer. */
@@ -124,23 +112,14 @@ public final class SecuredCluster implements AutoCloseable {
     }
 
     private Clients clients(String host, String user, String password) {
-        var clients = Clients.of(host + ":" + port()).with(ofClients)
-            .with(Map.of("sasl.jaas.config", login(user, password) + ";"));
+        var clients = Clients.of(host + ":" + cluster.node(1).port()).with(trust).with(security.login(user, password));
         opened.add(clients);
         return clients;
     }
 
-    private static String login(String user, String password) {
-        return "%s username=\"%s\" password=\"%s\"".formatted(MODULE, user, password);
-    }
-
-    private int port() {
-        return ports.get(0);
-    }
-
     @Override
     public String toString() {
-        return "a broker with " + protocol;
+        return "a broker with " + security.protocol();
     }
 
     @Override

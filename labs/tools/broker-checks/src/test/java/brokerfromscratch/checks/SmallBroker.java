@@ -1,14 +1,16 @@
 package brokerfromscratch.checks;
 
+import brokerfromscratch.brokers.NodeSettings;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A broker process with little memory, whose words and exit code a check looks at. Killed on close. For one thread. */
 final class SmallBroker implements AutoCloseable {
@@ -24,17 +26,9 @@ final class SmallBroker implements AutoCloseable {
 
     /** Starts a broker with 64 MB of heap; {@code settings} are lines of server.properties, {@code name=value}. */
     static SmallBroker start(Path folder, Path data, String... settings) throws IOException {
-        var properties = new Properties();
-        properties.put("node.id", "1");
-        properties.put("listeners", "PLAINTEXT://127.0.0.1:0");
-        properties.put("log.dirs", data.toString());
-        for (var setting : settings) {
-            properties.put(setting.substring(0, setting.indexOf('=')), setting.substring(setting.indexOf('=') + 1));
-        }
-        var file = folder.resolve("server.properties");
-        try (var out = Files.newBufferedWriter(file)) {
-            properties.store(out, null);
-        }
+        var more = Stream.of(settings).map(setting -> setting.split("=", 2))
+                .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
+        var file = NodeSettings.alone(0).data(data).with(more).write(folder.resolve("server.properties"));
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var jar = Path.of(System.getProperty("mini-broker.jar")).toAbsolutePath().normalize().toString();
         var broker = new SmallBroker(new ProcessBuilder(java, "-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",

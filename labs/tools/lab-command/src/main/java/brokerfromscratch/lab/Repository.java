@@ -30,6 +30,10 @@ public record Repository(Path root) {
         return root.resolve("mini-broker/target/mini-broker.jar");
     }
 
+    public Path clusterJar() {
+        return root.resolve("mini-broker/cluster/target/brokers-4-SNAPSHOT.jar");
+    }
+
     public Path commandJar() {
         return root.resolve("labs/tools/lab-command/target/lab-command.jar");
     }

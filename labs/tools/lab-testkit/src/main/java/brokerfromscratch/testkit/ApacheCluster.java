@@ -1,13 +1,8 @@
 package brokerfromscratch.testkit;
 
-import brokerfromscratch.brokers.ApacheKafka;
-import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.BrokerCluster;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import brokerfromscratch.brokers.ClusterPlan;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -15,20 +10,19 @@ import java.util.Map;
  * right. Its jars (kafka_2.13 and all its dependencies) are not part of this project. They must be in the folder that the
  * system property {@code apache.kafka.libs} names.
  */
-public final class ApacheCluster extends OneProcessCluster {
-    private ApacheCluster(DataFolder folder, List<Integer> ports, Map<String, String> settings) {
-        super(folder, new Broker(folder.path(), ApacheKafka.of(classPath()), withOurs(settings, ports)));
+public final class ApacheCluster extends BrokerCluster {
+    private ApacheCluster(ClusterPlan plan) {
+        super(plan.start());
     }
 
-    /** Formats a data folder and starts a node on it, with these settings of server.properties. */
+    /** Starts one broker with these settings of server.properties. */
     public static ApacheCluster start(Map<String, String> settings) {
-        try {
-            var cluster = new ApacheCluster(DataFolder.create(), BrokerCluster.freePorts(2), settings);
-            cluster.begin();
-            return cluster;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new ApacheCluster(ClusterKind.APACHE.plan().with(settings));
+    }
+
+    /** Returns the id of the process in the operating system, for measurements. */
+    public long pid() {
+        return broker(1).pid();
     }
 
     /** Returns the folder with Kafka's jars as a class path. */
@@ -38,20 +32,5 @@ public final class ApacheCluster extends OneProcessCluster {
             throw new IllegalStateException("the jars of Apache Kafka are missing: set -Dapache.kafka.libs=FOLDER");
         }
         return Path.of(libs).toAbsolutePath() + "/*";
-    }
-
-    /** @param ports for clients, and for the controller. They are in the settings of the voters, so Kafka cannot choose them */
-    private static Map<String, String> withOurs(Map<String, String> settings, List<Integer> ports) {
-        var all = new HashMap<>(Map.of(
-                "process.roles", "broker,controller",
-                "controller.quorum.voters", BROKER_ID + "@127.0.0.1:" + ports.get(1),
-                "listeners", "PLAINTEXT://127.0.0.1:" + ports.get(0) + ",CONTROLLER://127.0.0.1:" + ports.get(1),
-                "controller.listener.names", "CONTROLLER",
-                "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
-                "offsets.topic.replication.factor", "1",
-                "transaction.state.log.replication.factor", "1",
-                "transaction.state.log.min.isr", "1"));
-        all.putAll(settings);
-        return all;
     }
 }

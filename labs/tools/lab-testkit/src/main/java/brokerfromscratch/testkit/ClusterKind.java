@@ -1,6 +1,8 @@
 package brokerfromscratch.testkit;
 
-import java.util.List;
+import brokerfromscratch.brokers.Broker;
+import brokerfromscratch.brokers.ClusterPlan;
+import brokerfromscratch.brokers.ThreadNode;
 import java.util.Map;
 import java.util.ServiceLoader;
 
@@ -10,68 +12,32 @@ import java.util.ServiceLoader;
  */
 public enum ClusterKind {
     /** mini-broker in a thread of this JVM. It starts in milliseconds, and a debugger shows both the test and the broker. */
-    IN_JVM("mini-broker in this JVM") {
-        @Override
-        public Cluster start(Map<String, String> settings) {
-            return InJvmCluster.start(settings);
-        }
-    },
+    IN_JVM("mini-broker in this JVM"),
 
     /** mini-broker's jar in a separate process, as users run it. {@link Cluster#kill} is a real SIGKILL. */
-    PROCESS("mini-broker in a process of its own") {
-        @Override
-        public Cluster start(Map<String, String> settings) {
-            return ProcessCluster.start(settings);
-        }
-    },
+    PROCESS("mini-broker in a process of its own"),
 
     /** Three mini-brokers in this JVM. All of them use the learner's classes, whichever is elected as the controller. */
-    THREE_IN_JVM("three mini-brokers in this JVM") {
-        @Override
-        public Cluster start(Map<String, String> settings) {
-            return ThreeBrokerCluster.startHere(settings);
-        }
-    },
+    THREE_IN_JVM("three mini-brokers in this JVM"),
 
     /** Three mini-brokers in separate processes, which replicate everything. */
-    THREE_PROCESSES("three mini-brokers") {
-        @Override
-        public Cluster start(Map<String, String> settings) {
-            return ThreeBrokerCluster.start(settings, List.of());
-        }
-    },
+    THREE_PROCESSES("three mini-brokers"),
 
     /**
      * Three mini-brokers, of which broker 1 runs in this JVM, so that it uses the learner's classes. The two others are separate
-     * processes of the finished broker.
+     * processes of the finished broker, and one of them is the first controller. If you kill that one, the next controller needs
+     * the vote of broker 1.
      */
-    WITH_TWO_FINISHED("mini-broker in this JVM, with two others") {
-        @Override
-        public Cluster start(Map<String, String> settings) {
-            return ThreeBrokerCluster.start(settings, List.of(1));
-        }
-    },
+    WITH_TWO_FINISHED("mini-broker in this JVM, with two others"),
 
     /** Apache Kafka in a separate process, with the jars in the folder that {@code -Dapache.kafka.libs} names. */
-    APACHE("Apache Kafka in a process of its own") {
-        @Override
-        public Cluster start(Map<String, String> settings) {
-            return ApacheCluster.start(settings);
-        }
-    },
+    APACHE("Apache Kafka in a process of its own"),
 
     /**
      * Apache Kafka in a container. This needs a running Docker engine with the image, the option
      * {@code -Dcluster=TESTCONTAINERS}, and the module mini-broker/cluster-containers on the class path.
      */
-    TESTCONTAINERS("Apache Kafka in a container") {
-        @Override
-        public Cluster start(Map<String, String> settings) {
-            var factory = ServiceLoader.load(ClusterFactory.class).findFirst().orElseThrow(() -> new IllegalStateException(
-                "a cluster in a container needs the module mini-broker/cluster-containers: mvn -pl labs/tools/broker-checks -am verify -Pcontainers"));
-            return factory.start(settings);
-        }
-    };
+    TESTCONTAINERS("Apache Kafka in a container");
 
     private final String description;
 
@@ -80,7 +46,25 @@ public enum ClusterKind {
     }
 
     /** Starts a cluster with these settings of server.properties, on free ports and with empty data folders. */
-    public abstract Cluster start(Map<String, String> settings);
+    public Cluster start(Map<String, String> settings) {
+        return plan().with(settings).start();
+    }
+
+    /** Returns the plan of such a cluster, to which a check can add links or security. */
+    public ClusterPlan plan() {
+        return switch (this) {
+            case IN_JVM -> ClusterPlan.threads(1);
+            case PROCESS -> ClusterPlan.processes(1, ProcessCluster.command(false));
+            case THREE_IN_JVM -> ClusterPlan.threads(3);
+            case THREE_PROCESSES -> ClusterPlan.processes(3, ProcessCluster.command(false));
+            case WITH_TWO_FINISHED -> new ClusterPlan(3, (id, folder, settings) -> id == 1 ? new ThreadNode(folder, settings)
+                : new Broker(folder, ProcessCluster.command(true), settings)).startingLast(1);
+            case APACHE -> ClusterPlan.apache(1, ApacheCluster.classPath());
+            case TESTCONTAINERS -> ServiceLoader.load(ClusterFactory.class).findFirst().orElseThrow(() ->
+                new IllegalStateException("a cluster in a container needs the module mini-broker/cluster-containers: "
+                    + "mvn -pl labs/tools/broker-checks -am verify -Pcontainers")).plan();
+        };
+    }
 
     @Override
     public String toString() {

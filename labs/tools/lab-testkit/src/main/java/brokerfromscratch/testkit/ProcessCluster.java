@@ -1,7 +1,8 @@
 package brokerfromscratch.testkit;
 
-import brokerfromscratch.brokers.Broker;
+import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.BrokerJar;
+import brokerfromscratch.brokers.ClusterPlan;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,22 +13,25 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * mini-broker in a separate process, started as {@code lab run} does. There is one broker, with id 1.
+ * A short name for {@link ClusterKind#PROCESS}: one mini-broker, with id 1, started as {@code lab run} does.
  *
  * <p>The system property {@code mini-broker.jar} names the jar; labs/tools/broker-checks sets it. Without it, the broker uses the class
  * path in {@code broker.classpath}, or else that of this JVM. So in a lab, in the IDE or with {@code lab check}, it uses the
  * learner's layer. The finished brokers beside a learner's use {@code finished.jar} instead.
  */
-public final class ProcessCluster extends OneProcessCluster {
-    private ProcessCluster(DataFolder folder, Map<String, String> settings) {
-        super(folder, new Broker(folder.path(), command(false), settings));
+public final class ProcessCluster extends BrokerCluster {
+    private ProcessCluster(ClusterPlan plan) {
+        super(plan.start());
     }
 
     /** Starts one broker with these settings of server.properties. */
     public static ProcessCluster start(Map<String, String> settings) {
-        var cluster = new ProcessCluster(DataFolder.create(), settings);
-        cluster.begin();
-        return cluster;
+        return new ProcessCluster(ClusterKind.PROCESS.plan().with(settings));
+    }
+
+    /** Returns the id of the process in the operating system, for measurements. */
+    public long pid() {
+        return broker(1).pid();
     }
 
     /**

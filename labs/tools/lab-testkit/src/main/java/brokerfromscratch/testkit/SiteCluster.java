@@ -5,7 +5,6 @@ import brokerfromscratch.brokers.TwoSites;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** The brokers of one of two sites. Closing it stops nothing, because the processes belong to the {@link TwoSites}. */
 public record SiteCluster(Site site) implements Cluster {
@@ -21,36 +20,27 @@ public record SiteCluster(Site site) implements Cluster {
 
     @Override
     public List<Integer> brokerIds() {
-        return IntStream.rangeClosed(1, site.brokers().size()).boxed().toList();
+        return site.cluster().brokerIds();
     }
 
     @Override
     public Path dataOf(int brokerId) {
-        return site.brokers().get(brokerId - 1).data();
+        return site.cluster().dataOf(brokerId);
     }
 
     @Override
     public void kill(int brokerId) {
-        process(brokerId).kill();
+        site.cluster().kill(brokerId);
     }
 
     @Override
     public void stop(int brokerId) {
-        process(brokerId).stop();
+        site.cluster().stop(brokerId);
     }
 
     @Override
     public void restart(int brokerId) {
-        var process = process(brokerId);
-        if (process.isAlive()) {
-            process.stop();
-        }
-        process.launch();
-        process.awaitReady();
-    }
-
-    private BrokerProcess process(int brokerId) {
-        return new BrokerProcess(site.brokers().get(brokerId - 1));
+        site.cluster().restart(brokerId);
     }
 
     @Override

@@ -54,10 +54,13 @@ class CleanUpTest {
     @Test
     @DisplayName("does not fail the end of a cluster, and the rest of it is deleted")
     void ofCluster() throws IOException {
-        var folder = DataFolder.create();
-        block(folder.path());
-        folder.delete();
-        assertThat(folder.data()).doesNotExist();
+        var cluster = ClusterKind.IN_JVM.plan().build();
+        var data = Files.createDirectories(cluster.dataOf(1));
+        block(data.getParent().getParent());
+
+        cluster.close();
+
+        assertThat(data).doesNotExist();
     }
 
     @Test

@@ -33,7 +33,7 @@ class ContainerClusterTest {
     @Test
     @DisplayName("is told its settings as the image wants them")
     void settings() {
-        assertThat(ContainerCluster.variable("log.retention.ms")).isEqualTo("KAFKA_LOG_RETENTION_MS");
-        assertThat(ContainerCluster.variable("odd_key-name")).isEqualTo("KAFKA_ODD__KEY___NAME");
+        assertThat(ContainerNode.variable("log.retention.ms")).isEqualTo("KAFKA_LOG_RETENTION_MS");
+        assertThat(ContainerNode.variable("odd_key-name")).isEqualTo("KAFKA_ODD__KEY___NAME");
     }
 }

@@ -1,7 +1,10 @@
 package brokerfromscratch.testkit.faults;
 
 import brokerfromscratch.brokers.BrokerCluster;
+import brokerfromscratch.brokers.ClusterPlan;
 import brokerfromscratch.brokers.Link;
+import brokerfromscratch.brokers.Listener;
+import brokerfromscratch.brokers.Topics;
 import brokerfromscratch.testkit.Cluster;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import minibroker.testing.Fault;
 import minibroker.testing.NextRequests;
 import minibroker.testing.TestCluster;
@@ -19,11 +23,11 @@ import minibroker.testing.TestCluster;
  * Any thread may call it.
  */
 public final class LinkedCluster implements Cluster, TestCluster {
-    private static final int BETWEEN_PORTS = 100;                   // as with lab run
+    private static final List<Listener> BETWEEN_BROKERS = List.of(Listener.QUORUM, Listener.BROKERS);
 
-    private final LinkedBrokers brokers;
+    private final BrokerCluster brokers;
+    private final Set<Set<Integer>> cuts = ConcurrentHashMap.newKeySet();
     private final Topics topics;
-    private final List<Link> links = new CopyOnWriteArrayList<>();
     private final List<Rule> rules = new CopyOnWriteArrayList<>();
     private final List<Observer> observers = new CopyOnWriteArrayList<>();
     private final Set<Integer> paused = ConcurrentHashMap.newKeySet();
@@ -32,9 +36,16 @@ public final class LinkedCluster implements Cluster, TestCluster {
     private boolean needsRepair;                                    // guarded by this
     private volatile boolean isClosed;
 
-    private LinkedCluster(LinkedBrokers brokers) {
-        this.brokers = brokers;
-        this.topics = new Topics(brokers.brokerIds(), id -> paused.contains(id) ? 0 : brokers.port(id));
+    private LinkedCluster(ClusterPlan plan, int port, boolean canBeCut) {
+        plan.link(Listener.CLIENTS, id -> new RuleTap(id, rules, observers)).withMovingPorts().at(IntStream
+            .rangeClosed(1, plan.size()).flatMap(id -> IntStream.of(0, BrokerCluster.port(port, id))).boxed().toList());
+        if (canBeCut) {
+            BETWEEN_BROKERS.forEach(listener ->
+                plan.link(listener, id -> new PeerTap(sender -> sender != id && cuts.contains(Set.of(sender, id)))));
+        }
+        brokers = plan.start();
+        topics = new Topics(brokerIds(), id -> isWorking(id) ? brokers.node(id).port() : 0);
+        Runtime.getRuntime().addShutdownHook(atExit);
     }
 
     /**
@@ -43,39 +54,21 @@ public final class LinkedCluster implements Cluster, TestCluster {
      * @param port that of the first broker; the others add 100 and 200. With 0, all get free ports
      */
     public static LinkedCluster inThisJvm(int count, int port, Map<String, String> settings) {
-        if (count != 1 && count != BrokerCluster.THREE) {
-            throw new IllegalArgumentException("a cluster has one broker or three, not " + count);
-        }
-        return start(new BrokersInThisJvm(count, settings), port);
+        return new LinkedCluster(ClusterPlan.threads(count).with(settings), port, count > 1);
     }
 
-    /** Starts these brokers behind links. */
-    public static LinkedCluster start(LinkedBrokers brokers, int port) {
-        var cluster = new LinkedCluster(brokers);
-        Runtime.getRuntime().addShutdownHook(cluster.atExit);
-        try {
-            for (var id : brokers.brokerIds()) {
-                cluster.links.add(new Link(port == 0 ? 0 : port + BETWEEN_PORTS * (id - 1), () -> brokers.port(id),
-                    () -> new RuleTap(id, cluster.rules, cluster.observers)));
-            }
-            brokers.start(cluster.links.stream().map(Link::port).toList());
-            cluster.awaitAllBrokers();
-            return cluster;
-        } catch (RuntimeException | Error e) {
-            cluster.close();
-            throw e;
-        }
+    /** Starts other nodes. They reach each other directly, so {@link #cut} is not possible. */
+    public static LinkedCluster start(ClusterPlan plan, int port) {
+        return new LinkedCluster(plan, port, false);
     }
 
-    private void awaitAllBrokers() {
-        if (brokerIds().size() > 1) {
-            topics.awaitAllBrokers();
-        }
+    private boolean isWorking(int brokerId) {
+        return brokers.node(brokerId).isRunning() && !paused.contains(brokerId);
     }
 
     @Override
     public String bootstrapServers() {
-        return String.join(",", links.stream().map(link -> "127.0.0.1:" + link.port()).toList());
+        return brokers.bootstrapServers();
     }
 
     @Override
@@ -90,7 +83,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
 
     @Override
     public synchronized Map<String, Map<String, Number>> metrics(int brokerId) {
-        return brokers.metrics(existing(brokerId));
+        return isWorking(existing(brokerId)) ? brokers.metrics(brokerId) : Map.of();
     }
 
     @Override
@@ -126,8 +119,15 @@ public final class LinkedCluster implements Cluster, TestCluster {
     @Override
     public synchronized void restart(int brokerId) {
         ended(existing(brokerId));
-        brokers.restart(brokerId);
+        brokers.stop(brokerId);
+        brokers.launch(brokerId);
+        brokerIds().stream().filter(this::canBecomeReady).forEach(brokers::awaitReady);
         down.remove(brokerId);
+    }
+
+    private boolean canBecomeReady(int brokerId) {
+        return isWorking(brokerId) && cuts.stream().noneMatch(pair -> pair.contains(brokerId))
+            && brokerIds().stream().filter(this::isWorking).count() > brokerIds().size() / 2;
     }
 
     @Override
@@ -145,7 +145,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
     @Override
     public synchronized void resume(int brokerId) {
         if (paused.remove(existing(brokerId))) {
-            brokers.resume(brokerId);
+            brokers.node(brokerId).resume();
         }
     }
 
@@ -154,13 +154,17 @@ public final class LinkedCluster implements Cluster, TestCluster {
         if (existing(oneBrokerId) == existing(otherBrokerId)) {
             throw new IllegalArgumentException("a cut is between two different brokers");
         }
-        brokers.cut(oneBrokerId, otherBrokerId);
+        if (brokers.links(Listener.BROKERS).isEmpty()) {
+            throw new UnsupportedOperationException("this cluster's network cannot be cut");
+        }
+        cuts.add(Set.of(oneBrokerId, otherBrokerId));
         needsRepair = true;
     }
 
     @Override
     public synchronized void heal() {
-        brokers.heal();
+        cuts.clear();
+        BETWEEN_BROKERS.forEach(listener -> brokers.links(listener).forEach(Link::heal));
     }
 
     @Override
@@ -170,7 +174,9 @@ public final class LinkedCluster implements Cluster, TestCluster {
             heal();
             paused.forEach(this::resume);
             down.forEach(this::restart);
-            awaitAllBrokers();
+            if (brokers.isReplicated()) {
+                topics.awaitAllBrokers();
+            }
             needsRepair = false;
         }
     }
@@ -218,7 +224,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
     private synchronized void end() {
         if (!isClosed) {
             isClosed = true;
-            links.forEach(Link::close);
+            brokers.links(Listener.CLIENTS).forEach(Link::close);
             brokers.close();
         }
     }

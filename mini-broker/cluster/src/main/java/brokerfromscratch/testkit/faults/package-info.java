@@ -5,7 +5,6 @@
  *   client ──▶ Link with a RuleTap ──▶ broker 1 ──▶ Link with a PeerTap ──▶ broker 2
  *                 │          │                           │
  *               Rules    Observers                      cuts
- *   └──────── LinkedCluster ───────┘   └─────────── BrokersInThisJvm ────────────┘
  * </pre>
  *
  * In other projects, {@code mini-broker-junit} loads this module with nothing but the broker's jar.

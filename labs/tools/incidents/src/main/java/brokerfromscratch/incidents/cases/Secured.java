@@ -5,10 +5,11 @@ import static org.apache.kafka.common.acl.AclOperation.READ;
 import static org.apache.kafka.common.acl.AclOperation.WRITE;
 
 import brokerfromscratch.brokers.Certificates;
+import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.brokers.OwnerOnly;
+import brokerfromscratch.brokers.Security;
 import brokerfromscratch.incidents.scene.Application;
 import brokerfromscratch.incidents.scene.Scene;
-import brokerfromscratch.incidents.scene.SettingsFile;
 import brokerfromscratch.incidents.verdict.Stored;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,16 +42,13 @@ abstract class Secured implements Incident {
     /** Gives everybody a certificate, starts the cluster, and lets it run normally. Returns the authority. */
     static Certificates runSecured(Scene scene) throws Exception {
         var certificates = Certificates.in(keys(scene));
-        var ofBrokers = tls(certificates, certificates.issue("broker", "ip:127.0.0.1", "dns:localhost"));
-        ofBrokers.putAll(PROTECTION);
-        ofBrokers.putAll(Map.of("listener.security.protocol.map", "SSL:SSL,CONTROLLER:SSL", "inter.broker.listener.name", "SSL",
-            "ssl.principal.mapping.rules", "RULE:^CN=(.*)$/$1/"));
+        var security = new Security("SSL").with(PROTECTION).with(Map.of("ssl.principal.mapping.rules", "RULE:^CN=(.*)$/$1/"))
+            .with(Security.key(certificates.authority(), certificates.issue("broker", "ip:127.0.0.1", "dns:localhost")));
         for (var broker : scene.brokers()) {
-            ofBrokers.put("listeners", broker.settings().read().get("listeners").replace("PLAINTEXT://", "SSL://"));
-            setAll(broker.settings(), ofBrokers);
+            broker.settings().setAll(NodeSettings.read(broker.settings().path()).secured(security).toMap());
         }
         for (var application : applications(scene)) {
-            setAll(application.settings(), ofClient(certificates, application.name()));
+            application.settings().setAll(ofClient(certificates, application.name()));
         }
         var ofAdmin = ofClient(certificates, "admin");
         scene.clientSettings().putAll(ofAdmin);
@@ -88,20 +86,9 @@ abstract class Secured implements Incident {
     }
 
     private static Map<String, String> ofClient(Certificates certificates, String user) throws IOException {
-        var settings = tls(certificates, certificates.issue(user));
+        var settings = Security.key(certificates.authority(), certificates.issue(user));
         settings.put("security.protocol", "SSL");
         return settings;
-    }
-
-    private static Map<String, String> tls(Certificates certificates, Path key) {
-        return new TreeMap<>(Map.of("ssl.keystore.type", "PEM", KEY, key.toString(),
-            "ssl.truststore.type", "PEM", "ssl.truststore.location", certificates.authority().toString()));
-    }
-
-    private static void setAll(SettingsFile file, Map<String, String> settings) throws IOException {
-        for (var setting : settings.entrySet()) {
-            file.set(setting.getKey(), setting.getValue());
-        }
     }
 
     @Override

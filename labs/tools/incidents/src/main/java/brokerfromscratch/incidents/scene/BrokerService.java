@@ -8,8 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /** A broker whose server.properties belongs to the reader. */
@@ -21,17 +19,14 @@ public final class BrokerService implements Service {
     private final BooleanSupplier canBecomeReady;
 
     /** @param canBecomeReady false while too few other brokers run for a quorum; a start does not wait then */
-    public BrokerService(Broker broker, Map<String, String> settings, BooleanSupplier canBecomeReady) throws IOException {
+    public BrokerService(Broker broker, BooleanSupplier canBecomeReady) throws IOException {
         this.broker = broker;
         this.canBecomeReady = canBecomeReady;
         if (broker.data().toString().contains(",")) {
             throw new LabException("log.dirs separates directories with commas, so the data cannot be in " + broker.data());
         }
         broker.keepProperties();
-        settings().add("# The broker reads this file when it starts.").set("log.dirs", broker.data());
-        for (var setting : new TreeMap<>(settings).entrySet()) {
-            settings().set(setting.getKey(), setting.getValue());
-        }
+        settings().add("# The broker reads this file when it starts.").setAll(broker.settings().toMap());
     }
 
     /** Kills the brokers that an incident in this folder has left running, because it was killed itself. */

@@ -1,6 +1,5 @@
 package brokerfromscratch.incidents.scene;
 
-import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.Exporter;
@@ -55,12 +54,11 @@ public final class Scene implements AutoCloseable {
         this.exporter = Exporter.onFreePorts(brokerJar);
         this.brokerCommand = exporter.addedTo(BrokerJar.of(brokerJar));
         Runtime.getRuntime().addShutdownHook(new Thread(this::endBrokers, "ending"));
-        var ports = port == 0 ? BrokerCluster.freePorts(6) : BrokerCluster.ports(port);
-        for (int id = 1; id <= BrokerCluster.THREE; id++) {
-            brokers.add(add(new BrokerService(new Broker(folder.resolve("broker-" + id), brokerCommand),
-                BrokerCluster.settings(id, ports, BROKER_SETTINGS), this::hasQuorum)));
+        var cluster = BrokerCluster.ofThree(folder, port, brokerCommand, BROKER_SETTINGS);
+        for (var broker : cluster.brokers()) {
+            brokers.add(add(new BrokerService(broker, this::hasQuorum)));
         }
-        bootstrapServers = IntStream.of(0, 2, 4).mapToObj(i -> "127.0.0.1:" + ports.get(i)).collect(Collectors.joining(","));
+        bootstrapServers = cluster.bootstrapServers();
         clientSettings.putAll(Map.of("bootstrap.servers", bootstrapServers, "request.timeout.ms", 5_000,
             "default.api.timeout.ms", 15_000));
         fleet = new Fleet(names);

@@ -5,6 +5,8 @@ import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.ConnectJars;
 import brokerfromscratch.brokers.ConnectProcess;
 import brokerfromscratch.brokers.Link;
+import brokerfromscratch.brokers.Listener;
+import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.brokers.Samples.Sample;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,8 +47,8 @@ public final class SecondSite implements Service {
             addRemoteListener(scene.broker(id).settings(), ports.get(id));
         }
         var address = "127.0.0.1:" + ports.get(0);
-        broker = scene.add(new BrokerService(new Broker(scene.folder().resolve("broker-west"), scene.brokerCommand()),
-            Map.of("node.id", "1", "listeners", "PLAINTEXT://" + address, "offsets.topic.num.partitions", "1"), () -> true));
+        broker = scene.add(new BrokerService(new Broker(scene.folder().resolve("broker-west"), scene.brokerCommand(),
+            lastPort -> NodeSettings.alone(ports.get(0)).with(Map.of("offsets.topic.num.partitions", "1"))), () -> true));
         writeSettings(address);
         process = ConnectProcess.mirrorMaker("west", settings().path(), log());
         Runtime.getRuntime().addShutdownHook(new Thread(process::close, "ending"));
@@ -59,9 +61,7 @@ public final class SecondSite implements Service {
     private void addRemoteListener(SettingsFile ofBroker, int port) throws IOException {
         var link = scene.closeAtEnd(new Link(0, port, () -> Link.Tap.NONE));
         links.add(link);
-        ofBroker.set("listeners", ofBroker.read().get("listeners") + ",REMOTE://127.0.0.1:" + port)
-            .set("advertised.listeners", "REMOTE://127.0.0.1:" + link.port())
-            .set("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,REMOTE:PLAINTEXT");
+        ofBroker.setAll(NodeSettings.read(ofBroker.path()).listen(Listener.REMOTE, port, link.port()).toMap());
     }
 
     private void writeSettings(String west) throws IOException {

@@ -2,6 +2,7 @@ package brokerfromscratch.incidents.scene;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import brokerfromscratch.brokers.NodeSettings;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -11,16 +12,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** A properties file that people read and edit. Changes keep its comments and the order of its lines. */
 public record SettingsFile(Path path) {
     /** Replaces the line of this setting, or adds one at the end. */
     public SettingsFile set(String name, Object value) throws IOException {
         var lines = lines();
-        var line = name + "=" + escaped(value.toString());
+        var line = NodeSettings.line(name, value.toString());
         lines.replaceAll(old -> old.startsWith(name + "=") ? line : old);
         return lines.contains(line) ? write(lines) : add(line);
+    }
+
+    /** The same for several settings, in the order of their names. */
+    public SettingsFile setAll(Map<String, String> settings) throws IOException {
+        for (var setting : new TreeMap<>(settings).entrySet()) {
+            set(setting.getKey(), setting.getValue());
+        }
+        return this;
     }
 
     /** Adds lines at the end, for example a comment. */
@@ -48,10 +56,5 @@ public record SettingsFile(Path path) {
         Files.createDirectories(path.getParent());
         Files.write(path, lines);
         return this;
-    }
-
-    private static String escaped(String value) {
-        return value.chars().mapToObj(c -> c == '\\' ? "\\\\" : c < ' ' || c > '~' ? "\\u%04x".formatted(c) : "" + (char) c)
-            .collect(Collectors.joining());
     }
 }

@@ -7,6 +7,7 @@ import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.main.AuthorTool;
+import brokerfromscratch.testkit.outside.KafkaAsProgram;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -75,9 +76,9 @@ public final class StagesCommand implements AuthorTool {
 
     private String commandForApache() {
         var classPath = apache.toAbsolutePath() + File.separator + "*" + File.pathSeparator
-            + Repository.ofThisCommand().testkitJar();
+            + Repository.ofThisCommand().clusterJar();
         return "\"%s\" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp \"%s\" %s"
-            .formatted(ChildProcess.jdk("java"), classPath, "brokerfromscratch.testkit.outside.KafkaAsProgram");
+            .formatted(ChildProcess.jdk("java"), classPath, KafkaAsProgram.class.getName());
     }
 
     private void tell(Proof proof) {

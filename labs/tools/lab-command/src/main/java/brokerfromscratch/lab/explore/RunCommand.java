@@ -3,6 +3,7 @@ package brokerfromscratch.lab.explore;
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.CleanStop;
+import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.brokers.TwoSites;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
@@ -107,7 +108,8 @@ public final class RunCommand implements Callable<Integer> {
         if (brokers > 1) {
             return new ClusterRun(repository, BrokerCluster.ofThree(directory, port, command), Terminal.ofThisProcess()).run();
         }
-        var properties = BrokerJar.writeProperties(directory.resolve("lab-run.properties"), port, directory);
+        var properties = NodeSettings.alone(port).data(directory)
+            .write(directory.resolve("lab-run.properties"), NodeSettings.REWRITTEN);
         System.err.println("The broker keeps its data in " + directory + ". Ctrl-C stops the broker.");
         return start(command.apply(properties));
     }

@@ -1,20 +1,19 @@
 package brokerfromscratch.lab.sites;
 
-import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.BrokerCleanup;
 import brokerfromscratch.brokers.BrokerCluster;
-import brokerfromscratch.brokers.Link;
+import brokerfromscratch.brokers.ClusterPlan;
+import brokerfromscratch.brokers.Listener;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 
@@ -24,38 +23,28 @@ import org.apache.kafka.clients.admin.NewTopic;
  */
 final class StretchedTrial implements Trial {
     private static final String TOPIC = "readings";
-    private static final List<Integer> IDS = List.of(1, 2, 3);
+    private static final int SITES = 3;
 
     @Override
     public List<Cost> run(Path folder, Function<Path, List<String>> command, Duration roundTrip)
             throws IOException, InterruptedException, ExecutionException {
-        var ports = BrokerCluster.freePorts(3 * IDS.size());                // three for each broker
-        var links = new ArrayList<Link>();
-        var toQuorum = IDS.stream().map(id -> link(ports.get(3 * id - 2), roundTrip, links)).toList();
-        var voters = IDS.stream().map(id -> id + "@" + toQuorum.get(id - 1)).collect(Collectors.joining(","));
-        var brokers = IDS.stream().map(id -> new Broker(folder.resolve("broker-" + id), command,
-            settings(id, ports.subList(3 * id - 3, 3 * id), voters, link(ports.get(3 * id - 1), roundTrip, links)))).toList();
-        var cleanup = BrokerCleanup.stopping(brokers);
-        try {
-            return List.of(loseOne(brokers));
-        } finally {
-            for (var broker : brokers) {
-                broker.kill();
+        var plan = ClusterPlan.processes(SITES, command).in(folder).link(Listener.QUORUM).link(Listener.BROKERS);
+        try (var cluster = plan.build()) {
+            Stream.of(Listener.QUORUM, Listener.BROKERS).flatMap(listener -> cluster.links(listener).stream())
+                .forEach(link -> link.delay(roundTrip.dividedBy(2)));
+            var cleanup = BrokerCleanup.stopping(cluster.brokers());
+            try {
+                return List.of(loseOne(cluster));
+            } finally {
+                cleanup.cancel();
             }
-            cleanup.now();
-            links.forEach(Link::close);
         }
     }
 
-    private static Cost loseOne(List<Broker> brokers) throws IOException, InterruptedException, ExecutionException {
-        for (var broker : brokers) {
-            broker.launch();
-        }
-        for (var broker : brokers) {
-            broker.awaitReady();
-        }
-        var bootstrapServers = brokers.stream().map(Broker::bootstrapServers).collect(Collectors.joining(","));
-        var lost = brokers.get(createTopicAtController(bootstrapServers) - 1);
+    private static Cost loseOne(BrokerCluster cluster) throws IOException, InterruptedException, ExecutionException {
+        cluster.start();
+        var bootstrapServers = cluster.bootstrapServers();
+        var lost = cluster.broker(createTopicAtController(bootstrapServers));
         var gateway = new Gateway("gateway", TOPIC, bootstrapServers, null);
         List<Double> writesMs;
         try (gateway) {
@@ -74,31 +63,9 @@ final class StretchedTrial implements Trial {
     private static int createTopicAtController(String bootstrapServers) throws InterruptedException, ExecutionException {
         try (var admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers))) {
             var controller = admin.describeMetadataQuorum().quorumInfo().get().leaderId();
-            var replicas = IntStream.range(0, IDS.size()).mapToObj(i -> (controller - 1 + i) % IDS.size() + 1).toList();
+            var replicas = IntStream.range(0, SITES).mapToObj(i -> (controller - 1 + i) % SITES + 1).toList();
             admin.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, replicas)))).all().get();
             return controller;
         }
-    }
-
-    /** Opens a link to this port, adds it to {@code links}, and returns its address. */
-    private static String link(int port, Duration roundTrip, List<Link> links) {
-        var link = new Link(0, port, () -> Link.Tap.NONE);
-        link.delay(roundTrip.dividedBy(2));
-        links.add(link);
-        return "127.0.0.1:" + link.port();
-    }
-
-    /** @param ports for clients, for the quorum and for replication */
-    private static Map<String, String> settings(int id, List<Integer> ports, String voters, String replicationLink) {
-        return Map.of(
-            "process.roles", "broker,controller",
-            "node.id", Integer.toString(id),
-            "controller.quorum.voters", voters,
-            "controller.listener.names", "CONTROLLER",
-            "listeners", "PLAINTEXT://127.0.0.1:%d,CONTROLLER://127.0.0.1:%d,REMOTE://127.0.0.1:%d".formatted(ports.toArray()),
-            "advertised.listeners", "REMOTE://" + replicationLink,
-            "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,REMOTE:PLAINTEXT",
-            "inter.broker.listener.name", "REMOTE",
-            "min.insync.replicas", "2");
     }
 }

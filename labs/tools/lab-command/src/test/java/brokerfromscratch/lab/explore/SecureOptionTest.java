@@ -1,5 +1,8 @@
 package brokerfromscratch.lab.explore;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import brokerfromscratch.brokers.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,8 +11,6 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 @DisplayName("lab run --secure")
 class SecureOptionTest {
@@ -22,7 +23,8 @@ class SecureOptionTest {
 
         SecureOption.secured(server, first);
 
-        assertThat(SecureOption.prepare(folder)).isEqualTo(first);
+        assertThat(NodeSettings.alone(0).secured(SecureOption.prepare(folder)).toMap())
+            .isEqualTo(NodeSettings.alone(0).secured(first).toMap());
         assertThat(folder.resolve("broker.pem")).hasContent(key);
         assertThat(Files.readString(server)).contains("listeners=SASL_SSL").doesNotContain("PLAINTEXT");
         if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {

@@ -1,13 +1,12 @@
 package brokerfromscratch.testkit.outside;
 
 import brokerfromscratch.brokers.BrokerCluster;
-import brokerfromscratch.brokers.Link;
+import brokerfromscratch.brokers.ClusterPlan;
+import brokerfromscratch.brokers.Listener;
 import brokerfromscratch.testkit.Patience;
-import brokerfromscratch.testkit.TemporaryFolders;
 import brokerfromscratch.testkit.check.CheckFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** The nodes of one check, with the ids 1, 2 and 3. Each wait fails as soon as one of them has done something wrong. */
 public final class Brokers {
@@ -26,38 +24,38 @@ public final class Brokers {
     private static final int FACTOR_FOR_COMMANDS = 4;
     private static final int OUTPUT_LINES = 9;
 
-    private final Path folder;
+    /** A learner's program needs none of these settings. They let the same checks pass on mini-broker and on Apache Kafka. */
+    private static final Map<String, String> SETTINGS = Map.of("auto.create.topics.enable", "false",
+        "offsets.topic.num.partitions", "1", "group.initial.rebalance.delay.ms", "0", "group.min.session.timeout.ms", "1000");
+    private static final Map<String, String> ALONE = Map.of("offsets.topic.replication.factor", "1");
+    private static final Map<String, String> IN_A_CLUSTER = Map.of("replica.lag.time.max.ms", "4000",
+        "broker.session.timeout.ms", "3000", "broker.heartbeat.interval.ms", "500");
+
+    private final BrokerCluster cluster;
     private final Map<Integer, Program> programs = new TreeMap<>();
-    private final Map<Integer, Link> links = new TreeMap<>();
     private final Map<Integer, Integer> advertisedPorts = new TreeMap<>();
     private final Transcript transcript = new Transcript(new Referee(advertisedPorts));
     private final List<Runnable> closers = new ArrayList<>();
     private final Thread cleanUp = new Thread(() -> programs.values().forEach(Program::kill), "ending");
 
     Brokers(int count) {
+        var plan = new ClusterPlan(count, (id, folder, settings) -> new Program(folder, settings, this::becomesTrue));
         try {
-            folder = Files.createTempDirectory("own-broker");
-            var ports = BrokerCluster.freePorts(3 * count);
-            var settings = new NodeSettings(ports.subList(0, 2 * count));
-            for (int node = 1; node <= count; node++) {
-                add(node, settings, ports.get(2 * count + node - 1), count == 1);
-            }
+            cluster = plan.with(SETTINGS).with(count == 1 ? ALONE : IN_A_CLUSTER).link(Listener.CLIENTS, this::wiretap).build();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+        for (var node : cluster.brokerIds()) {
+            programs.put(node, (Program) cluster.node(node));
+            advertisedPorts.put(node, cluster.links(Listener.CLIENTS).get(node - 1).port());
         }
         Runtime.getRuntime().addShutdownHook(cleanUp);
     }
 
-    private void add(int node, NodeSettings settings, int advertisedPort, boolean isAlone) throws IOException {
-        var file = settings.write(node, advertisedPort, Files.createDirectories(data(node)),
-            folder.resolve(node + ".properties"));
-        var program = new Program(file, settings.clientPort(node));
-        programs.put(node, program);
-        advertisedPorts.put(node, advertisedPort);
-        links.put(node, new Link(advertisedPort, settings.clientPort(node), () -> {
-            var process = program.process();
-            return new Wiretap(node, transcript, () -> isAlone && process != null && process == program.process());
-        }));
+    private Wiretap wiretap(int node) {
+        var program = programs.get(node);
+        var process = program.process();
+        return new Wiretap(node, transcript, () -> programs.size() == 1 && process != null && process == program.process());
     }
 
     // ---- what happens to the nodes ----
@@ -69,17 +67,13 @@ public final class Brokers {
     /** Starts these nodes together, and returns when they listen. */
     public void start(List<Integer> nodes) {
         nodes.forEach(this::launch);
-        for (var node : nodes) {
-            if (!Patience.atMost(patience(), watching(programs.get(node)::isListening))) {
-                throw new AssertionError("Your program runs, but does not listen at the address in its setting listeners.");
-            }
-        }
+        nodes.forEach(cluster::awaitReady);
     }
 
     /** Starts a node without waiting for it, because some brokers listen only when they have found a majority. */
     public void launch(int node) {
         transcript.note("broker " + node + " starts");
-        programs.get(node).launch();
+        cluster.launch(node);
     }
 
     /** Kills a node with SIGKILL, so that it cannot save anything. */
@@ -125,7 +119,7 @@ public final class Brokers {
 
     /** Returns the node's {@code log.dirs}. */
     public Path data(int node) {
-        return folder.resolve("data-" + node);
+        return cluster.dataOf(node);
     }
 
     public Duration cpuTime(int node) {
@@ -142,7 +136,7 @@ public final class Brokers {
      * @param why   what a broker must do for it
      */
     public void await(String what, String expected, BooleanSupplier condition, Supplier<Object> found, String why) {
-        if (!Patience.atMost(patience(), watching(condition))) {
+        if (!becomesTrue(condition)) {
             throw new CheckFailure(what + ", after " + patience().toSeconds() + " s", expected, "" + found.get(), why);
         }
     }
@@ -155,6 +149,10 @@ public final class Brokers {
     /** Gives the nodes time to do something wrong. */
     public void observeFor(Duration time) {
         happensWithin(time, () -> false);
+    }
+
+    private boolean becomesTrue(BooleanSupplier condition) {
+        return Patience.atMost(patience(), watching(condition));
     }
 
     private Duration patience() {
@@ -179,7 +177,7 @@ public final class Brokers {
     // ---- for the clients ----
 
     String bootstrapServers() {
-        return advertisedPorts.values().stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+        return cluster.bootstrapServers();
     }
 
     int port(int node) {
@@ -200,15 +198,13 @@ public final class Brokers {
         try {
             closers.forEach(Runnable::run);
         } finally {
-            programs.values().forEach(Program::kill);
-            links.values().forEach(Link::close);
+            cluster.close();
             Runtime.getRuntime().removeShutdownHook(cleanUp);
-            TemporaryFolders.delete(folder);
         }
         if (explain) {
             print("The last requests (>) and responses (<), with the id of the broker:", requests);
             programs.forEach((node, program) -> print("The end of the output of broker " + node + ":",
-                program.lastLines(programs.size() == 1 ? OUTPUT_LINES : OUTPUT_LINES / 2)));
+                program.lastWords(programs.size() == 1 ? OUTPUT_LINES : OUTPUT_LINES / 2)));
         }
     }
 

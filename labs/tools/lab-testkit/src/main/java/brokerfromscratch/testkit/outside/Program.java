@@ -1,5 +1,7 @@
 package brokerfromscratch.testkit.outside;
 
+import brokerfromscratch.brokers.Node;
+import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.brokers.Pause;
 import brokerfromscratch.testkit.Patience;
 import java.io.File;
@@ -8,35 +10,46 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Assumptions;
 
 /** One node of the program that is judged. Its command line gets one more word: the file with its settings. */
-final class Program {
+final class Program implements Node {
     /** The words of the command, one in each line. Without it, the class {@code ownbroker.Main} on this class path is judged. */
     static final String COMMAND = "own.command";
     private static final long MAX_PRINTED_BYTES = 20_000_000;
     private static final int KEPT_CHARACTERS = 8_000;
     private static final int CONNECT_TIMEOUT_MS = 200;
 
-    private final Path settings;
-    private final int port;
+    private final Path folder;
+    private final IntFunction<NodeSettings> settings;
+    private final Predicate<BooleanSupplier> becomesTrue;
     private final StringBuffer printed = new StringBuffer();
     private volatile long printedBytes;
     private volatile Process process;               // null while it is meant to be down
+    private volatile int port;
     private Thread reader;
     private Pause pause;
 
-    Program(Path settings, int port) {
+    /** @param becomesTrue waits for a condition, and returns false if that takes too long */
+    Program(Path folder, IntFunction<NodeSettings> settings, Predicate<BooleanSupplier> becomesTrue) {
+        this.folder = folder;
         this.settings = settings;
-        this.port = port;
+        this.becomesTrue = becomesTrue;
     }
 
-    void launch() {
-        var command = command();
+    @Override
+    public void launch() throws IOException {
+        var own = settings.apply(port).data(Files.createDirectories(data()));
+        port = own.port();
+        var command = command(own.write(folder.resolve("server.properties")));
         try {
             var builder = new ProcessBuilder(command).redirectErrorStream(true);
             var started = builder.directory(new File(System.getProperty("own.directory", "."))).start();
@@ -50,7 +63,7 @@ final class Program {
         }
     }
 
-    private List<String> command() {
+    private static List<String> command(Path settings) {
         if (System.getProperty(COMMAND) != null) {
             var words = new ArrayList<>(System.getProperty(COMMAND).lines().toList());
             words.add(settings.toString());
@@ -75,7 +88,29 @@ final class Program {
         }
     }
 
-    boolean isListening() {
+    @Override
+    public void awaitReady() {
+        if (!becomesTrue.test(this::isListening)) {
+            throw new AssertionError("Your program runs, but does not listen at the address in its setting listeners.");
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return process != null;
+    }
+
+    @Override
+    public int port() {
+        return port;
+    }
+
+    @Override
+    public Path data() {
+        return folder.resolve("data");
+    }
+
+    private boolean isListening() {
         try (var probe = new Socket()) {
             probe.connect(new InetSocketAddress("127.0.0.1", port), CONNECT_TIMEOUT_MS);
             return probe.getLocalPort() != port;    // a socket can get this very port, and then connects to itself
@@ -109,7 +144,8 @@ final class Program {
     }
 
     /** Skips the check if this program cannot be paused here. */
-    void pause() {
+    @Override
+    public void pause() {
         Assumptions.assumeTrue(File.separatorChar == '/' || Pause.isPossible() && System.getProperty(COMMAND) == null,
             "on Windows, only a Java program that this command has built can be paused");
         Assumptions.assumeTrue(File.separatorChar != '/' || process.children().findAny().isEmpty(),
@@ -121,13 +157,21 @@ final class Program {
         }
     }
 
-    void resume() {
+    @Override
+    public void resume() {
         pause.end();
         pause = null;
     }
 
+    /** No lab asks for a clean stop. */
+    @Override
+    public void stop() {
+        kill();
+    }
+
     /** Kills the process and all that it has started, and waits until they have ended. */
-    synchronized void kill() {
+    @Override
+    public synchronized void kill() {
         var running = process;
         process = null;
         if (running != null) {
@@ -144,7 +188,8 @@ final class Program {
     }
 
     /** Returns the end of its output. Of a stack trace, only the first lines outside of the JDK and Kafka are kept. */
-    List<String> lastLines(int most) {
+    @Override
+    public List<String> lastWords(int most) {
         var lines = printed.toString().lines().filter(line -> !line.isBlank())
             .filter(line -> !line.matches("\\s+(at (java\\.base/|org\\.apache\\.).*|\\.\\.\\. \\d+ more)")).toList();
         return lines.subList(Math.max(0, lines.size() - most), lines.size());

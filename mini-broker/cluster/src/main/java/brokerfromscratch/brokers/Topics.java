@@ -1,4 +1,4 @@
-package brokerfromscratch.testkit.faults;
+package brokerfromscratch.brokers;
 
 import brokerfromscratch.testkit.RawConnection;
 import java.io.IOException;
@@ -24,7 +24,7 @@ import org.apache.kafka.common.requests.CreateTopicsResponse;
  * Creates topics and finds leaders. It asks the brokers directly, so that no rule and no observer sees that. Kafka's Admin would
  * follow the advertised addresses to the links, and would need longer to start than the broker.
  */
-final class Topics {
+public final class Topics {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration INTERVAL = Duration.ofMillis(10);
     private static final short METADATA_VERSION = 12;
@@ -38,20 +38,20 @@ final class Topics {
     private final IntUnaryOperator portOf;
 
     /** @param portOf returns 0 for a broker that cannot answer */
-    Topics(List<Integer> ids, IntUnaryOperator portOf) {
+    public Topics(List<Integer> ids, IntUnaryOperator portOf) {
         this.ids = ids;
         this.portOf = portOf;
     }
 
     /** Waits until each broker knows that all are ready. Before that, it rejects topics with a replica on each of them. */
-    void awaitAllBrokers() {
+    public void awaitAllBrokers() {
         for (var id : ids) {
             await("broker " + id + " does not see all others",
                 () -> Optional.of(metadata(id)).filter(view -> view.brokers().size() == ids.size()));
         }
     }
 
-    void create(String name, int partitions, Map<String, String> settings) {
+    public void create(String name, int partitions, Map<String, String> settings) {
         var topic = new CreatableTopic().setName(name).setNumPartitions(partitions).setReplicationFactor((short) -1);
         settings.forEach((key, value) -> topic.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
         var request = new CreateTopicsRequestData().setTimeoutMs((int) TIMEOUT.toMillis());
@@ -74,7 +74,7 @@ final class Topics {
     }
 
     /** A broker that is cut off has an old view, so the answer with the highest leader epoch counts. */
-    int leader(String topic, int index) {
+    public int leader(String topic, int index) {
         return await(topic + "-" + index + " has no leader that runs", () -> {
             MetadataResponsePartition newest = null;
             for (var id : working()) {
