@@ -1,12 +1,8 @@
 package minibroker.idempotence;
 
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.nio.ByteBuffer;
+import brokerfromscratch.brokers.Frames;
+import brokerfromscratch.brokers.Link;
+import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -15,25 +11,20 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * Forwards connections to a broker, and can lose an acknowledgement: the broker has stored the records, and the connection is
+ * A {@link Link} to a broker that can lose an acknowledgement: the broker has stored the records, and the connection is
  * closed before the producer receives the response.
  */
 final class Relay implements AutoCloseable {
     private static final int CLOSED = 0;
     private static final int PATIENCE_S = 30;
 
-    private final ServerSocket server;
     private volatile int brokerPort = CLOSED;
     private volatile CountDownLatch loss;                              // null if nothing shall be lost
-
-    Relay() throws IOException {
-        server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        start(this::accept);
-    }
+    private final Link link = new Link(0, () -> brokerPort, Connection::new);
 
     /** Returns the address for clients, which the broker must advertise. */
     String address() {
-        return "127.0.0.1:" + server.getLocalPort();
+        return "127.0.0.1:" + link.port();
     }
 
     /** Forwards new connections to the broker at this port, until an acknowledgement is lost. */
@@ -54,28 +45,6 @@ final class Relay implements AutoCloseable {
         loss = null;
     }
 
-    private void accept() throws IOException {
-        while (true) {
-            var client = server.accept();
-            if (brokerPort == CLOSED) {
-                client.close();
-            } else {
-                forward(client);
-            }
-        }
-    }
-
-    private void forward(Socket client) throws IOException {
-        try {
-            var broker = new Socket(InetAddress.getLoopbackAddress(), brokerPort);
-            Queue<Short> requests = new ConcurrentLinkedQueue<>();             // responses have the same order
-            start(() -> copy(client, broker, frame -> requests.add(frame.getShort(0))));
-            start(() -> copy(broker, client, frame -> !isLost(requests.remove())));
-        } catch (IOException brokerIsDown) {
-            client.close();
-        }
-    }
-
     private boolean isLost(short request) {
         var waiting = loss;
         if (waiting == null || request != ApiKeys.PRODUCE.id) {
@@ -86,45 +55,33 @@ final class Relay implements AutoCloseable {
         return true;
     }
 
-    private interface Filter {
-        /** Returns false if the connection must be closed in place of forwarding this frame. */
-        boolean accepts(ByteBuffer frame);
+    @Override
+    public void close() {
+        link.close();
     }
 
-    /** Forwards frames, each with its length before it, until one side closes its connection. Then it closes both. */
-    private static void copy(Socket from, Socket to, Filter filter) throws IOException {
-        try (from; to) {
-            var in = new DataInputStream(from.getInputStream());
-            var out = new DataOutputStream(to.getOutputStream());
-            while (true) {
-                var frame = new byte[in.readInt()];
-                in.readFully(frame);
-                if (!filter.accepts(ByteBuffer.wrap(frame))) {
-                    return;
+    /** Knows which request a response answers, because both have the same order. */
+    private final class Connection implements Link.Tap {
+        private final Frames requests = new Frames();
+        private final Frames responses = new Frames();
+        private final Queue<Short> unanswered = new ConcurrentLinkedQueue<>();
+        private boolean isClosed;
+
+        @Override
+        public void fromClient(byte[] bytes) {
+            requests.add(bytes).forEach(request -> unanswered.add(Frames.content(request).getShort()));
+        }
+
+        @Override
+        public void passToClient(byte[] bytes, Link.Lane lane) throws InterruptedException {
+            for (var response : responses.add(bytes)) {
+                isClosed = isClosed || isLost(unanswered.remove());
+                if (isClosed) {
+                    lane.hangUp();
+                } else {
+                    lane.pass(response, Duration.ZERO);
                 }
-                out.write(ByteBuffer.allocate(Integer.BYTES + frame.length).putInt(frame.length).put(frame).array());
             }
         }
-    }
-
-    private interface Work {
-        void run() throws IOException;
-    }
-
-    private static void start(Work work) {
-        var thread = new Thread(() -> {
-            try {
-                work.run();
-            } catch (IOException closed) {
-                // a client, the broker or the relay has closed its side
-            }
-        }, "relay");
-        thread.setDaemon(true);
-        thread.start();
-    }
-
-    @Override
-    public void close() throws IOException {
-        server.close();
     }
 }

@@ -1,5 +1,6 @@
 package brokerfromscratch.testkit;
 
+import brokerfromscratch.brokers.Frames;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -60,7 +61,7 @@ public final class RawConnection implements AutoCloseable {
     /** Sends a request. Pass the returned header to {@link #receive} to read the response. */
     public RequestHeader send(ApiKeys api, short version, ApiMessage body) throws IOException {
         var header = new RequestHeader(api, version, CLIENT_ID, ++lastCorrelationId);
-        sendFrame(frame(header, body));
+        sendBytes(bytesOf(header, body));
         return header;
     }
 
@@ -69,10 +70,14 @@ public final class RawConnection implements AutoCloseable {
         return RequestUtils.serialize(header.data(), header.headerVersion(), body, header.apiVersion());
     }
 
+    /** Returns the same with the length prefix, for {@link #sendBytes}. */
+    public static byte[] bytesOf(RequestHeader header, ApiMessage body) {
+        return Frames.of(frame(header, body));
+    }
+
     /** Sends any bytes as one frame, with their correct length prefix. */
     public void sendFrame(ByteBuffer frame) throws IOException {
-        var bytes = ByteBuffer.allocate(Integer.BYTES + frame.remaining()).putInt(frame.remaining()).put(frame.duplicate());
-        sendBytes(bytes.array());
+        sendBytes(Frames.of(frame.duplicate()));
     }
 
     /** Sends bytes without changing them. */

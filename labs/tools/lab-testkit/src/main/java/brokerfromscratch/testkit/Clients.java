@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -25,6 +24,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -89,11 +89,16 @@ public final class Clients implements AutoCloseable {
 
     /** Returns a consumer of strings. {@code settings} override the defaults. */
     public Consumer<String, String> consumer(Map<String, Object> settings) {
+        return consumer(settings, new StringDeserializer());
+    }
+
+    /** The same for values that are not text. */
+    public <V> Consumer<String, V> consumer(Map<String, Object> settings, Deserializer<V> values) {
         var all = withTimeouts(new HashMap<>(Map.of(
                 "default.api.timeout.ms", TIMEOUT_MS,
                 "auto.offset.reset", "none")));             // throw an exception if an offset is out of range
         all.putAll(settings);
-        return opened(new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer()));
+        return opened(new KafkaConsumer<>(all, new StringDeserializer(), values));
     }
 
     /** Reads the first {@code count} records of partition 0. */

@@ -1,5 +1,6 @@
 package brokerfromscratch.testkit.faults;
 
+import brokerfromscratch.brokers.Frames;
 import brokerfromscratch.brokers.Link;
 import java.time.Duration;
 import java.util.function.IntPredicate;

@@ -1,5 +1,6 @@
 package brokerfromscratch.testkit.faults;
 
+import brokerfromscratch.brokers.Frames;
 import brokerfromscratch.brokers.Link;
 import brokerfromscratch.testkit.RawConnection;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package brokerfromscratch.testkit.outside;
 
+import brokerfromscratch.testkit.Clients;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,30 +13,26 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Unmodified clients that notice a failure within seconds, and try again soon. They are closed after the check. */
+/** The {@link Clients} of a check in Part VIII. They try again until the check ends the wait, and are closed after it. */
 public record StockClients(Brokers brokers) {
+    private static final int API_TIMEOUT_MS = 60_000;           // Kafka's default
+
     /** Returns the settings that all clients have. The name is shown in the transcript. */
     public Map<String, Object> settings(String name) {
         return new HashMap<>(Map.of("bootstrap.servers", brokers.bootstrapServers(), "client.id", Wiretap.CLIENT + "-" + name,
             "request.timeout.ms", 3_000, "retry.backoff.ms", 50, "retry.backoff.max.ms", 200, "reconnect.backoff.max.ms", 200,
-            "enable.metrics.push", false, "metric.reporters", ""));
+            "reconnect.backoff.ms", 50, "enable.metrics.push", false, "metric.reporters", ""));
     }
 
     public Admin admin() {
-        var admin = Admin.create(settings("admin"));
-        brokers.atTheEnd(() -> admin.close(Duration.ZERO));
-        return admin;
+        return clients("admin").admin(Map.of("default.api.timeout.ms", API_TIMEOUT_MS));
     }
 
     public KafkaProducer<String, String> producer(Map<String, Object> more) {
-        var settings = settings("producer");
-        settings.putAll(Map.of("delivery.timeout.ms", 600_000, "max.block.ms", 600_000));       // the check ends the wait
+        var settings = new HashMap<String, Object>(Map.of("delivery.timeout.ms", 600_000, "max.block.ms", 600_000));
         settings.putAll(more);
-        var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
-        brokers.atTheEnd(() -> producer.close(Duration.ZERO));
-        return producer;
+        return (KafkaProducer<String, String>) clients("producer").producer(settings);
     }
 
     /** Returns a consumer that reads from the beginning. Use it only in the thread of the check. */
@@ -45,13 +42,20 @@ public record StockClients(Brokers brokers) {
 
     /** The same for values that are not text. */
     public <V> KafkaConsumer<String, V> consumer(String name, Map<String, Object> more, Deserializer<V> values) {
-        var settings = settings(name);
-        settings.putAll(Map.of("auto.offset.reset", "earliest", "enable.auto.commit", false, "session.timeout.ms", 4_000,
-            "heartbeat.interval.ms", 300, "max.poll.interval.ms", 20_000, "metadata.max.age.ms", 2_000));
+        var settings = new HashMap<String, Object>(Map.of("auto.offset.reset", "earliest", "enable.auto.commit", false,
+            "session.timeout.ms", 4_000, "heartbeat.interval.ms", 300, "max.poll.interval.ms", 20_000,
+            "metadata.max.age.ms", 2_000, "default.api.timeout.ms", API_TIMEOUT_MS));
         settings.putAll(more);
-        var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), values);
+        var consumer = (KafkaConsumer<String, V>) Clients.of(brokers.bootstrapServers()).with(settings(name))
+            .consumer(settings, values);
         brokers.atTheEnd(() -> crash(consumer));
         return consumer;
+    }
+
+    private Clients clients(String name) {
+        var clients = Clients.of(brokers.bootstrapServers()).with(settings(name));
+        brokers.atTheEnd(clients::close);
+        return clients;
     }
 
     /** Closes a consumer so that the broker sees what it would see after a crash: it does not leave its group. */

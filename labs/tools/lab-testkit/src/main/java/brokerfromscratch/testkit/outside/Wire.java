@@ -2,11 +2,10 @@ package brokerfromscratch.testkit.outside;
 
 import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.RawConnection;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +16,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/** Writes the requests of a {@link Caller}, each time on a new connection. It never reads: the transcript has the responses. */
+/** Sends what a {@link Caller} asks, each time on a new {@link RawConnection}. The responses are taken from the transcript. */
 final class Wire {
     /** These ids are larger than those of stock clients, and larger than any length of a frame. */
     private static final AtomicInteger IDS = new AtomicInteger(1_000_000_000);
@@ -35,7 +34,9 @@ final class Wire {
     List<Exchange> send(int node, int version, int pieceBytes, List<ApiMessage> requests) {
         var headers = requests.stream().map(request ->
             new RequestHeader(ApiKeys.forId(request.apiKey()), (short) version, Wiretap.CLIENT, IDS.incrementAndGet())).toList();
-        var bytes = framesOf(headers, requests);
+        var all = new ByteArrayOutputStream();
+        IntStream.range(0, requests.size()).forEach(i -> all.writeBytes(RawConnection.bytesOf(headers.get(i), requests.get(i))));
+        var bytes = all.toByteArray();
         RawConnection connection = null;
         try {
             connection = RawConnection.to(brokers.port(node));
@@ -62,16 +63,6 @@ final class Wire {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static byte[] framesOf(List<RequestHeader> headers, List<ApiMessage> requests) {
-        var frames = new ArrayList<ByteBuffer>();
-        for (int i = 0; i < requests.size(); i++) {
-            frames.add(RawConnection.frame(headers.get(i), requests.get(i)));
-        }
-        var bytes = ByteBuffer.allocate(frames.stream().mapToInt(frame -> Integer.BYTES + frame.remaining()).sum());
-        frames.forEach(frame -> bytes.putInt(frame.remaining()).put(frame));
-        return bytes.array();
     }
 
     /** A request does not get into the transcript if the node has refused or closed the connection before its end. */

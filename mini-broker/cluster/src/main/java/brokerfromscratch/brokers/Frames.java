@@ -1,4 +1,4 @@
-package brokerfromscratch.testkit.faults;
+package brokerfromscratch.brokers;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -8,7 +8,7 @@ import java.util.List;
  * Cuts the bytes of one direction of a connection into frames, each with its length before it. If a length is impossible, as with
  * TLS, all bytes from there on are returned as they come, so that the broker can judge them.
  */
-final class Frames {
+public final class Frames {
     private static final int MAX_FRAME_BYTES = 100 << 20;           // Kafka's socket.request.max.bytes
 
     private ByteBuffer pending = ByteBuffer.allocate(Integer.BYTES);
@@ -16,7 +16,7 @@ final class Frames {
     private boolean isLost;
 
     /** Returns the frames that these bytes complete. */
-    List<byte[]> add(byte[] bytes) {
+    public List<byte[]> add(byte[] bytes) {
         var complete = new ArrayList<byte[]>();
         var rest = ByteBuffer.wrap(bytes);
         while (rest.hasRemaining() && !isLost) {
@@ -46,12 +46,12 @@ final class Frames {
     }
 
     /** Returns a frame without its length. */
-    static ByteBuffer content(byte[] frame) {
+    public static ByteBuffer content(byte[] frame) {
         return ByteBuffer.wrap(frame).position(Integer.BYTES).slice();
     }
 
     /** Returns these bytes with their length before them. */
-    static byte[] of(ByteBuffer content) {
+    public static byte[] of(ByteBuffer content) {
         return ByteBuffer.allocate(Integer.BYTES + content.remaining()).putInt(content.remaining()).put(content).array();
     }
 }

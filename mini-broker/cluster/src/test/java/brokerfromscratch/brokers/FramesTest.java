@@ -1,4 +1,4 @@
-package brokerfromscratch.testkit.faults;
+package brokerfromscratch.brokers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
