@@ -103,7 +103,7 @@
                     <option>--startup</option>
                     <option>DEFAULT</option>
                     <option>--startup</option>
-                    <option>${project.basedir}/../tools/lab-testkit/src/main/jshell/verbs.jsh</option>
+                    <option>${project.basedir}/../tools/jshell-commands/src/main/jshell/verbs.jsh</option>
                     <option>-R-Dorg.slf4j.simpleLogger.defaultLogLevel=warn</option>
                     <option>-R-Dorg.slf4j.simpleLogger.log.org.apache.kafka=off</option>
                   </options>

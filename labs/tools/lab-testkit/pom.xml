@@ -10,7 +10,7 @@
   </parent>
   <artifactId>testkit</artifactId>
   <name>labs/tools/lab-testkit</name>
-  <description>A Kafka for tests: clusters to start, kill and restart, stock clients with little patience, and a client for virtual time</description>
+  <description>Brings all that the checks of a lab can use: the other kits, the finished layers, and the fixtures of the labs</description>
 
   <dependencies>
     <dependency>
@@ -24,6 +24,26 @@
     <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>stream-testkit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>cluster-testkit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>jshell-commands</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>own-broker-judge</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>compare-scenarios</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>diagnose-puzzles</artifactId>
     </dependency>
     <dependency>
       <groupId>brokerfromscratch</groupId>
@@ -46,12 +66,10 @@
       <artifactId>kafka-clients</artifactId>
     </dependency>
     <dependency>
-      <!-- ClusterTest is a JUnit extension: here JUnit is no test dependency but the subject -->
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>compile</scope>
     </dependency>
-    <!-- what a lab's checks may use besides -->
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
@@ -117,7 +135,6 @@
             <id>default-compile</id>
             <configuration>
               <compileSourceRoots>
-                <root>${project.build.sourceDirectory}</root>
                 <root>${project.basedir}/../../12-word-count/src/test/java</root>
                 <root>${project.basedir}/../../13-replication/src/test/java</root>
                 <root>${project.basedir}/../../15-controller/src/test/java</root>

@@ -3,6 +3,7 @@ package brokerfromscratch.lab;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The repository's folder and the places in it. The {@code lab} command writes below {@code target}, so {@code mvn clean} deletes
@@ -10,8 +11,9 @@ import java.util.List;
  */
 public record Repository(Path root) {
     /** The testkit, and the tools that it brings to the checks of a lab. */
-    public static final List<String> TESTKIT_MODULES = List.of("labs/tools/lab-testkit", "labs/tools/assertions",
-        "labs/tools/handler-testkit", "labs/tools/simulator", "labs/tools/stories", "labs/tools/stream-testkit");
+    public static final List<String> TESTKIT_MODULES = Stream.of("lab-testkit", "assertions", "cluster-testkit",
+        "compare-scenarios", "diagnose-puzzles", "handler-testkit", "jshell-commands", "own-broker-judge", "simulator", "stories",
+        "stream-testkit").map("labs/tools/"::concat).toList();
 
     public Repository {
         root = root.toAbsolutePath().normalize();

@@ -21,8 +21,7 @@ enum Publication {
 
     /** Pages include code from the layers and from the labs' checks, so a change there is a change of the book. */
     private static final List<String> SOURCES = List.of("book", "slides", "solutions", "labs");
-    private static final List<String> NO_SOURCES = List.of("target", "lab-author", "lab-command",
-        "lab-testkit");
+    private static final List<String> NO_SOURCES = List.of("target", "lab-author", "lab-command", "lab-testkit");
 
     private final String module;
     private final String made;
