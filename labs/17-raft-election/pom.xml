@@ -17,5 +17,9 @@
       <groupId>brokerfromscratch</groupId>
       <artifactId>solution-17-raft-election</artifactId>
     </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-00-event-loop</artifactId>
+    </dependency>
   </dependencies>
 </project>
