@@ -55,9 +55,7 @@ record Sources(Path root, Course course) {
     /** Returns how long the lab of a chapter takes, if it has one. */
     Optional<String> minutesOfLab(Course.Chapter chapter) {
         try {
-            var ofOwnBroker = root.resolve("labs/31-38-own-broker/steps").resolve(chapter.folder() + ".yaml");
-            var yaml = Files.exists(ofOwnBroker) ? ofOwnBroker
-                : root.resolve("labs").resolve(chapter.folder()).resolve("lab.yaml");
+            var yaml = LabSteps.of(root, chapter.folder()).yaml();
             return !Files.exists(yaml) ? Optional.empty() : Files.readAllLines(yaml).stream()
                 .filter(line -> line.startsWith("minutes: ")).map(line -> line.substring("minutes: ".length())).findFirst();
         } catch (IOException e) {

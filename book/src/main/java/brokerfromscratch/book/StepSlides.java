@@ -16,8 +16,6 @@ import org.yaml.snakeyaml.Yaml;
  * @param name of the deck, the chapter and the lab: {@code 07-groups}
  */
 record StepSlides(Path root, String name) {
-    private static final String OWN_BROKER = "labs/31-38-own-broker";
-
     /** The last sentence before the requirements ("Your code must"), and their list. */
     private static final Pattern REQUIREMENTS = Pattern.compile("([^.\\n]+)\\n\\n((?:\\. \\[\\[must-.*\\n)(?:.+\\n)*)");
 
@@ -45,14 +43,9 @@ record StepSlides(Path root, String name) {
     }
 
     private List<Map<?, ?>> steps() throws IOException {
-        var yaml = isOwnBroker() ? root.resolve(OWN_BROKER + "/steps/" + name + ".yaml")
-            : root.resolve("labs/" + name + "/lab.yaml");
+        var yaml = LabSteps.of(root, name).yaml();
         Map<?, ?> lab = Files.exists(yaml) ? new Yaml().load(Files.readString(yaml)) : Map.of("steps", List.of());
         return ((List<?>) lab.get("steps")).stream().<Map<?, ?>>map(step -> (Map<?, ?>) step).toList();
-    }
-
-    private boolean isOwnBroker() {
-        return Files.exists(root.resolve(OWN_BROKER + "/steps/" + name + ".yaml"));
     }
 
     private String slide(Map<?, ?> step) throws IOException {
@@ -69,16 +62,8 @@ record StepSlides(Path root, String name) {
             `./lab watch %7$s` checks each time you save. If you are stuck: `./lab hint %7$s %1$s`
 
             """.formatted(step.get("number"), step.get("kind").equals("stretch") ? ", if you want more" : "", step.get("title"),
-            step.get("minutes"), place(step), requirements(step.get("number")), name.substring(0, 2));
-    }
-
-    /** In Part VIII, the YAML file names our files, which the learner does not have. */
-    private String place(Map<?, ?> step) {
-        if (isOwnBroker()) {
-            return "in `" + OWN_BROKER + "`, with classes of your own";
-        }
-        return "in `" + step.get("file") + "`" + (step.get("yours") != null ? ": the whole class is yours"
-            : step.get("member") != null ? ": begin with `" + step.get("member") + "`" : "");
+            step.get("minutes"), LabSteps.of(root, name).place().apply(step), requirements(step.get("number")),
+            name.substring(0, 2));
     }
 
     private String requirements(Object number) throws IOException {
