@@ -12,6 +12,8 @@
   <!-- bottom to top: a layer knows only the layers before it -->
   <modules>
     <module>labs/tools/style-rules</module>
+    <module>labs/tools/assertions</module>
+    <module>solutions</module>
     <module>solutions/00-event-loop</module>
     <module>labs/tools/simulator</module>
     <module>solutions/01-records</module>
@@ -20,11 +22,13 @@
     <module>solutions/04-wire</module>
     <module>labs/tools/handler-testkit</module>
     <module>solutions/05-metadata</module>
+    <module>labs/tools/stories</module>
     <module>solutions/05-produce</module>
     <module>solutions/06-fetch</module>
     <module>solutions/07-groups</module>
     <module>solutions/08-assignment</module>
     <module>solutions/09-offsets</module>
+    <module>labs/tools/stream-testkit</module>
     <module>solutions/10-clients</module>
     <module>solutions/11-compaction</module>
     <module>solutions/12-word-count</module>
@@ -46,12 +50,17 @@
     <module>solutions/29-two-sites</module>
     <module>solutions/30-next-generation-groups</module>
     <module>mini-broker</module>
+    <module>mini-broker/cluster</module>
+    <module>mini-broker/cluster-containers</module>
+    <module>mini-broker/junit</module>
     <module>solutions/31-38-own-broker</module>
-    <module>labs/tools/broker-processes</module>
     <module>labs/tools/zookeeper-server</module>
+    <module>labs/tools/cluster-testkit</module>
+    <module>labs/tools/jshell-commands</module>
+    <module>labs/tools/own-broker-judge</module>
+    <module>labs/tools/compare-scenarios</module>
+    <module>labs/tools/diagnose-puzzles</module>
     <module>labs/tools/lab-testkit</module>
-    <module>labs/tools/container-clusters</module>
-    <module>labs/tools/junit-extension</module>
     <module>labs/tools/lab-command</module>
     <module>labs/tools/lab-author</module>
     <module>labs/tools/web-console</module>
@@ -66,6 +75,12 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
+    <!-- the checks of labs that labs/tools/broker-checks runs; each layer runs the other ones of its lab (solutions/pom.xml) -->
+    <checks.of.higher.layers>**/MomentCheck.java,minibroker/segment/RecoverCheck.java,minibroker/replication/InSyncReplicasCheck.java,kubernetes/*Check.java</checks.of.higher.layers>
+    <!-- the tags of tests that run (empty: all), and that do not; see the profile `long`.
+         Random calls would compare the finished classes with themselves here; `lab author verify` runs them with other answers -->
+    <groups/>
+    <excludedGroups>long,random-calls</excludedGroups>
     <kafka.version>4.4.0</kafka.version>
     <slf4j.version>1.7.36</slf4j.version>
     <junit.version>6.1.3</junit.version>
@@ -256,6 +271,46 @@
       <dependency>
         <groupId>brokerfromscratch</groupId>
         <artifactId>simulator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>assertions</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>stories</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>stream-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>cluster-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>jshell-commands</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>own-broker-judge</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>compare-scenarios</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>diagnose-puzzles</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -552,7 +607,8 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- mvn verify -Plong: what the book promises and `mvn verify` has no time for. These tests ask for the property `long` -->
+    <!-- mvn verify -Plong: what the book promises and `mvn verify` has no time for. Tests with the tag `long` run only here.
+         Those with `also-long` run in both builds, and do more if the system property `long` is set -->
     <profile>
       <id>long</id>
       <modules>
@@ -560,7 +616,10 @@
         <module>labs/take-it-to-work</module>
       </modules>
       <properties>
-        <test>BrokerFaultsTest,HostileCodeTest,PrintedTest,LabsHoldTogetherCheck,IncidentProofCheck,MirrorMakerCheck</test>
+        <!-- all classes, so that only the tags decide, and neither a name nor the includes of a module -->
+        <test>*,!*$*</test>
+        <groups>long,also-long</groups>
+        <excludedGroups/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <checkstyle.skip>true</checkstyle.skip>
       </properties>
@@ -577,6 +636,48 @@
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <!-- -Dtest=NAME runs this test, whether it is long or not. Most modules do not have it, so the root looks for its source -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <groups/>
+        <excludedGroups/>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>named-tests</id>
+                <inherited>false</inherited>
+                <phase>validate</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <environmentVariables>
+                    <!-- not an argument, because Java on Windows would expand a star in it -->
+                    <NAMED_TESTS>${test}</NAMED_TESTS>
+                  </environmentVariables>
+                  <arguments>
+                    <argument>.mvn/NamedTests.java</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <!-- `lab` builds with -Dlab.jars: two jars and no tests, and nothing downloaded that only tests need (18 MB) -->

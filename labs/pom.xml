@@ -46,6 +46,13 @@
     <module>31-38-own-broker</module>
   </modules>
 
+  <properties>
+    <!-- here, the random calls have your classes to compare -->
+    <excludedGroups/>
+    <!-- the root project, which would notice a misspelled -Dtest, is not built with the labs -->
+    <surefire.failIfNoSpecifiedTests>true</surefire.failIfNoSpecifiedTests>
+  </properties>
+
   <dependencies>
     <!-- for your checks: the whole broker, with your classes before its own -->
     <dependency>
@@ -96,7 +103,7 @@
                     <option>--startup</option>
                     <option>DEFAULT</option>
                     <option>--startup</option>
-                    <option>${project.basedir}/../tools/lab-testkit/src/main/jshell/verbs.jsh</option>
+                    <option>${project.basedir}/../tools/jshell-commands/src/main/jshell/verbs.jsh</option>
                     <option>-R-Dorg.slf4j.simpleLogger.defaultLogLevel=warn</option>
                     <option>-R-Dorg.slf4j.simpleLogger.log.org.apache.kafka=off</option>
                   </options>

@@ -16,8 +16,8 @@
     <!-- the profiles overrule these four -->
     <checks.forks>2</checks.forks>
     <checks.cluster/>
-    <checks.groups/>
-    <checks.excludedGroups>needs-apache,differential</checks.excludedGroups>
+    <checks.groups>${groups}</checks.groups>
+    <checks.excludedGroups>needs-apache,differential,${excludedGroups}</checks.excludedGroups>
     <apache.kafka.libs/>
     <fabric8.version>7.4.0</fabric8.version>
   </properties>
@@ -58,7 +58,7 @@
 
   <build>
     <plugins>
-      <!-- the checks of all labs run here, too, against the finished layers: a new lab adds its line -->
+      <!-- the checks of all labs are compiled here; those that their layer cannot run, run here. A new lab adds its line -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
@@ -120,7 +120,10 @@
           <!-- the clients wait more than they compute -->
           <forkCount>${checks.forks}</forkCount>
           <includes>
-            <include>**/*Check.java</include>
+            <include>brokerfromscratch/checks/**/*Check.java</include>
+            <include>${checks.of.higher.layers}</include>
+            <!-- ours, in the packages of layers -->
+            <include>**/BrokerRegistrationCheck.java,**/ZooKeeperJournalCheck.java,**/KilledInstancesCheck.java</include>
           </includes>
           <groups>${checks.groups}</groups>
           <excludedGroups>${checks.excludedGroups}</excludedGroups>
@@ -128,8 +131,6 @@
             <mini-broker.jar>${project.basedir}/../../../mini-broker/target/mini-broker.jar</mini-broker.jar>
             <cluster>${checks.cluster}</cluster>
             <moment.kills>1</moment.kills>
-            <!-- here, the finished classes are compared with themselves; `lab author verify` runs all cases -->
-            <random.percent>5</random.percent>
             <apache.kafka.libs>${apache.kafka.libs}</apache.kafka.libs>
           </systemPropertyVariables>
         </configuration>

@@ -2,12 +2,19 @@ package brokerfromscratch.lab;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The repository's folder and the places in it. The {@code lab} command writes below {@code target}, so {@code mvn clean} deletes
  * it. Only the learner's progress and saved files are in {@code .lab}.
  */
 public record Repository(Path root) {
+    /** The testkit, and the tools that it brings to the checks of a lab. */
+    public static final List<String> TESTKIT_MODULES = Stream.of("lab-testkit", "assertions", "cluster-testkit",
+        "compare-scenarios", "diagnose-puzzles", "handler-testkit", "jshell-commands", "own-broker-judge", "simulator", "stories",
+        "stream-testkit").map("labs/tools/"::concat).toList();
+
     public Repository {
         root = root.toAbsolutePath().normalize();
     }
@@ -23,6 +30,10 @@ public record Repository(Path root) {
 
     public Path brokerJar() {
         return root.resolve("mini-broker/target/mini-broker.jar");
+    }
+
+    public Path clusterJar() {
+        return root.resolve("mini-broker/cluster/target/brokers-4-SNAPSHOT.jar");
     }
 
     public Path commandJar() {

@@ -31,15 +31,15 @@ final class UpToDate {
     /** True if the broker and this command are built, and no source was changed, added or deleted since the last build began. */
     static boolean check(Repository repository) throws IOException {
         return exist(repository.brokerJar(), repository.commandJar(), repository.buildStamp())
-            && areBrokersSourcesOlder(repository, repository.buildStamp(), "labs/tools/broker-processes",
+            && areBrokersSourcesOlder(repository, repository.buildStamp(), "mini-broker/cluster",
                 "labs/tools/lab-command");
     }
 
     /** The same for the jars that the checks of labs need. */
     static boolean checkForLabs(Repository repository) throws IOException {
         return exist(repository.testkitJar(), repository.listOfJars(), repository.labsStamp())
-            && areBrokersSourcesOlder(repository, repository.labsStamp(), "labs/tools/broker-processes", "labs/tools/simulator",
-                "labs/tools/handler-testkit", "labs/tools/lab-testkit");
+            && areBrokersSourcesOlder(repository, repository.labsStamp(), "mini-broker/cluster")
+            && of(repository.labsStamp()).isTestkitOlder(repository);
     }
 
     /** The same for the commands for authors. */
@@ -51,7 +51,7 @@ final class UpToDate {
     /** The same for the console and the incidents. */
     static boolean checkForConsole(Repository repository) throws IOException {
         return exist(repository.consoleJar(), repository.incidentsJar(), repository.consoleStamp())
-            && areBrokersSourcesOlder(repository, repository.consoleStamp(), "labs/tools/broker-processes",
+            && areBrokersSourcesOlder(repository, repository.consoleStamp(), "mini-broker/cluster",
                 "labs/tools/web-console", "labs/tools/incidents");
     }
 
@@ -67,6 +67,19 @@ final class UpToDate {
         var upToDate = of(stamp);
         return upToDate.isOlder(repository.root().resolve("pom.xml")) && upToDate.areModulesOlder(repository, "mini-broker")
             && upToDate.areModulesOlder(repository.root().resolve("solutions")) && upToDate.areModulesOlder(repository, others);
+    }
+
+    /** The testkit also contains the fixtures, which are beside the checks of their labs. */
+    private boolean isTestkitOlder(Repository repository) throws IOException {
+        try (var labs = Files.newDirectoryStream(repository.root().resolve("labs"))) {
+            for (var lab : labs) {
+                var fixtures = lab.resolve("src/test/java/brokerfromscratch/testkit");
+                if (Files.exists(fixtures) && !isTreeOlder(fixtures)) {
+                    return false;
+                }
+            }
+        }
+        return areModulesOlder(repository, Repository.TESTKIT_MODULES.toArray(String[]::new));
     }
 
     private boolean areModulesOlder(Repository repository, String... modules) throws IOException {
@@ -86,7 +99,7 @@ final class UpToDate {
                 }
             }
         }
-        return isOlder(folder);
+        return isOlder(folder) && isModuleOlder(folder);
     }
 
     private boolean isModuleOlder(Path module) throws IOException {

@@ -6,8 +6,8 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.course.Course;
-import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.main.AuthorTool;
+import brokerfromscratch.testkit.outside.KafkaAsProgram;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,15 +45,14 @@ public final class StagesCommand implements AuthorTool {
     @Override
     public Integer call() throws IOException {
         var course = Course.of(Repository.ofThisCommand());
-        var chosen = labs.isEmpty() ? course.labs().stream().filter(CourseLab::isOwnBroker).toList()
-            : labs.stream().map(course::lab).toList();
-        if (!chosen.stream().allMatch(CourseLab::isOwnBroker)) {
+        var chosen = labs.isEmpty() ? course.ownBrokerLabs() : course.named(labs, course.ownBrokerLabs());
+        if (chosen.size() < labs.size()) {
             throw new WrongUse("this command is for labs 31 to 38. For the others: lab author verify");
         }
         try (var engine = CheckEngine.open(Repository.ofThisCommand())) {
             for (var lab : chosen) {
                 terminal.say("%s", lab.folder());
-                prove(new StageProofs(LabPlaces.of(lab), engine));
+                prove(new StageProofs(lab, LabPlaces.of(lab), engine));
             }
         }
         return holds ? 0 : 1;
@@ -77,14 +76,13 @@ public final class StagesCommand implements AuthorTool {
 
     private String commandForApache() {
         var classPath = apache.toAbsolutePath() + File.separator + "*" + File.pathSeparator
-            + Repository.ofThisCommand().testkitJar();
+            + Repository.ofThisCommand().clusterJar();
         return "\"%s\" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp \"%s\" %s"
-            .formatted(ChildProcess.jdk("java"), classPath, "brokerfromscratch.testkit.outside.KafkaAsProgram");
+            .formatted(ChildProcess.jdk("java"), classPath, KafkaAsProgram.class.getName());
     }
 
     private void tell(Proof proof) {
-        terminal.say("  %-6s %s", proof.holds() ? "holds" : "FAILS", proof.sentence());
-        proof.against().forEach(line -> terminal.say("           %s", line));
+        terminal.say("%s", proof.inWords());
         holds &= proof.holds();
     }
 }

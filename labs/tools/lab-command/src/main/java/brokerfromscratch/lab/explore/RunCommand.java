@@ -3,13 +3,14 @@ package brokerfromscratch.lab.explore;
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.CleanStop;
+import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.brokers.TwoSites;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
-import brokerfromscratch.lab.check.LearnerCode;
+import brokerfromscratch.lab.course.LearnerCode;
 import brokerfromscratch.lab.sites.SitesRun;
 import java.io.IOException;
 import java.net.BindException;
@@ -107,7 +108,8 @@ public final class RunCommand implements Callable<Integer> {
         if (brokers > 1) {
             return new ClusterRun(repository, BrokerCluster.ofThree(directory, port, command), Terminal.ofThisProcess()).run();
         }
-        var properties = BrokerJar.writeProperties(directory.resolve("lab-run.properties"), port, directory);
+        var properties = NodeSettings.alone(port).data(directory)
+            .write(directory.resolve("lab-run.properties"), NodeSettings.REWRITTEN);
         System.err.println("The broker keeps its data in " + directory + ". Ctrl-C stops the broker.");
         return start(command.apply(properties));
     }

@@ -1,9 +1,7 @@
 package brokerfromscratch.lab.marks;
 
 import brokerfromscratch.lab.Folders;
-import brokerfromscratch.lab.course.CourseLab;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -43,19 +41,11 @@ public record OwnBrokerSource(Map<String, String> files) {
     private static final Pattern TAG = Pattern.compile("\\s*// (tag|end)::[\\w-]+\\[]");
     private static final Pattern IMPORT = Pattern.compile("import .*\\.(\\w+);");
 
-    public static OwnBrokerSource after(CourseLab lab) {
-        return after(lab, Integer.parseInt(lab.lab()));
-    }
-
-    public static OwnBrokerSource before(CourseLab lab) {
-        return after(lab, Integer.parseInt(lab.lab()) - 1);
-    }
-
-    private static OwnBrokerSource after(CourseLab lab, int number) {
+    /** @param root the source folder of our finished broker */
+    public static OwnBrokerSource after(int number, Path root) {
         if (number < FIRST_LAB) {
             return EMPTY;
         }
-        var root = lab.solution().resolve("src/main/java");
         var files = new TreeMap<String, String>();
         MarkedLayer.sourceFiles(root)
             .forEach(file -> files.put(MarkedLayer.name(root, file), at(number, MarkedLayer.text(file))));
@@ -110,11 +100,6 @@ public record OwnBrokerSource(Map<String, String> files) {
 
     /** Makes these files the only content of a folder, and returns it. */
     public Path writeTo(Path folder) throws IOException {
-        Folders.empty(folder);
-        for (var file : files.entrySet()) {
-            Files.createDirectories(folder.resolve(file.getKey()).getParent());
-            Files.writeString(folder.resolve(file.getKey()), file.getValue());
-        }
-        return folder;
+        return Folders.fill(folder, files);
     }
 }

@@ -1,0 +1,166 @@
+package brokerfromscratch.lab.course;
+
+import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.OperatingSystem;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.check.Compilation;
+import brokerfromscratch.lab.check.Layers;
+import brokerfromscratch.lab.marks.MarkedLayer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.Diagnostic;
+import javax.tools.JavaFileObject;
+
+/**
+ * The code of the learner that can run: all steps that were green when they were last checked, in one lab or in several; or
+ * everything that is written in one lab. The finished code completes it. A file that does not compile together with the finished
+ * code is replaced by the finished file.
+ */
+public final class LearnerCode {
+    private final Repository repository;
+    private final List<LearnerFiles> labs;
+    private final Path classes;
+
+    private LearnerCode(Repository repository, List<LearnerFiles> labs, Path classes) {
+        this.repository = repository;
+        this.labs = labs;
+        this.classes = classes;
+        compile();
+    }
+
+    /** Compiles what the learner has written in these labs, also for earlier editions that are finished. */
+    public static LearnerCode of(Repository repository, List<LayerLab> labs) {
+        return of(repository, labs, true, LabProgress::isLearners);
+    }
+
+    /** Compiles all that the learner has written in a lab, whether its steps are green or not. */
+    public static LearnerCode written(Repository repository, LayerLab lab) {
+        return of(repository, List.of(lab), true, (progress, step) -> progress.isLearners(step)
+            || !progress.isGreen(step) && lab.file().step(step).file().endsWith(".java"));
+    }
+
+    /** Compiles what the learner has written in the edition of a lab that is here. */
+    public static LearnerCode ofThisEdition(Repository repository, LayerLab lab) {
+        return of(repository, List.of(lab), false, LabProgress::isLearners);
+    }
+
+    /**
+     * Compiles correct answers, as if a learner had written them for earlier editions.
+     *
+     * @param folders by lab
+     */
+    public static LearnerCode ofAnswers(Repository repository, Map<LayerLab, Path> folders) {
+        var files = new ArrayList<LearnerFiles>();
+        folders.forEach((lab, folder) -> files.add(LearnerFiles.ofAnswer(lab, folder)));
+        return new LearnerCode(repository, files, repository.root().resolve("target/lab/answers"));
+    }
+
+    /** @param isLearners true for a step whose code is the learner's, if anything is written */
+    private static LearnerCode of(Repository repository, List<LayerLab> labs, boolean withEarlier,
+            BiPredicate<LabProgress, Integer> isLearners) {
+        var progress = Progress.of(repository);
+        var files = labs.stream().filter(LayerLab::exists).filter(LayerLab::hasSolution)
+            .map(lab -> files(lab, progress.lab(lab.lab()), withEarlier, isLearners)).filter(LearnerFiles::hasAny)
+            .filter(lab -> labs.size() == 1 || lab.isProgram()).toList();
+        var folder = labs.size() == 1 ? "mine-" + labs.get(0).lab() : "mine";
+        return new LearnerCode(repository, new ArrayList<>(files), repository.root().resolve("target/lab").resolve(folder));
+    }
+
+    private static LearnerFiles files(LayerLab lab, LabProgress progress, boolean withEarlier,
+            BiPredicate<LabProgress, Integer> isLearners) {
+        var files = LearnerFiles.of(lab, step -> isLearners.test(progress, step));
+        if (withEarlier && progress.earlierEdition() > 0) {
+            lab.allAside(progress.earlierEdition()).forEach(files::withEarlier);
+        }
+        return files;
+    }
+
+    /** Compiles what the learner has written in all labs. */
+    public static LearnerCode of(Repository repository) {
+        return of(repository, Course.of(repository).layerLabs());
+    }
+
+    /** Compiles the learner's code of all labs, tells what is the learner's, and returns the class path. Fails if nothing is. */
+    public static List<Path> classPath(Repository repository, Consumer<String> say) {
+        var mine = of(repository);
+        mine.requireAny();
+        mine.inWords().forEach(say);
+        return mine.classPath();
+    }
+
+    private void compile() {
+        var compilation = new Compilation();
+        while (hasAny()) {
+            var texts = new HashMap<Path, String>();
+            labs.forEach(lab -> texts.putAll(lab.texts()));
+            var errors = compilation.compile(List.of(), texts, Layers.classPath(repository), classes);
+            if (errors.isEmpty()) {
+                return;
+            }
+            errors.forEach(this::replaceFileOf);
+        }
+    }
+
+    private void replaceFileOf(Diagnostic<? extends JavaFileObject> error) {
+        var file = Path.of(error.getSource().toUri());
+        var message = "line %d: %s".formatted(error.getLineNumber(),
+            error.getMessage(Locale.ROOT).lines().findFirst().orElse(""));
+        labs.stream().filter(lab -> lab.texts().containsKey(file)).forEach(lab -> lab.replace(file, message));
+    }
+
+    /** True if any of the code that runs is the learner's. */
+    public boolean hasAny() {
+        return labs.stream().anyMatch(LearnerFiles::hasAny);
+    }
+
+    /** Why code of the learner's is not used. */
+    public List<String> problems() {
+        return labs.stream().flatMap(lab -> lab.problems().stream()).toList();
+    }
+
+    /** Fails if nothing is the learner's. */
+    public void requireAny() {
+        if (!hasAny()) {
+            var why = problems().stream()
+                .map(problem -> System.lineSeparator() + problem).collect(Collectors.joining());
+            throw new LabException(("there is no code of yours to run yet: no step that you have written is green. "
+                + "%s check finds green steps%s").formatted(OperatingSystem.labCommand(), why));
+        }
+    }
+
+    /** Names the learner's classes and methods, lab by lab, and the files that could not be used. */
+    public List<String> inWords() {
+        var lines = new ArrayList<String>();
+        for (var lab : labs) {
+            lines.add("Yours in %s: %s".formatted(lab.lab().folder(), lab.hasAny() ? String.join(", ", lab.names()) : "nothing"));
+            lines.addAll(lab.problems());
+        }
+        lines.add(labs.isEmpty() ? "No step is green yet, so everything is the finished code."
+            : "Everything else is the finished code.");
+        return lines;
+    }
+
+    /**
+     * The class path of a JVM that runs the learner's code, completed with the finished layers, the testkit and third-party jars.
+     */
+    public List<Path> classPath() {
+        return Stream.concat(hasAny() ? Stream.of(classes) : Stream.empty(), Layers.classPath(repository).stream()).toList();
+    }
+
+    /** Writes the completed sources, for a process that compiles them again. The folder is emptied before. */
+    public Path writeTo(Path folder) throws IOException {
+        var texts = new HashMap<String, String>();
+        labs.forEach(lab -> lab.texts().forEach((file, text) -> texts.put(MarkedLayer.name(lab.sources(), file), text)));
+        return Folders.fill(folder, texts);
+    }
+}

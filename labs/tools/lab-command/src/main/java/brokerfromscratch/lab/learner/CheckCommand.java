@@ -1,0 +1,140 @@
+package brokerfromscratch.lab.learner;
+
+import brokerfromscratch.lab.NotJudged;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.check.CheckEngine;
+import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.JobListener;
+import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.OutsideRun;
+import brokerfromscratch.lab.check.ReportText;
+import brokerfromscratch.lab.check.ResultsFile;
+import brokerfromscratch.lab.check.Status;
+import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.LabProgress;
+import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.steps.LabFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "check", description = {
+    "Checks your code in a lab. It shows the first failing check of the first open step, and a line for each step.",
+    "The exit code is 0 if all core steps are green and no moment has failed, 1 if not, 2 after a usage error,",
+    "and 3 if nothing was judged, for example because the computer is busy.",
+    "Examples: lab check 02, lab check 02 3, lab check 02 --all, lab check --mine"})
+public final class CheckCommand implements Callable<Integer> {
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
+        description = "The lab (default: the current one).")
+    private String typed;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "STEP", description = "Check only this step.")
+    private Integer step;
+
+    @Option(names = "--all", description = "Show all checks that do not pass, not only the first.")
+    private boolean all;
+
+    @Option(names = "--mine", description = "Check all labs that you have started, and then run all of your code together: "
+        + "Kafka clients use three brokers with it, and one of them is killed.")
+    private boolean mine;
+
+    @Option(names = "--debug", description = "Wait for a debugger. There are no time limits then. "
+        + "Other users of this computer can reach its port, too, and run code as you.")
+    private boolean debug;
+
+    @Option(names = "--seed", paramLabel = "N",
+        description = "Repeat only this run of the checks that run with many seeds, and write its page even if it passes.")
+    private Long seed;
+
+    @Option(names = "--command", paramLabel = "COMMAND", description = OutsideRun.HELP)
+    private String command;
+
+    @Option(names = "--sources", paramLabel = "DIR", hidden = true, description = "Check these sources instead: for authors.")
+    private Path sources;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var repository = Repository.ofThisCommand();
+        var terminal = Terminal.ofThisProcess();
+        if (mine) {
+            return checkMine(repository, terminal);
+        }
+        try (var engine = CheckEngine.open(repository)) {
+            if (!debug) {
+                engine.keepSpare();                 // it starts while this process reads the lab
+            }
+            var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository));
+            var whole = jobFor(lab).withSeed(seed);
+            ResultsFile.delete(whole.work());
+            var job = narrowed(whole, Progress.of(repository).lab(lab.lab()));
+            var report = engine.check(job, listener(terminal, lab, sources == null ? Progress.of(repository) : null));
+            ResultsFile.write(report, job.work());
+            ReportText.of(report, lab.home(), all, step != null, terminal.showsBlocks())
+                .forEach(line -> terminal.say("%s", line));
+            if (seed != null && report.checks().stream().noneMatch(check -> check.status() == Status.FAILED)) {
+                terminal.say("Seed %d: nothing fails now.", seed);
+            }
+            if (sources == null) {
+                ProgressUpdate.in(Progress.of(repository), report, terminal);
+            }
+            return isGreen(report) ? 0 : ResultsFile.isFor(report) ? 1 : NotJudged.EXIT_CODE;
+        }
+    }
+
+    private int checkMine(Repository repository, Terminal terminal) throws IOException, InterruptedException {
+        if (typed != null) {
+            throw new WrongUse("--mine checks all labs that you have started, so it cannot be combined with lab '%s'"
+                .formatted(typed));
+        }
+        return new AllLabs(repository, terminal).check() ? 0 : 1;
+    }
+
+    private CheckJob jobFor(CourseLab lab) {
+        var job = lab.check(command, debug, all);
+        return sources == null ? job : job.withSources(sources.toAbsolutePath()).withWork(lab.home().resolve("target/lab/other"));
+    }
+
+    /** Alone, a step is checked with the finished code of all steps that are not green. */
+    private CheckJob narrowed(CheckJob job, LabProgress progress) {
+        if (step == null) {
+            return job;
+        }
+        job.lab().step(step);                       // fails if there is no such step
+        var others = job.lab().steps().stream().map(LabFile.Step::number)
+            .filter(other -> !other.equals(step) && !progress.isGreen(other)).collect(Collectors.toSet());
+        return job.withOnly(Set.of(CheckJob.step(step))).withReplaced(others).withMoment(CheckJob.When.NEVER);
+    }
+
+    private boolean isGreen(LabReport report) {
+        return step == null ? report.isCoreGreen() && !report.isMomentRed() : report.problem() == null && report.isGreen(step);
+    }
+
+    private static JobListener listener(Terminal terminal, CourseLab lab, Progress progress) {
+        return new StepByStep(progress, terminal) {
+            @Override
+            public void momentBegins(LabReport soFar) {
+                var lines = ReportText.beforeMoment(soFar, lab.home(), terminal.showsBlocks());
+                lines.forEach(line -> terminal.say("%s", line));
+                if (!lines.isEmpty()) {
+                    terminal.say("");
+                    terminal.say("Running the moment ...");
+                    terminal.say("");
+                }
+            }
+
+            @Override
+            public void waitsForDebugger(int port) {
+                terminal.say("Your code waits for a debugger at 127.0.0.1:%d.", port);
+                terminal.say("In the IDE: Attach to Process, or Remote JVM Debug with this port. There are no time limits now.");
+            }
+        };
+    }
+}

@@ -1,0 +1,217 @@
+package brokerfromscratch.testkit.outside;
+
+import brokerfromscratch.brokers.BrokerCluster;
+import brokerfromscratch.brokers.ClusterPlan;
+import brokerfromscratch.brokers.Listener;
+import brokerfromscratch.testkit.Patience;
+import brokerfromscratch.testkit.check.CheckFailure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** The nodes of one check, with the ids 1, 2 and 3. Each wait fails as soon as one of them has done something wrong. */
+public final class Brokers {
+    private static final int SECONDS_ALONE = 8;
+    private static final int SECONDS_IN_A_CLUSTER = 20;
+    /** Apache Kafka, or a command that compiles first, needs longer for everything after a start. */
+    private static final int FACTOR_FOR_COMMANDS = 4;
+    private static final int OUTPUT_LINES = 9;
+
+    /** A learner's program needs none of these settings. They let the same checks pass on mini-broker and on Apache Kafka. */
+    private static final Map<String, String> SETTINGS = Map.of("auto.create.topics.enable", "false",
+        "offsets.topic.num.partitions", "1", "group.initial.rebalance.delay.ms", "0", "group.min.session.timeout.ms", "1000");
+    private static final Map<String, String> ALONE = Map.of("offsets.topic.replication.factor", "1");
+    private static final Map<String, String> IN_A_CLUSTER = Map.of("replica.lag.time.max.ms", "4000",
+        "broker.session.timeout.ms", "3000", "broker.heartbeat.interval.ms", "500");
+
+    private final BrokerCluster cluster;
+    private final Map<Integer, Program> programs = new TreeMap<>();
+    private final Map<Integer, Integer> advertisedPorts = new TreeMap<>();
+    private final Transcript transcript = new Transcript(new Referee(advertisedPorts));
+    private final List<Runnable> closers = new ArrayList<>();
+    private final Thread cleanUp = new Thread(() -> programs.values().forEach(Program::kill), "ending");
+
+    Brokers(int count) {
+        var plan = new ClusterPlan(count, (id, folder, settings) -> new Program(folder, settings, this::becomesTrue));
+        try {
+            cluster = plan.with(SETTINGS).with(count == 1 ? ALONE : IN_A_CLUSTER).link(Listener.CLIENTS, this::wiretap).build();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        for (var node : cluster.brokerIds()) {
+            programs.put(node, (Program) cluster.node(node));
+            advertisedPorts.put(node, cluster.links(Listener.CLIENTS).get(node - 1).port());
+        }
+        Runtime.getRuntime().addShutdownHook(cleanUp);
+    }
+
+    private Wiretap wiretap(int node) {
+        var program = programs.get(node);
+        var process = program.process();
+        return new Wiretap(node, transcript, () -> programs.size() == 1 && process != null && process == program.process());
+    }
+
+    // ---- what happens to the nodes ----
+
+    public void startAll() {
+        start(programs.keySet().stream().filter(node -> programs.get(node).process() == null).toList());
+    }
+
+    /** Starts these nodes together, and returns when they listen. */
+    public void start(List<Integer> nodes) {
+        nodes.forEach(this::launch);
+        nodes.forEach(cluster::awaitReady);
+    }
+
+    /** Starts a node without waiting for it, because some brokers listen only when they have found a majority. */
+    public void launch(int node) {
+        transcript.note("broker " + node + " starts");
+        cluster.launch(node);
+    }
+
+    /** Kills a node with SIGKILL, so that it cannot save anything. */
+    public void kill(int node) {
+        watch();
+        transcript.note("broker " + node + " is killed");
+        programs.get(node).kill();
+    }
+
+    public void killAll() {
+        awake().forEach(this::kill);
+    }
+
+    public void restartAll() {
+        killAll();
+        startAll();
+    }
+
+    /** Stops all threads of a node, and leaves its connections open. The check is skipped where that is not possible. */
+    public void pause(int node) {
+        programs.get(node).pause();
+        transcript.note("broker " + node + " is paused");
+    }
+
+    public void resume(int node) {
+        transcript.note("broker " + node + " continues");
+        programs.get(node).resume();
+    }
+
+    /** Puts a sentence into the transcript. */
+    public void note(String whatHappens) {
+        transcript.note(whatHappens);
+    }
+
+    /** Returns the nodes that run, and are not paused. */
+    public List<Integer> awake() {
+        return programs.keySet().stream().filter(node -> programs.get(node).isAwake()).toList();
+    }
+
+    public List<Integer> othersThan(int node) {
+        return programs.keySet().stream().filter(other -> other != node).toList();
+    }
+
+    /** Returns the node's {@code log.dirs}. */
+    public Path data(int node) {
+        return cluster.dataOf(node);
+    }
+
+    public Duration cpuTime(int node) {
+        return programs.get(node).cpuTime();
+    }
+
+    // ---- waiting ----
+
+    /**
+     * Waits until a condition holds.
+     *
+     * @param what  is waited for
+     * @param found describes how things are instead
+     * @param why   what a broker must do for it
+     */
+    public void await(String what, String expected, BooleanSupplier condition, Supplier<Object> found, String why) {
+        if (!becomesTrue(condition)) {
+            throw new CheckFailure(what + ", after " + patience().toSeconds() + " s", expected, "" + found.get(), why);
+        }
+    }
+
+    /** Waits for something that need not happen, or must not. Returns true if it has happened within this time. */
+    public boolean happensWithin(Duration time, BooleanSupplier condition) {
+        return Patience.byTheClock(time, watching(condition));
+    }
+
+    /** Gives the nodes time to do something wrong. */
+    public void observeFor(Duration time) {
+        happensWithin(time, () -> false);
+    }
+
+    private boolean becomesTrue(BooleanSupplier condition) {
+        return Patience.atMost(patience(), watching(condition));
+    }
+
+    private Duration patience() {
+        var factor = System.getProperty(Program.COMMAND) == null ? 1 : FACTOR_FOR_COMMANDS;
+        return Duration.ofSeconds(factor * (programs.size() == 1 ? SECONDS_ALONE : SECONDS_IN_A_CLUSTER));
+    }
+
+    private BooleanSupplier watching(BooleanSupplier condition) {
+        return () -> {
+            var holds = condition.getAsBoolean();
+            watch();
+            return holds;
+        };
+    }
+
+    /** Fails if a program has ended or has sent a wrong response. */
+    void watch() {
+        programs.values().forEach(Program::watch);
+        transcript.watch();
+    }
+
+    // ---- for the clients ----
+
+    String bootstrapServers() {
+        return cluster.bootstrapServers();
+    }
+
+    int port(int node) {
+        return advertisedPorts.get(node);
+    }
+
+    Transcript transcript() {
+        return transcript;
+    }
+
+    /** Runs this after the check. */
+    public void atTheEnd(Runnable closer) {
+        closers.add(closer);
+    }
+
+    void end(boolean explain) {
+        var requests = transcript.inWords();
+        try {
+            closers.forEach(Runnable::run);
+        } finally {
+            cluster.close();
+            Runtime.getRuntime().removeShutdownHook(cleanUp);
+        }
+        if (explain) {
+            print("The last requests (>) and responses (<), with the id of the broker:", requests);
+            programs.forEach((node, program) -> print("The end of the output of broker " + node + ":",
+                program.lastWords(programs.size() == 1 ? OUTPUT_LINES : OUTPUT_LINES / 2)));
+        }
+    }
+
+    private static void print(String heading, List<String> lines) {
+        if (lines.stream().anyMatch(line -> !line.endsWith(" starts"))) {
+            System.out.println(heading);
+            lines.forEach(line -> System.out.println("  " + line.replace("\t", "    ").replaceAll("\\p{Cntrl}", "?")));
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package brokerfromscratch.brokers;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Builds the command line that starts mini-broker as a {@link Broker}. */
+public final class BrokerJar {
+    private BrokerJar() {}
+
+    /** Returns the command line of the finished broker for a given server.properties. */
+    public static Function<Path, List<String>> of(Path jar) {
+        return properties -> command(jvmFlags(jar), List.of("-jar", jar.toString(), properties.toString()));
+    }
+
+    /**
+     * Returns the command line of a broker whose classes come from this class path. It starts more slowly, because the class data
+     * archive is only for the jar.
+     */
+    public static Function<Path, List<String>> of(String classPath) {
+        return properties -> command(List.of("-Xshare:auto"),
+            List.of("-cp", classPath, "minibroker.BrokerMain", properties.toString()));
+    }
+
+    /** The same for a list of jars and folders. */
+    public static Function<Path, List<String>> of(List<Path> classPath) {
+        return of(classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+    }
+
+    /** Returns the same command line with one more option for the JVM. */
+    public static Function<Path, List<String>> withOption(String option, Function<Path, List<String>> command) {
+        return properties -> {
+            var words = new ArrayList<>(command.apply(properties));
+            words.add(1, option);
+            return words;
+        };
+    }
+
+    /**
+     * A small heap is enough, because records are in the page cache. The collector is that of mini-broker/config/jvm.options, but
+     * only the fast JIT compiler is used: the thorough one pays off after gigabytes, on a server (see PERFORMANCE.md).
+     */
+    private static List<String> command(List<String> flags, List<String> program) {
+        var words = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
+            "-XX:+UseSerialGC", "-XX:MaxNewSize=16m", "-XX:TieredStopAtLevel=1"));
+        words.addAll(flags);
+        words.addAll(CleanStop.options());
+        words.addAll(program);
+        return words;
+    }
+
+    /** The archive contains loaded classes, so that the start is faster. A JDK that did not create the archive ignores it. */
+    private static List<String> jvmFlags(Path jar) {
+        var flags = new ArrayList<String>();
+        var archive = jar.resolveSibling("mini-broker.jsa");
+        if (Files.isRegularFile(archive)) {
+            flags.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xshare:auto", "-Xlog:cds=off", "-Xlog:cds+dynamic=off"));
+        }
+        return flags;
+    }
+}

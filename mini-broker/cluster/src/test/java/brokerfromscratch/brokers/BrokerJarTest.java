@@ -1,0 +1,37 @@
+package brokerfromscratch.brokers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("How the broker is started")
+class BrokerJarTest {
+    @TempDir
+    private Path root;
+
+    @Test
+    @DisplayName("with a small heap, the serial collector, the fast JIT compiler, the jar and its properties file")
+    void flags() {
+        var jar = root.resolve("mini-broker.jar");
+
+        var command = BrokerJar.of(jar).apply(root.resolve("server.properties"));
+
+        assertThat(command.get(0)).isEqualTo(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        assertThat(command.subList(1, command.size())).containsExactly("-Xmx256m", "-XX:+UseSerialGC", "-XX:MaxNewSize=16m",
+            "-XX:TieredStopAtLevel=1", "-jar", jar.toString(), root.resolve("server.properties").toString());
+    }
+
+    @Test
+    @DisplayName("with the class archive, silently, if there is one beside the jar")
+    void archive() throws IOException {
+        var archive = Files.createFile(root.resolve("mini-broker.jsa"));
+
+        assertThat(BrokerJar.of(root.resolve("mini-broker.jar")).apply(root.resolve("server.properties"))).containsSubsequence(
+            "-XX:SharedArchiveFile=" + archive, "-Xshare:auto", "-Xlog:cds=off", "-Xlog:cds+dynamic=off", "-jar");
+    }
+}
