@@ -23,10 +23,6 @@
     </dependency>
     <dependency>
       <groupId>brokerfromscratch</groupId>
-      <artifactId>stream-testkit</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>brokerfromscratch</groupId>
       <artifactId>cluster-testkit</artifactId>
     </dependency>
     <dependency>
@@ -99,6 +95,10 @@
     <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>solution-12-word-count</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>stream-testkit</artifactId>
     </dependency>
     <!-- for the other labs about stream processing -->
     <dependency>
