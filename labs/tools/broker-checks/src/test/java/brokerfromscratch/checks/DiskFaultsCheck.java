@@ -90,6 +90,7 @@ class DiskFaultsCheck {
         producer.send(new ProducerRecord<>("readings", "afterwards")).get();
         assertThat(clients.read("readings", 2)).extracting(record -> record.value()).containsExactly("acknowledged", "afterwards");
         assertThat(broker.linesWith("readings-0 is online again")).isEqualTo(1);
+        assertThat(broker.words()).doesNotContain("\tat ");
     }
 
     private boolean isSaidToBeOffline(Clients clients) throws Exception {
