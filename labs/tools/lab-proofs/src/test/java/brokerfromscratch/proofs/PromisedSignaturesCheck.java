@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -50,16 +52,18 @@ class PromisedSignaturesCheck {
         namesInManual().forEach(name -> lines.addAll(PublicSignatures.of(name)));
         try (var labs = Files.list(ROOT.resolve("labs"))) {
             for (var file : labs.map(lab -> lab.resolve("signatures.txt")).filter(Files::exists).sorted().toList()) {
-                lines.add(checksumOf(file));
+                lines.addAll(checksumsOf(file));
             }
         }
         return lines;
     }
 
-    /** A learner's class must have each of these signatures, so one more breaks a promise, too. Line numbers do not count. */
-    private static String checksumOf(Path signatures) throws IOException {
-        var lines = Files.readAllLines(signatures).stream().map(line -> line.replaceFirst(":\\d+$", "")).sorted().toList();
-        return "labs/%s/signatures.txt has the checksum %08x".formatted(signatures.getParent().getFileName(), lines.hashCode());
+    /** A learner's class must have each of its signatures, so one more breaks a promise, too. A new class does not. */
+    private static List<String> checksumsOf(Path signatures) throws IOException {
+        var byClass = Files.readAllLines(signatures).stream().map(line -> line.replaceFirst(":\\d+$", "")).sorted()
+            .collect(Collectors.groupingBy(line -> line.split("\t")[0], TreeMap::new, Collectors.toList()));
+        return byClass.entrySet().stream().map(each -> "labs/%s: %s has the checksum %08x"
+            .formatted(signatures.getParent().getFileName(), each.getKey(), each.getValue().hashCode())).toList();
     }
 
     private static List<String> namesInManual() throws IOException {
