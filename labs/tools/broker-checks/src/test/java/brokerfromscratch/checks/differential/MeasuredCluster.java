@@ -3,7 +3,7 @@ package brokerfromscratch.checks.differential;
 import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.brokers.Broker;
-import brokerfromscratch.brokers.BrokerCluster;
+import brokerfromscratch.brokers.ClusterPlan;
 import brokerfromscratch.brokers.Exporter;
 import brokerfromscratch.brokers.Samples;
 import brokerfromscratch.testkit.Clients;
@@ -52,20 +52,17 @@ final class MeasuredCluster implements AutoCloseable {
     private static final int RECORDS = 30;
 
     private final Exporter exporter;
-    private final List<Broker> brokers = new ArrayList<>();
+    private final List<Broker> brokers;
     private Clients clients;
     private Admin admin;
 
     MeasuredCluster(Path folder, Exporter exporter, Function<Path, List<String>> command) throws IOException {
         this.exporter = exporter;
-        var ports = BrokerCluster.freePorts(6);
         var commands = new HashMap<Path, List<String>>();       // asking again would format Kafka's directories again
-        for (int id = 1; id <= 3; id++) {
-            var home = folder.toRealPath().resolve("broker-" + id);
-            var settings = new HashMap<>(BrokerCluster.settings(id, ports, SETTINGS));
-            settings.put("log.dirs", home.resolve("data") + "," + home.resolve("b"));
-            brokers.add(new Broker(home, exporter.addedTo(file -> commands.computeIfAbsent(file, command)), settings));
-        }
+        var measured = exporter.addedTo(file -> commands.computeIfAbsent(file, command));
+        brokers = new ClusterPlan(3, (id, home, settings) -> new Broker(home, measured,
+                port -> settings.apply(port).with(Map.of("log.dirs", home.resolve("data") + "," + home.resolve("b")))))
+                .in(folder.toRealPath()).with(SETTINGS).build().brokers();
     }
 
     List<Map.Entry<String, Situation>> situations() {

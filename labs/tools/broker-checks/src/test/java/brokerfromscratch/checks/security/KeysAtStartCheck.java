@@ -2,6 +2,8 @@ package brokerfromscratch.checks.security;
 
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.Certificates;
+import brokerfromscratch.brokers.Listener;
+import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.testkit.TemporaryFolders.IfPossible;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +61,9 @@ class KeysAtStartCheck {
             """)
     @DisplayName("stop the start of a node if the other nodes would reject it")
     void rejected(String names, String value, String advice) throws IOException {
-        var node = BrokerCluster.settings(1, BrokerCluster.freePorts(6), Map.of());
+        var ports = BrokerCluster.freePorts(4);
+        var node = NodeSettings.of(1).listen(Listener.CLIENTS, ports.get(3), ports.get(3))
+                .listen(Listener.QUORUM, ports.get(0), ports.get(0)).quorum(ports.subList(0, 3)).toMap();
 
         assertThatThrownBy(() -> start(node, names, value).kill()).hasMessageContaining(advice);
     }
@@ -76,7 +80,7 @@ class KeysAtStartCheck {
     }
 
     private static Map<String, String> alone() {
-        return Map.of("node.id", "1", "listeners", "PLAINTEXT://127.0.0.1:0");
+        return NodeSettings.alone(0).toMap();
     }
 
     private static EmbeddedBroker start(Map<String, String> node, String names, String value) throws IOException {
