@@ -61,7 +61,7 @@ final class OfflineLogs {
     void refused(TopicIdPartition partition, int bytes, IOException why) {
         if (refusedBytes.put(partition, bytes) == null) {
             LOG.error("{} is offline because of a disk error in {}: {}. Its records can still be read. Retrying automatically",
-                    partition.topicPartition(), logs.locationOf(partition), why.toString(), why);
+                    partition.topicPartition(), logs.locationOf(partition), why.toString());
         }
         if (!retrying) {
             retrying = true;

@@ -130,7 +130,7 @@ final class PartitionReader {
      */
     private Reading failed(PartitionLog from, FetchRequestView asked, IOException why) {
         if (!why.toString().equals(lastLogged.put(from.partition(), why.toString()))) {
-            log.error("{} cannot be read at offset {}", from.partition(), asked.fetchOffset(), why);
+            log.error("{} cannot be read at offset {}: {}", from.partition(), asked.fetchOffset(), why.toString());
         }
         return Reading.failed(why instanceof DamagedFileException ? Errors.CORRUPT_MESSAGE : Errors.KAFKA_STORAGE_ERROR);
     }
