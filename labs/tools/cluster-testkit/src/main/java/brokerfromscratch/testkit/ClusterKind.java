@@ -47,7 +47,7 @@ public enum ClusterKind {
 
     /** Starts a cluster with these settings of server.properties, on free ports and with empty data folders. */
     public Cluster start(Map<String, String> settings) {
-        return plan().with(settings).start();
+        return this == TESTCONTAINERS ? factory().start(settings) : plan().with(settings).start();
     }
 
     /** Returns the plan of such a cluster, to which a check can add links or security. */
@@ -60,10 +60,14 @@ public enum ClusterKind {
             case WITH_TWO_FINISHED -> new ClusterPlan(3, (id, folder, settings) -> id == 1 ? new ThreadNode(folder, settings)
                 : new Broker(folder, ProcessCluster.command(true), settings)).startingLast(1);
             case APACHE -> ClusterPlan.apache(1, ApacheCluster.classPath());
-            case TESTCONTAINERS -> ServiceLoader.load(ClusterFactory.class).findFirst().orElseThrow(() ->
-                new IllegalStateException("a cluster in a container needs the module mini-broker/cluster-containers: "
-                    + "mvn -pl labs/tools/broker-checks -am verify -Pcontainers")).plan();
+            case TESTCONTAINERS -> factory().plan();
         };
+    }
+
+    private static ClusterFactory factory() {
+        return ServiceLoader.load(ClusterFactory.class).findFirst().orElseThrow(() ->
+            new IllegalStateException("a cluster in a container needs the module mini-broker/cluster-containers: "
+                + "mvn -pl labs/tools/broker-checks -am verify -Pcontainers"));
     }
 
     @Override
