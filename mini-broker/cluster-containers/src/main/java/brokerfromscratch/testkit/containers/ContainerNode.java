@@ -100,8 +100,10 @@ final class ContainerNode implements Node {
     /** Asks the broker, because Docker accepts connections before the broker does. */
     @Override
     public void awaitReady() {
-        firstStart.join();
-        findPort();
+        if (port == 0) {
+            firstStart.join();
+            findPort();
+        }
         var deadline = System.nanoTime() + START_TIMEOUT.toNanos();
         while (true) {
             try (var connection = RawConnection.to(port)) {
@@ -134,11 +136,11 @@ final class ContainerNode implements Node {
 
     @Override
     public void kill() {
-        if (isRunning) {
-            resume();
+        resume();
+        if (container.isRunning()) {
             docker.killContainerCmd(container.getContainerId()).exec();
-            awaitEnd();
         }
+        awaitEnd();
     }
 
     /** Sends SIGTERM to Kafka's own process, because the container's first process is a shell that does not forward it. */
@@ -147,12 +149,15 @@ final class ContainerNode implements Node {
         resume();
         if (container.isRunning()) {
             container.execInContainer("sh", "-c", "kill -TERM $(pidof java)");
-            awaitEnd();
         }
+        awaitEnd();
     }
 
+    /** Marks the node as down, even if its container has ended by itself before. */
     private void awaitEnd() {
-        docker.waitContainerCmd(container.getContainerId()).start().awaitStatusCode(STOP_TIMEOUT_S, TimeUnit.SECONDS);
+        if (isRunning) {
+            docker.waitContainerCmd(container.getContainerId()).start().awaitStatusCode(STOP_TIMEOUT_S, TimeUnit.SECONDS);
+        }
         isRunning = false;
         port = 0;
     }
