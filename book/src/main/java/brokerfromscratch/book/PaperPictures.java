@@ -48,6 +48,7 @@ record PaperPictures(Map<String, String> values, String rules) {
     String forPaper(String svg) {
         return svg.contains("data-diagram-type") ? diagram(svg) : withValues(svg, values)
             .replaceFirst("(<svg\\b[^>]*>)", "$1\n<style>" + Matcher.quoteReplacement(rules) + "</style>")
+            .replaceFirst("viewBox=\"0 0 420 (\\d+)\"", "width=\"420px\" height=\"$1px\" $0")     // or it fills the page
             .replace('–', '-');                                        // a range of numbers; the font of code lacks the dash
     }
 
