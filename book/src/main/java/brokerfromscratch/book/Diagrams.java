@@ -44,7 +44,7 @@ final class Diagrams {
         var size = "style=\"max-width:%1$spx\"".formatted(width);
         var adapted = svg.replaceFirst("<svg ", "<svg class=\"picture\" " + size + " ")
             .replaceFirst(" width='[^']*'", "").replaceFirst(" height='[^']*'", "")
-            .replaceFirst(" style='[^']*'", "")
+            .replaceFirst(" style='[^']*'", "").replaceFirst(" preserveAspectRatio='none'", "")
             .replaceAll("<!--.*?-->", "").replaceAll("<\\?.*?\\?>", "")
             .replaceAll(" id='[^']*'", "")                       // the same in each diagram, and nothing points there
             .replaceAll(" font-family='sans-serif'", "")
