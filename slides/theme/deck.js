@@ -1,5 +1,9 @@
 // Slides take their pieces from chapters and from code, which change. So each slide finds the largest size at which it fits.
 
+// An arrow takes the first marker with its id, and one in a hidden slide is not drawn. So all markers leave their slides.
+document.body.insertAdjacentHTML('afterbegin', '<svg class="picture" aria-hidden="true" style="position: absolute; height: 0"></svg>');
+document.body.firstChild.append(...document.querySelectorAll('svg.picture marker'));
+
 /** Lowers a variable of the style sheet, in percent, until `fits` returns true. */
 function shrink(element, variable, most, least, fits) {
   for (let percent = most; percent >= least; percent -= 2) {
