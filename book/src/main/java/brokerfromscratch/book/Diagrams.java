@@ -42,9 +42,9 @@ final class Diagrams {
     private static String adapted(String svg) {
         var width = WIDTH.matcher(svg).results().map(found -> found.group(1)).findFirst().orElse("600");
         var size = "style=\"max-width:%1$spx\"".formatted(width);
-        var adapted = svg.replaceFirst("<svg ", "<svg class=\"picture\" " + size + " ")
-            .replaceFirst(" width='[^']*'", "").replaceFirst(" height='[^']*'", "")
-            .replaceFirst(" style='[^']*'", "").replaceFirst(" preserveAspectRatio='none'", "")
+        var content = svg.indexOf('>');
+        var tag = svg.substring("<svg".length(), content).replaceAll(" (width|height|style|preserveAspectRatio)='[^']*'", "");
+        var adapted = ("<svg class=\"picture\" " + size + tag + svg.substring(content))
             .replaceAll("<!--.*?-->", "").replaceAll("<\\?.*?\\?>", "")
             .replaceAll(" id='[^']*'", "")                       // the same in each diagram, and nothing points there
             .replaceAll(" font-family='sans-serif'", "")
