@@ -1,0 +1,166 @@
+package brokerfromscratch.recording;
+
+import brokerfromscratch.recording.Logs.Entry;
+import brokerfromscratch.recording.Logs.Message;
+import brokerfromscratch.recording.Logs.Node;
+import brokerfromscratch.recording.Logs.Promised;
+import brokerfromscratch.recording.Logs.Role;
+
+/**
+ * Draws {@link Logs}. All looks come from {@code scene.css}.
+ *
+ * <pre>
+ *          offset    0     1     2
+ *   ┌ broker 1     [ x ] [   ] [   ]    ●  ┐     a card for each node
+ *   └ leader       │ high watermark 0   │  ┘
+ *                 ( x, high watermark 0 │ )      a message, in the gap
+ *   ┌ broker 2     [   ] [   ] [   ]    ▼  ┐
+ *     ...
+ *     acknowledged [ x ]
+ * </pre>
+ */
+final class LogsPicture {
+    private static final int TOP = 22;
+    private static final int CARD = 70;
+    private static final int GAP = 30;
+    private static final int LOG_LEFT = 110;
+    private static final int COLUMN = 64;
+    private static final int COLUMNS = 3;
+    private static final int NEAR_LANE = 318;              // for messages between neighbours
+    private static final int FAR_LANE = 342;
+
+    private final Logs now;
+    private final Logs before;
+    private final Markup svg = new Markup();
+
+    LogsPicture(Logs now, Logs before) {
+        this.now = now;
+        this.before = before;
+    }
+
+    String svg() {
+        var bottom = top(now.nodes().size()) + CARD;
+        svg.add("<svg xmlns='http://www.w3.org/2000/svg' class='scene' viewBox='0 0 360 %d' role='img' aria-label='%s'>",
+            bottom + 42, "Each " + now.noun() + " by its number: " + String.join(". ", now.facts()));
+        svg.add("<text class='soft end' x='%d' y='13'>offset</text>", LOG_LEFT - 8);
+        for (int offset = 0; offset < COLUMNS; offset++) {
+            svg.add("<text class='soft middle' x='%d' y='13'>%d</text>", left(offset) + 29, offset);
+        }
+        now.nodes().forEach(this::node);
+        now.messages().forEach(this::message);
+        svg.add("<text class='soft end' x='%d' y='%d'>%s</text>", LOG_LEFT - 8, bottom + 29, now.promise());
+        now.promised().forEach(promised -> promised(promised, bottom + 11));
+        return svg.raw("</svg>").toString();
+    }
+
+    private void node(Node node) {
+        if (node.log().size() > COLUMNS) {
+            throw new IllegalStateException("the picture has room for " + COLUMNS + " records in a log, not for " + node.log());
+        }
+        var old = before.nodes().get(node.id() - 1);
+        card(node, old.role() != node.role() || old.isCutOff() != node.isCutOff());
+        node.log().forEach(entry -> entry(node, entry, !old.log().contains(entry)));
+        old.log().stream().filter(entry -> entry.offset() >= node.log().size()).forEach(entry -> removed(node, entry));
+        if (node.role() != Role.KILLED) {
+            highWatermark(node, old.highWatermark() != node.highWatermark());
+        }
+    }
+
+    private void card(Node node, boolean isChanged) {
+        var role = switch (node.role()) {
+            case LEADER -> "leader";
+            case FOLLOWER -> "follower";
+            case KILLED -> "killed";
+        };
+        open("node " + node.id(), "node " + role + when(node.isCutOff(), "cut"), 0, top(node.id()));
+        svg.raw(">").add(isChanged ? "<rect class='halo' y='-4' width='360' height='%d' rx='13'/>" : "", CARD + 8)
+            .add("<rect class='card' x='4' width='352' height='%d' rx='9'/>", CARD)
+            .add("<text class='name' x='14' y='23'>%s %d</text>", now.noun(), node.id())
+            .add("<text class='role' x='14' y='42'>%s</text>", role)
+            .add("<text class='detail' x='14' y='59'>%s</text>",
+                node.isCutOff() ? "cut off" : node.role() == Role.LEADER ? "of epoch " + node.epoch() : "");
+        for (int offset = 0; offset < COLUMNS; offset++) {
+            svg.add("<rect class='slot' x='%d' y='8' width='58' height='39' rx='5'/>", left(offset));
+        }
+        svg.raw("</g>");
+    }
+
+    /** A record that is copied comes from the leader's log, and one that is written from above. */
+    private void entry(Node node, Entry entry, boolean isNew) {
+        var isLost = now.promised().contains(new Promised(entry, true));
+        var source = now.nodes().stream().filter(other -> other != node && other.role() == Role.LEADER)
+            .filter(leader -> leader.log().contains(entry)).map(leader -> top(leader.id()) + 8).findFirst();
+        open(node.id() + " has " + entry, "entry epoch-" + entry.epoch() % 4
+            + when(entry.offset() < node.highWatermark(), "committed") + when(isLost, "lost")
+            + when(node.role() == Role.KILLED, "faded"), left(entry.offset()), top(node.id()) + 8);
+        svg.add(" data-from='%d %d'>", left(entry.offset()), source.orElse(top(node.id()) - 16));
+        if (isNew) {
+            svg.raw("<rect class='halo' x='-4' y='-4' width='66' height='47' rx='8'/>");
+        }
+        cell(entry.value(), "epoch " + entry.epoch());
+    }
+
+    private void removed(Node node, Entry entry) {
+        open(node.id() + " has " + entry, "entry removed", left(entry.offset()), top(node.id()) + 8);
+        svg.raw("><path d='M18 12h22'/>");
+        cell(entry.value(), "gone");
+    }
+
+    private void cell(String value, String below) {
+        svg.add("<rect class='cell' width='58' height='39' rx='5'/><text class='value middle' x='29' y='17'>%s</text>", value)
+            .add("<text class='middle' x='29' y='33'>%s</text></g>", below);
+    }
+
+    private void highWatermark(Node node, boolean isMoved) {
+        var isLeft = node.highWatermark() > 1;
+        open("mark " + node.id(), "mark" + when(isMoved, "changed"), left(node.highWatermark()) - 3, top(node.id()));
+        svg.add("><path d='M0 5V64'/><text class='%s' x='%d' y='63'>high watermark %d</text></g>",
+            isLeft ? "end" : "start", isLeft ? -6 : 6, node.highWatermark());
+    }
+
+    /** The label is in the gap above the lower node. A message that passes a node leaves this gap to one between neighbours. */
+    private void message(Message message) {
+        var lower = Math.max(message.from(), message.to());
+        var isFar = Math.abs(message.from() - message.to()) > 1;
+        var isTaken = isFar && now.messages().stream()
+            .anyMatch(other -> other != message && Math.max(other.from(), other.to()) == lower);
+        var x = isFar ? FAR_LANE : NEAR_LANE;
+        var start = top(message.from()) + CARD / 2;
+        var length = top(message.to()) - top(message.from());
+        var head = -9 * Integer.signum(length);
+        var width = 7 * message.text().length() + 22;
+
+        open("arrow " + message, "arrow", x, start);
+        svg.add("><circle r='3.5'/><path d='M0 0V%d'/><path class='tip' d='M0 %dl-5 %dh10z'/></g>", length + head, length, head);
+        open("label " + message, "message", x, top(isTaken ? lower - 1 : lower) - GAP / 2);
+        svg.add(" data-from='%d %d'><rect x='%d' y='-11' width='%d' height='22' rx='11'/>", x, start, 14 - width, width)
+            .add("<text class='middle' x='%d' y='4.5'>%s</text></g>", 14 - width / 2, message.text());
+    }
+
+    private void promised(Promised promised, int y) {
+        open("promised " + promised.entry(), "promised" + when(promised.isLost(), "lost"), left(promised.entry().offset()), y);
+        svg.raw(">");
+        if (!before.promised().contains(promised)) {
+            svg.raw("<rect class='halo' x='-4' y='-4' width='66' height='34' rx='8'/>");
+        }
+        svg.add("<rect class='cell' width='58' height='26' rx='5'/><text class='middle' x='29' y='18'>%s</text></g>",
+            promised.value() + when(promised.isLost(), "lost"));
+    }
+
+    /** Begins the tag of a group that the player can move. The caller ends it. */
+    private void open(String key, String classes, int x, int y) {
+        svg.add("<g data-key='%s' class='%s' transform='translate(%d %d)'", key, classes, x, y);
+    }
+
+    private static String when(boolean applies, String word) {
+        return applies ? " " + word : "";
+    }
+
+    private static int top(int node) {
+        return TOP + (node - 1) * (CARD + GAP);
+    }
+
+    private static int left(int offset) {
+        return LOG_LEFT + offset * COLUMN;
+    }
+}

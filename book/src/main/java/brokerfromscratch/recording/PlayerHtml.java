@@ -1,0 +1,45 @@
+package brokerfromscratch.recording;
+
+import brokerfromscratch.recording.Recording.Run;
+
+/**
+ * Writes a recording in the form that {@code player.js} reads. Without JavaScript, the same HTML is a strip of stills.
+ *
+ * <pre>
+ *   figure.recording [data-fork]
+ *     figcaption
+ *     div.run [data-rule]                   for each rule
+ *       ol > li [.still]                    for each step
+ *         svg  p  [ul > li [data-right]]    the picture, the sentence, and the choices of a question
+ * </pre>
+ */
+public final class PlayerHtml {
+    private PlayerHtml() {}
+
+    public static String of(Recording recording) {
+        var html = new Markup().add("<figure class='recording' data-fork='%d'><figcaption>%s</figcaption>\n",
+            recording.fork(), recording.title());
+        for (var run : recording.runs()) {
+            html.add("<div class='run' data-rule='%s'><ol>\n", run.rule());
+            for (int step = 0; step < run.steps().size(); step++) {
+                step(html, run, step, recording.stills(run).contains(step));
+            }
+            html.raw("</ol></div>\n");
+        }
+        return html.raw("</figure>").toString();
+    }
+
+    private static void step(Markup html, Run run, int index, boolean isStill) {
+        var step = run.steps().get(index);
+        html.raw(isStill ? "<li class='still'>" : "<li>").raw(run.svg(index))
+            .raw(new Markup().add("<p>%s</p>", step.sentence()).toString().replaceAll("`(.*?)`", "<code>$1</code>"));
+        if (step.isQuestion()) {
+            html.raw("<ul>");
+            for (var choice : step.choices()) {
+                html.add(choice.equals(step.answer()) ? "<li data-right>%s</li>" : "<li>%s</li>", choice);
+            }
+            html.raw("</ul>");
+        }
+        html.raw("</li>\n");
+    }
+}
