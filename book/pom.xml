@@ -44,10 +44,57 @@
       <groupId>org.asciidoctor</groupId>
       <artifactId>asciidoctorj-revealjs</artifactId>
     </dependency>
+    <!-- what the recordings run -->
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-11-compaction</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-14-leader-epochs</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-18-raft-log</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>simulator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>assertions</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-simple</artifactId>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <!-- Recordings use fixtures of the labs. The artifact `testkit` has them, but `lab book` would then build all modules. -->
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.sourceDirectory}</root>
+                <root>${project.basedir}/../labs/13-replication/src/test/java</root>
+                <root>${project.basedir}/../labs/18-raft-log/src/test/java</root>
+              </compileSourceRoots>
+              <excludes>
+                <exclude>minibroker/**</exclude>
+                <exclude>**/shell/*</exclude>
+                <exclude>**/Outages.java</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -206,7 +253,71 @@
           <artifactId>author</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>org.seleniumhq.selenium</groupId>
+          <artifactId>selenium-chrome-driver</artifactId>
+          <version>4.35.0</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <!-- downloads browsers; we use the one that is installed -->
+              <groupId>org.seleniumhq.selenium</groupId>
+              <artifactId>selenium-manager</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>io.opentelemetry</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>net.bytebuddy</groupId>
+              <artifactId>byte-buddy</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
       </dependencies>
+    </profile>
+    <!-- The linter and the type checker for the player. Only they need Node.js; npx keeps them outside of the repository. -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <player.scripts>book/theme/player.js slides/theme/recordings.js</player.scripts>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>lint</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>npx</executable>
+                  <workingDirectory>${project.basedir}/..</workingDirectory>
+                  <commandlineArgs>--yes --package=oxlint@1.16.0 oxlint --deny-warnings --deny=correctness --deny=suspicious
+                    ${player.scripts}</commandlineArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>types</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>npx</executable>
+                  <workingDirectory>${project.basedir}/..</workingDirectory>
+                  <commandlineArgs>--yes --package=typescript@5.9.3 tsc --noEmit --allowJs --checkJs --strict --target es2022
+                    --skipLibCheck ${player.scripts}</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -39,6 +39,8 @@ final class PageRenderer implements AutoCloseable {
         asciidoctor.requireLibrary("asciidoctor-diagram");
         asciidoctor.javaExtensionRegistry().treeprocessor(new WithoutLessonMarks());
         asciidoctor.javaExtensionRegistry().blockMacro(new TypicalMistakes(root));
+        asciidoctor.javaExtensionRegistry().blockMacro(new Recordings(root, work,
+            (line, problem) -> problems.add(Sources.where(root, root.relativize(current), line), problem)));
     }
 
     /** The title of a page, and its text as HTML without the frame of the page. */

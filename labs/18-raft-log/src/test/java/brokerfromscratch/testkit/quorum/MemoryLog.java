@@ -138,6 +138,10 @@ public final class MemoryLog implements ReplicatedLog {
         return bytes(offset >= startOffset && offset < end().offset() ? records.get(index(offset)) : "");
     }
 
+    List<String> records() {
+        return List.copyOf(records);
+    }
+
     /** Returns the records before the high watermark. */
     List<String> committed() {
         return List.copyOf(records.subList(0, index(highWatermark)));

@@ -37,8 +37,7 @@ public final class QuorumByHand {
     /** Makes a node the leader of the next epoch, unless both others have more complete logs. */
     public String elect(int node) {
         var end = log(node).end();
-        var votes = NODES.stream().filter(voter -> voter != node && end.compareTo(log(voter).end()) >= 0)
-                .map(String::valueOf).toList();
+        var votes = votesFor(node).stream().map(String::valueOf).toList();
         if (votes.isEmpty()) {
             return node + " gets no vote: the other logs are more complete";
         }
@@ -48,6 +47,11 @@ public final class QuorumByHand {
         Arrays.fill(endOffsets, 0);
         append("*");
         return "%d leads epoch %d: %s voted for it".formatted(node, epoch, String.join(" and ", votes));
+    }
+
+    /** Returns the other nodes that would vote for this one. */
+    public List<Integer> votesFor(int node) {
+        return NODES.stream().filter(voter -> voter != node && log(node).end().compareTo(log(voter).end()) >= 0).toList();
     }
 
     /** Lets the leader append a record. */
@@ -148,6 +152,24 @@ public final class QuorumByHand {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the leader, or 0 before the first election. */
+    public int leader() {
+        return leader;
+    }
+
+    public int epoch() {
+        return epoch;
+    }
+
+    /** Returns the records of a node, such as {@code a1}. */
+    public List<String> records(int node) {
+        return log(node).records();
+    }
+
+    public int highWatermark(int node) {
+        return log(node).committed().size();
     }
 
     private MemoryLog log(int node) {

@@ -1,0 +1,84 @@
+package brokerfromscratch.book;
+
+import brokerfromscratch.book.scripts.Scripts;
+import brokerfromscratch.recording.PlayerHtml;
+import brokerfromscratch.recording.Recording;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.asciidoctor.ast.StructuralNode;
+import org.asciidoctor.extension.BlockMacroProcessor;
+
+/**
+ * The macro {@code recording::NAME[]}: runs the script of this name, and puts the result into the page, as a player or as a table
+ * of stills. {@code recording::NAME[rule=2]} shows only the second run.
+ */
+final class Recordings extends BlockMacroProcessor {
+    private final Path sceneCss;
+    private final Path pictures;
+    private final BiConsumer<String, String> problems;
+
+    /** @param problems gets the text by which the line can be found, and what is wrong */
+    Recordings(Path root, Path pictures, BiConsumer<String, String> problems) {
+        super("recording");
+        this.sceneCss = root.resolve("book/theme/scene.css");
+        this.pictures = pictures;
+        this.problems = problems;
+        System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "off");       // scripts provoke what a broker complains about
+    }
+
+    @Override
+    public StructuralNode process(StructuralNode parent, String name, Map<String, Object> attributes) {
+        try {
+            var recording = recorded(name, attributes.get("rule"));
+            if (List.of("html5", "revealjs").contains(parent.getDocument().getAttribute("backend"))) {
+                return createBlock(parent, "pass", PlayerHtml.of(recording));
+            }
+            parseContent(parent, stills(name, recording));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (RuntimeException e) {
+            problems.accept("recording::" + name + "[", name + ": " + e.getMessage());
+        }
+        return null;
+    }
+
+    private static Recording recorded(String name, Object rule) {
+        if (!Scripts.BY_NAME.containsKey(name)) {
+            throw new IllegalArgumentException("Scripts.java has no script of this name");
+        }
+        var all = Scripts.BY_NAME.get(name).get();
+        return rule == null ? all : new Recording(all.title(), all.runs().get(Integer.parseInt(rule.toString()) - 1));
+    }
+
+    /** Returns a table for each run, with two stills in a row. */
+    private List<String> stills(String name, Recording recording) throws IOException {
+        var lines = new ArrayList<String>();
+        for (var run : recording.runs()) {
+            var stills = recording.stills(run);
+            lines.addAll(List.of("." + recording.title() + (run.rule().isEmpty() ? "" : ". " + run.rule()),
+                "[cols=\"1a,1a\",frame=none,grid=none]", "|==="));
+            for (int step : stills) {
+                var file = name + "-" + recording.runs().indexOf(run) + "-" + step + ".svg";
+                var shown = run.steps().get(step);
+                Files.writeString(pictures.resolve(file), withStyle(run.svg(step)));
+                var alternative = String.join(". ", shown.scene().facts());
+                lines.addAll(List.of("|image::%s[\"%s\",pdfwidth=100%%]".formatted(file, alternative), "", shown.sentence(), ""));
+            }
+            lines.addAll(List.of(stills.size() % 2 == 0 ? "" : "|", "|===", ""));
+        }
+        return lines;
+    }
+
+    /** A picture on paper has its own style sheet, with the light colours. {@link PaperPictures} puts in the rest. */
+    private String withStyle(String svg) throws IOException {
+        var rules = Files.readString(sceneCss).replaceAll("(?s)/\\*.*?\\*/", "")
+            .replaceAll("light-dark\\((#\\w+), #\\w+\\)", "$1");
+        return svg.replace("</svg>", "<style>" + rules + "</style></svg>");
+    }
+}

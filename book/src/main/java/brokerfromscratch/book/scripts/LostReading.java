@@ -1,0 +1,67 @@
+package brokerfromscratch.book.scripts;
+
+import brokerfromscratch.recording.Recorder;
+import brokerfromscratch.recording.Recording;
+import brokerfromscratch.recording.Recording.Run;
+import brokerfromscratch.testkit.replication.ReplicatedPartition;
+import java.util.List;
+
+/** Chapter 14: the three events of {@code lab break 14}. */
+final class LostReading {
+    private LostReading() {}
+
+    static Recording recording() {
+        return new Recording("Two leaders are killed", run(true), run(false));
+    }
+
+    private static Run run(boolean isNaive) {
+        var brokers = new Brokers(14, isNaive ? ReplicatedPartition::truncatingToHighWatermark
+            : ReplicatedPartition::comparingEpochs);
+        var recorder = new Recorder(brokers);
+        var fetch = isNaive ? "Fetch from 1" : "Fetch from 1, last epoch 0";
+        recorder.step("Broker 1 leads, and both followers wait for records. A producer is about to send the reading `x`.",
+            "1 leads epoch 0; 1 has nothing; 2 follows; 3 follows");
+        brokers.send("x");
+        recorder.step("Broker 1 appends `x`, and sends it to the followers. Its high watermark is still 0.",
+            "1 has x0; 1 to 2: x, high watermark 0; 1 to 3: x, high watermark 0; 2 has nothing; 3 has nothing");
+        recorder.step("Both followers append `x`. Their next Fetch tells the leader that they have it.",
+            "2 has x0; 3 has x0; 2 to 1: " + fetch + "; 3 to 1: " + fetch + "; acknowledged: nothing");
+        recorder.still("All have `x`, so broker 1 raises its high watermark, and acknowledges it. Only broker 1 knows that.",
+            "1 has high watermark 1; acknowledged: x; 2 has high watermark 0; 3 has high watermark 0");
+        brokers.kill(1);
+        recorder.step("Broker 1 is killed before its next answer can bring them the new high watermark.",
+            "1 is killed; 2 has high watermark 0; 3 has high watermark 0");
+        recorder.ask("Broker 2 will be the new leader. What does broker 3 do with `x` when it learns that?",
+            List.of("It keeps x", "It removes x"), isNaive ? 1 : 0);
+        if (isNaive) {
+            lose(brokers, recorder);
+        } else {
+            keep(brokers, recorder);
+        }
+        return recorder.run(isNaive ? "Rule of lab 13" : "With leader epochs");
+    }
+
+    private static void lose(Brokers brokers, Recorder recorder) {
+        recorder.still("Broker 2 leads. Broker 3 removes everything after its high watermark, and asks for it again.",
+            "2 leads epoch 1; 2 has x0; 3 has nothing; 3 to 2: Fetch from 0");
+        brokers.kill(2);
+        recorder.still("Broker 2 is killed before it answers. So broker 3 leads, without `x`.",
+            "2 is killed; 3 leads epoch 2; 3 has nothing; lost: x");
+        brokers.restart(1);
+        brokers.restart(2);
+        recorder.still("The others come back as followers, and remove `x`, too. It was acknowledged, and nobody has it.",
+            "1 follows; 2 follows; 1 has nothing; 2 has nothing; 3 has nothing; lost: x");
+    }
+
+    private static void keep(Brokers brokers, Recorder recorder) {
+        recorder.still("Broker 2 leads. Broker 3 keeps `x`, and sends its last epoch, so that the leader can compare.",
+            "2 leads epoch 1; 3 has x0; 3 to 2: Fetch from 1, last epoch 0");
+        brokers.kill(2);
+        recorder.still("Broker 2 is killed before it answers. So broker 3 leads, and it still has `x`.",
+            "2 is killed; 3 leads epoch 2; 3 has x0; lost: nothing");
+        brokers.restart(1);
+        brokers.restart(2);
+        recorder.step("The others come back. Their logs are equal to the leader's, so all three keep `x`.",
+            "1 follows; 2 follows; 1 has x0; 2 has x0; 3 has x0; 1 has high watermark 1; 2 has high watermark 1");
+    }
+}
