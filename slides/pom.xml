@@ -19,6 +19,12 @@
       <artifactId>book</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <!-- for the recordings; the parent would only use it for tests -->
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-simple</artifactId>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -25,6 +25,9 @@ final class Decks {
         Map.entry("revealjs_plugin_zoom", "disabled"),
         Map.entry("revealjs_plugin_search", "disabled"));
 
+    private static final String SCRIPTS = """
+        <script src="player.js"></script><script src="recordings.js"></script><script src="deck.js"></script>""";
+
     private static final Pattern TRANSCRIPT = Pattern.compile("(?s)<span class=\"prompt\">jshell.*?(?=</code>)");
 
     private final Path root;
@@ -53,7 +56,10 @@ final class Decks {
         Trees.copy(root.resolve("slides/theme/vendor/reveal.js"), folder.resolve("reveal.js"));
         Files.copy(root.resolve("slides/theme/deck.css"), folder.resolve("deck.css"));
         Files.copy(root.resolve("slides/theme/deck.js"), folder.resolve("deck.js"));
-        Files.copy(root.resolve("book/theme/code.css"), folder.resolve("code.css"));
+        Files.copy(root.resolve("slides/theme/recordings.js"), folder.resolve("recordings.js"));
+        for (var file : List.of("code.css", "player.js", "player.css", "scene.css")) {
+            Files.copy(root.resolve("book/theme").resolve(file), folder.resolve(file));
+        }
         Files.copy(root.resolve("book/pictures/picture.css"), folder.resolve("picture.css"));
         Files.writeString(folder.resolve("index.html"), index(decks));
     }
@@ -68,7 +74,7 @@ final class Decks {
             for (var deck : decks) {
                 var slides = Listings.withPrompts(press.deck(deck, checkedText(deck), ATTRIBUTES));
                 var html = Timing.forTheClock(withAnswersOnKeys(slides))
-                    .replace("</body>", "<script src=\"deck.js\"></script></body>");
+                    .replace("</body>", SCRIPTS + "</body>");
                 printed.put(name(deck) + ".html", Solutions.removedFrom(html));
                 printed.put(name(deck) + "-solutions.html", html);
             }
