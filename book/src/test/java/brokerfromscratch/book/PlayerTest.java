@@ -1,0 +1,117 @@
+package brokerfromscratch.book;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import brokerfromscratch.book.scripts.Scripts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+
+@DisplayName("In a browser, the player")
+@EnabledIf(value = "brokerfromscratch.book.Browser#isInstalled",
+    disabledReason = "the player is tested only if chromium and chromedriver are on the PATH")
+class PlayerTest {
+    private static final Path SITE = Path.of(System.getProperty("book.root"), "book/target/site").toAbsolutePath().normalize();
+    private static final String CHAPTER_14 = "chapters/14-leader-epochs.html";
+
+    /** For each run of each recording on a page: a part of the text in its last picture, from the top down. */
+    private static final Map<String, List<List<String>>> ENDS = Map.of(
+        "index.html", List.of(List.of("broker 3 follower x epoch 0 z epoch 1 high watermark 1 Fetch from 2, last epoch 1")),
+        CHAPTER_14, List.of(List.of("broker 3 leader of epoch 2 high watermark 0 acknowledged x lost",
+            "broker 3 leader of epoch 2 x epoch 0 high watermark 1")),
+        "chapters/18-raft-log.html", List.of(
+            List.of("* epoch 2 * epoch 4 high watermark 0 no vote vote committed * lost a lost",
+                "node 1 follower * epoch 1 a epoch 1 * epoch 3 high watermark 0"),
+            List.of("node 3 follower * epoch 2 high watermark 0 no vote no vote committed * a *")));
+
+    /** Clicks through a run. It is a script because a request to the driver for each step would take too long. */
+    private static final String TO_THE_END = """
+        const [player, run] = arguments;
+        player.querySelectorAll('.rules button')[run]?.click();
+        player.dispatchEvent(new KeyboardEvent('keydown', {key: 'Home'}));
+        const texts = () => [...player.querySelectorAll('.screen :is([data-key], svg) > text')].filter(text => text.textContent);
+        const heights = new Set([player.offsetHeight]), sizes = [];
+        for (let left = Number(player.querySelector('input').max); left > 0; left--) {
+          player.querySelector('.next').click();
+          heights.add(player.offsetHeight);
+          sizes.push(...texts().map(text => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a));
+        }
+        return {text: texts().map(text => text.textContent).join(' '), heights: heights.size, smallest: Math.min(...sizes),
+          width: document.documentElement.scrollWidth};""";
+
+    @TempDir
+    private static Path profile;
+    private static Browser browser;
+
+    @BeforeAll
+    static void start() throws IOException {
+        browser = new Browser(profile);
+    }
+
+    @AfterEach
+    void noErrors() {
+        assertThat(browser.errors()).isEmpty();
+    }
+
+    @AfterAll
+    static void end() {
+        var started = ProcessHandle.current().descendants().filter(each -> each.info().command().orElse("").contains("chrom"))
+            .toList();
+        browser.close();
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(started).filteredOn(ProcessHandle::isAlive)
+            .extracting(ProcessHandle::info).as("processes that are left").isEmpty());
+    }
+
+    @Test
+    @DisplayName("steps each recording to the end that its page tells, with labels that a phone can show, and nothing jumps")
+    void ends() {
+        assertThat(ENDS.values().stream().flatMap(List::stream)).as("one for each script").hasSize(Scripts.BY_NAME.size());
+        ENDS.forEach((page, recordings) -> {
+            var players = browser.open(SITE.resolve(page), ".player");
+            assertThat(players).as(page).hasSameSizeAs(recordings);
+            for (int i = 0; i < players.size(); i++) {
+                for (int run = 0; run < recordings.get(i).size(); run++) {
+                    var seen = (Map<?, ?>) browser.run(TO_THE_END, players.get(i), run);
+                    assertThat((String) seen.get("text")).as(page).contains(recordings.get(i).get(run));
+                    assertThat(seen.get("heights")).as("different heights in " + page).isEqualTo(1L);
+                    assertThat(((Number) seen.get("smallest")).doubleValue()).as("pixels in " + page).isGreaterThanOrEqualTo(12);
+                    assertThat(seen.get("width")).as("width of " + page).isEqualTo(390L);
+                }
+            }
+        });
+    }
+
+    @Test
+    @DisplayName("stops playing at the question, judges the answer, and shows the same step with the other rule")
+    void question() {
+        var player = browser.open(SITE.resolve(CHAPTER_14), ".player").get(0);
+        player.sendKeys(Keys.END, Keys.LEFT, Keys.LEFT, Keys.LEFT, Keys.LEFT, Keys.SPACE);
+        assertThat(part(player, ".now").getText()).contains("What does broker 3 do with x");
+        assertThat(part(player, ".play").getAccessibleName()).isEqualTo("Play");
+
+        part(player, ".now button").click();
+        assertThat(part(player, ".spoken").getDomProperty("textContent")).contains("Not what you expected", "Broker 3 removes");
+        assertThat(part(player, ".screen svg").getAccessibleName()).contains("3 has nothing");
+
+        part(player, ".rules [aria-pressed=false]").click();
+        assertThat(part(player, ".count").getText()).isEqualTo("7 of 9");
+        assertThat(part(player, ".screen svg").getAccessibleName()).contains("3 has x0");
+    }
+
+    private static WebElement part(WebElement player, String selector) {
+        return player.findElement(By.cssSelector(selector));
+    }
+}
