@@ -84,6 +84,7 @@
               <compileSourceRoots>
                 <root>${project.build.sourceDirectory}</root>
                 <root>${project.basedir}/../labs/13-replication/src/test/java</root>
+                <root>${project.basedir}/../labs/17-raft-election/src/test/java</root>
                 <root>${project.basedir}/../labs/18-raft-log/src/test/java</root>
               </compileSourceRoots>
               <excludes>

@@ -9,13 +9,14 @@ import java.util.stream.Collectors;
  *
  * @param noun     what a node is called, such as "broker"
  * @param nodes    those with the ids 1, 2 and so on
+ * @param messages the last one between each two nodes since the step before
  * @param promise  the word for a record that must never be lost, such as "acknowledged"
  * @param promised these records
  */
 public record Logs(String noun, List<Node> nodes, List<Message> messages, String promise, List<Promised> promised)
         implements Scene {
     /** What a node is at the moment. */
-    public enum Role { LEADER, FOLLOWER, KILLED }
+    public enum Role { LEADER, FOLLOWER, OUT_OF_SYNC, KILLED }
 
     /** @param epoch the one that it leads; ignored for other roles */
     public record Node(int id, Role role, int epoch, boolean isCutOff, List<Entry> log, int highWatermark) {}
@@ -28,9 +29,6 @@ public record Logs(String noun, List<Node> nodes, List<Message> messages, String
         }
     }
 
-    /** The last message between two nodes since the step before. */
-    public record Message(int from, int to, String text) {}
-
     /** @param isLost true if there is a leader that does not have it */
     public record Promised(Entry entry, boolean isLost) {
         String value() {
@@ -42,7 +40,7 @@ public record Logs(String noun, List<Node> nodes, List<Message> messages, String
     public List<String> facts() {
         var facts = new ArrayList<String>();
         nodes.forEach(node -> factsOf(node).forEach(fact -> facts.add(node.id() + " " + fact)));
-        messages.forEach(message -> facts.add(message.from() + " to " + message.to() + ": " + message.text()));
+        messages.forEach(message -> facts.add(message.toString()));
         facts.add(promise + ": " + listed(promised.stream().map(Promised::value).toList()));
         facts.add("lost: " + listed(promised.stream().filter(Promised::isLost).map(Promised::value).toList()));
         return facts;
@@ -52,9 +50,12 @@ public record Logs(String noun, List<Node> nodes, List<Message> messages, String
         var facts = new ArrayList<String>();
         facts.add(switch (node.role()) {
             case LEADER -> "leads epoch " + node.epoch();
-            case FOLLOWER -> "follows";
+            case FOLLOWER, OUT_OF_SYNC -> "follows";
             case KILLED -> "is killed";
         });
+        if (node.role() == Role.OUT_OF_SYNC) {
+            facts.add("is not in sync");
+        }
         if (node.isCutOff()) {
             facts.add("is cut off");
         }

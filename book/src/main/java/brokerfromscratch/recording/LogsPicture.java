@@ -1,7 +1,6 @@
 package brokerfromscratch.recording;
 
 import brokerfromscratch.recording.Logs.Entry;
-import brokerfromscratch.recording.Logs.Message;
 import brokerfromscratch.recording.Logs.Node;
 import brokerfromscratch.recording.Logs.Promised;
 import brokerfromscratch.recording.Logs.Role;
@@ -40,8 +39,7 @@ final class LogsPicture {
 
     String svg() {
         var bottom = top(now.nodes().size()) + CARD;
-        svg.add("<svg xmlns='http://www.w3.org/2000/svg' class='scene' viewBox='0 0 360 %d' role='img' aria-label='%s'>",
-            bottom + 42, "Each " + now.noun() + " by its number: " + String.join(". ", now.facts()));
+        svg.scene(bottom + 42, "Each " + now.noun() + " by its number: " + String.join(". ", now.facts()));
         svg.add("<text class='soft end' x='%d' y='13'>offset</text>", LOG_LEFT - 8);
         for (int offset = 0; offset < COLUMNS; offset++) {
             svg.add("<text class='soft middle' x='%d' y='13'>%d</text>", left(offset) + 29, offset);
@@ -70,9 +68,10 @@ final class LogsPicture {
         var role = switch (node.role()) {
             case LEADER -> "leader";
             case FOLLOWER -> "follower";
+            case OUT_OF_SYNC -> "not in sync";
             case KILLED -> "killed";
         };
-        open("node " + node.id(), "node " + role + when(node.isCutOff(), "cut"), 0, top(node.id()));
+        svg.part("node " + node.id(), "node " + role.replace(' ', '-') + when(node.isCutOff(), "cut"), 0, top(node.id()));
         svg.raw(">").add(isChanged ? "<rect class='halo' y='-4' width='360' height='%d' rx='13'/>" : "", CARD + 8)
             .add("<rect class='card' x='4' width='352' height='%d' rx='9'/>", CARD)
             .add("<text class='name' x='14' y='23'>%s %d</text>", now.noun(), node.id())
@@ -90,7 +89,7 @@ final class LogsPicture {
         var isLost = now.promised().contains(new Promised(entry, true));
         var source = now.nodes().stream().filter(other -> other != node && other.role() == Role.LEADER)
             .filter(leader -> leader.log().contains(entry)).map(leader -> top(leader.id()) + 8).findFirst();
-        open(node.id() + " has " + entry, "entry epoch-" + entry.epoch() % 4
+        svg.part(node.id() + " has " + entry, "entry epoch-" + entry.epoch() % 4
             + when(entry.offset() < node.highWatermark(), "committed") + when(isLost, "lost")
             + when(node.role() == Role.KILLED, "faded"), left(entry.offset()), top(node.id()) + 8);
         svg.add(" data-from='%d %d'>", left(entry.offset()), source.orElse(top(node.id()) - 16));
@@ -101,7 +100,7 @@ final class LogsPicture {
     }
 
     private void removed(Node node, Entry entry) {
-        open(node.id() + " has " + entry, "entry removed", left(entry.offset()), top(node.id()) + 8);
+        svg.part(node.id() + " has " + entry, "entry removed", left(entry.offset()), top(node.id()) + 8);
         svg.raw("><path d='M18 12h22'/>");
         cell(entry.value(), "gone");
     }
@@ -113,7 +112,7 @@ final class LogsPicture {
 
     private void highWatermark(Node node, boolean isMoved) {
         var isLeft = node.highWatermark() > 1;
-        open("mark " + node.id(), "mark" + when(isMoved, "changed"), left(node.highWatermark()) - 3, top(node.id()));
+        svg.part("mark " + node.id(), "mark" + when(isMoved, "changed"), left(node.highWatermark()) - 3, top(node.id()));
         svg.add("><path d='M0 5V64'/><text class='%s' x='%d' y='63'>high watermark %d</text></g>",
             isLeft ? "end" : "start", isLeft ? -6 : 6, node.highWatermark());
     }
@@ -130,26 +129,22 @@ final class LogsPicture {
         var head = -9 * Integer.signum(length);
         var width = 7 * message.text().length() + 22;
 
-        open("arrow " + message, "arrow", x, start);
+        svg.part("arrow " + message, "arrow", x, start);
         svg.add("><circle r='3.5'/><path d='M0 0V%d'/><path class='tip' d='M0 %dl-5 %dh10z'/></g>", length + head, length, head);
-        open("label " + message, "message", x, top(isTaken ? lower - 1 : lower) - GAP / 2);
+        svg.part("label " + message, "message", x, top(isTaken ? lower - 1 : lower) - GAP / 2);
         svg.add(" data-from='%d %d'><rect x='%d' y='-11' width='%d' height='22' rx='11'/>", x, start, 14 - width, width)
             .add("<text class='middle' x='%d' y='4.5'>%s</text></g>", 14 - width / 2, message.text());
     }
 
     private void promised(Promised promised, int y) {
-        open("promised " + promised.entry(), "promised" + when(promised.isLost(), "lost"), left(promised.entry().offset()), y);
+        svg.part("promised " + promised.entry(), "promised" + when(promised.isLost(), "lost"),
+            left(promised.entry().offset()), y);
         svg.raw(">");
         if (!before.promised().contains(promised)) {
             svg.raw("<rect class='halo' x='-4' y='-4' width='66' height='34' rx='8'/>");
         }
         svg.add("<rect class='cell' width='58' height='26' rx='5'/><text class='middle' x='29' y='18'>%s</text></g>",
             promised.value() + when(promised.isLost(), "lost"));
-    }
-
-    /** Begins the tag of a group that the player can move. The caller ends it. */
-    private void open(String key, String classes, int x, int y) {
-        svg.add("<g data-key='%s' class='%s' transform='translate(%d %d)'", key, classes, x, y);
     }
 
     private static String when(boolean applies, String word) {

@@ -16,6 +16,17 @@ final class Markup {
         return raw(String.format(Locale.ROOT, template, escaped));
     }
 
+    /** Begins the picture of a {@link Scene}. */
+    Markup scene(int height, String description) {
+        return add("<svg xmlns='http://www.w3.org/2000/svg' class='scene' viewBox='0 0 360 %d' role='img' aria-label='%s'>",
+            height, description);
+    }
+
+    /** Begins the tag of a group that the player can move. The caller ends the tag, and the group. */
+    Markup part(String key, String classes, int x, int y) {
+        return add("<g data-key='%s' class='%s' transform='translate(%d %d)'", key, classes, x, y);
+    }
+
     Markup raw(String markup) {
         text.append(markup);
         return this;

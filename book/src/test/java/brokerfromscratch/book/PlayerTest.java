@@ -32,6 +32,8 @@ class PlayerTest {
         "index.html", List.of(List.of("broker 3 follower x epoch 0 z epoch 1 high watermark 1 Fetch from 2, last epoch 1")),
         CHAPTER_14, List.of(List.of("broker 3 leader of epoch 2 high watermark 0 acknowledged x lost",
             "broker 3 leader of epoch 2 x epoch 0 high watermark 1")),
+        "chapters/13-replication.html", List.of(List.of("cut off x epoch 0 high watermark 0 Fetch from 2 acknowledged x y")),
+        "chapters/17-raft-election.html", List.of(List.of("winners of epoch 1 broker 1 broker 2", "broker 2 candidate")),
         "chapters/18-raft-log.html", List.of(
             List.of("* epoch 2 * epoch 4 high watermark 0 no vote vote committed * lost a lost",
                 "node 1 follower * epoch 1 a epoch 1 * epoch 3 high watermark 0"),

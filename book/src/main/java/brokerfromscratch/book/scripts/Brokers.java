@@ -22,10 +22,10 @@ import java.util.function.Predicate;
 import minibroker.log.LogReader;
 import minibroker.simulator.Simulation;
 
-/** The three simulated brokers of labs 13 and 14, with the finished classes. Time passes only while a step waits. */
+/** The three simulated brokers of labs 13 and 14, with the finished classes. Time passes while a step waits. */
 final class Brokers implements Stage {
     private static final int START_MS = 1_000;
-    private static final int LONGEST_STEP_MS = 2_000;
+    private static final int LONGEST_STEP_MS = 10_000;
 
     private final Simulation simulation;
     private final ReplicatedPartition partition;
@@ -58,6 +58,10 @@ final class Brokers implements Stage {
     void restart(int id) {
         partition.rejoin(id);
         partition.restartIfDown(id);
+    }
+
+    void pass(long ms) {
+        simulation.runFor(ms);
     }
 
     @Override
@@ -97,8 +101,9 @@ final class Brokers implements Stage {
         if (!partition.isRunning(id)) {
             return new Node(id, Role.KILLED, 0, false, lastSeen.get(id).log(), lastSeen.get(id).highWatermark());
         }
-        return new Node(id, leads(id) ? Role.LEADER : Role.FOLLOWER, partition.state().leaderEpoch(), cutOff.contains(id),
-            entries(id), (int) partition.highWatermark(id));
+        var state = partition.state();
+        var role = leads(id) ? Role.LEADER : state.isr().contains(id) ? Role.FOLLOWER : Role.OUT_OF_SYNC;
+        return new Node(id, role, state.leaderEpoch(), cutOff.contains(id), entries(id), (int) partition.highWatermark(id));
     }
 
     private List<Entry> entries(int id) {

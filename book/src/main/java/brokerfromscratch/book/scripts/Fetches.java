@@ -1,6 +1,6 @@
 package brokerfromscratch.book.scripts;
 
-import brokerfromscratch.recording.Logs.Message;
+import brokerfromscratch.recording.Message;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package brokerfromscratch.book.scripts;
 
 import brokerfromscratch.recording.Logs;
 import brokerfromscratch.recording.Logs.Entry;
-import brokerfromscratch.recording.Logs.Message;
 import brokerfromscratch.recording.Logs.Node;
 import brokerfromscratch.recording.Logs.Promised;
 import brokerfromscratch.recording.Logs.Role;
+import brokerfromscratch.recording.Message;
 import brokerfromscratch.recording.Scene;
 import brokerfromscratch.recording.Stage;
 import brokerfromscratch.testkit.quorum.QuorumByHand;

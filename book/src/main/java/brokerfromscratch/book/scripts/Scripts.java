@@ -8,7 +8,9 @@ import java.util.function.Supplier;
 public final class Scripts {
     public static final Map<String, Supplier<Recording>> BY_NAME = Map.of(
         "killed-leader", KilledLeader::recording,
+        "high-watermark", HighWatermark::recording,
         "lost-reading", LostReading::recording,
+        "two-candidates", TwoCandidates::recording,
         "committed-and-lost", OldEpoch::lost,
         "committed-and-safe", OldEpoch::safe);
 

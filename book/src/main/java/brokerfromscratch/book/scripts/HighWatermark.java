@@ -1,0 +1,34 @@
+package brokerfromscratch.book.scripts;
+
+import brokerfromscratch.recording.Recorder;
+import brokerfromscratch.recording.Recording;
+import brokerfromscratch.testkit.replication.ReplicatedPartition;
+import java.util.List;
+
+/** Chapter 13: the high watermark waits for all in-sync replicas, and only for them. */
+final class HighWatermark {
+    private HighWatermark() {}
+
+    static Recording recording() {
+        var brokers = new Brokers(14, ReplicatedPartition::truncatingToHighWatermark);
+        var recorder = new Recorder(brokers);
+        brokers.send("x");
+        recorder.step("Both followers have sent a Fetch from 0. The leader appends the reading `x`, and answers them.",
+            "1 has x0; 1 to 2: x, high watermark 0; 1 to 3: x, high watermark 0");
+        recorder.still("The followers append `x`. Their next Fetch is from 1, so the leader will know that they have it.",
+            "2 has x0; 3 has x0; 2 to 1: Fetch from 1; 3 to 1: Fetch from 1; acknowledged: nothing");
+        recorder.still("All have `x`, so it is committed, and the leader acknowledges it. The followers do not know that yet.",
+            "1 has high watermark 1; acknowledged: x; 2 has high watermark 0; 3 has high watermark 0");
+        brokers.cut(3);
+        brokers.send("y");
+        recorder.step("The network of broker 3 fails. Broker 2 gets the reading `y`, and only with it the new high watermark.",
+            "3 is cut off; 3 has x0; 2 has x0 y0; 2 has high watermark 1");
+        brokers.pass(1_000);
+        recorder.still("A second later, two brokers have `y`. But the leader still waits for broker 3, so `y` is not committed.",
+            "1 has x0 y0; 2 has x0 y0; 1 has high watermark 1; acknowledged: x");
+        recorder.ask("Broker 3 stays silent. What happens to `y`?", List.of("It waits", "It is removed", "It is committed"), 2);
+        recorder.still("After some seconds, broker 3 is removed from the in-sync replicas. All others have `y`: it is committed.",
+            "3 is not in sync; 1 has high watermark 2; acknowledged: x y");
+        return new Recording("A reading is committed with the second Fetch", recorder.run(""));
+    }
+}

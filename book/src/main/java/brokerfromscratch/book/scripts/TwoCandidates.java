@@ -1,0 +1,47 @@
+package brokerfromscratch.book.scripts;
+
+import brokerfromscratch.recording.Recorder;
+import brokerfromscratch.recording.Recording;
+import brokerfromscratch.recording.Recording.Run;
+import brokerfromscratch.testkit.election.VotersByHand;
+import brokerfromscratch.testkit.election.VotersByHand.Listener;
+import java.util.List;
+
+/** Chapter 17: one broker decides between two candidates of the same epoch. */
+final class TwoCandidates {
+    private TwoCandidates() {}
+
+    static Recording recording() {
+        return new Recording("Two brokers ask at the same time", run(true), run(false));
+    }
+
+    private static Run run(boolean isNaive) {
+        var brokers = isNaive ? VotersByHand.naive(Listener.NONE) : VotersByHand.electing(Listener.NONE);
+        var recorder = new Recorder(new Voters(brokers));
+        brokers.candidate(1);
+        recorder.step("Broker 1 sees no controller. It begins epoch 1, votes for itself, and asks the others.",
+            "1 is a candidate; 1 to 2: request; 1 to 3: request; winners of epoch 1: nobody");
+        brokers.candidate(2);
+        recorder.still("Brokers 1 and 2 now both want to win epoch 1. Each has its own vote, and needs one more.",
+            "1 voted for 1; 2 voted for 2; 2 to 3: request; winners of epoch 1: nobody");
+        brokers.lose(1, 2);
+        brokers.lose(2, 1);
+        brokers.deliver(1, 3);
+        recorder.step("Their requests to each other are lost. That of broker 1 reaches broker 3, which votes for it.",
+            "3 voted for 1; 3 to 1: vote");
+        brokers.deliver(3, 1);
+        recorder.still("With the vote of broker 3, broker 1 has won. The news is on its way.",
+            "3 voted for 1; winners of epoch 1: 1; 1 to 2: I won; 1 to 3: I won");
+        recorder.ask("The request of broker 2 reaches broker 3 before that news. What is the answer?",
+            List.of("A vote", "No vote"), isNaive ? 0 : 1);
+        brokers.deliver(2, 3);
+        recorder.still(isNaive ? "Broker 3 knows of no controller yet, so it votes again."
+            : "Broker 3 has already voted in this epoch, so it refuses.",
+            "1 to 3: I won; " + (isNaive ? "3 voted for 1 and 2; 3 to 2: vote" : "3 voted for 1; 3 to 2: no vote"));
+        brokers.deliver(3, 2);
+        recorder.still(isNaive ? "Broker 2 has two of three votes, too. The cluster has two controllers."
+            : "Broker 2 has only its own vote. However late the news is, the epoch has one winner.",
+            "winners of epoch 1: " + (isNaive ? "1 and 2" : "1"));
+        return recorder.run(isNaive ? "Naive rule" : "Raft's rule");
+    }
+}

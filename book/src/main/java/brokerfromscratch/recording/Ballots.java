@@ -1,0 +1,44 @@
+package brokerfromscratch.recording;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * A scene of three brokers in one election.
+ *
+ * @param messages those that are on their way
+ */
+public record Ballots(int epoch, List<Voter> voters, List<Message> messages) implements Scene {
+    /** @param votedFor the brokers that it has voted for, in this order */
+    public record Voter(int id, boolean hasWon, List<Integer> votedFor) {
+        String role() {
+            return hasWon ? "controller" : votedFor.contains(id) ? "candidate" : "voter";
+        }
+    }
+
+    List<Integer> winners() {
+        return voters.stream().filter(Voter::hasWon).map(Voter::id).toList();
+    }
+
+    @Override
+    public List<String> facts() {
+        var facts = new ArrayList<String>();
+        for (var voter : voters) {
+            facts.add(voter.id() + " is a " + voter.role());
+            facts.add(voter.id() + " voted for " + listed(voter.votedFor()));
+        }
+        messages.forEach(message -> facts.add(message.toString()));
+        facts.add("winners of epoch " + epoch + ": " + listed(winners()));
+        return facts;
+    }
+
+    private static String listed(List<Integer> ids) {
+        return ids.isEmpty() ? "nobody" : ids.stream().map(String::valueOf).collect(Collectors.joining(" and "));
+    }
+
+    @Override
+    public String svg(Scene before) {
+        return new BallotsPicture(this, (Ballots) before).svg();
+    }
+}
