@@ -29,7 +29,7 @@ final class Recordings extends BlockMacroProcessor {
         this.sceneCss = root.resolve("book/theme/scene.css");
         this.pictures = pictures;
         this.problems = problems;
-        System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "off");       // scripts provoke what a broker complains about
+        System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "off");     // scripts provoke what a broker complains about
     }
 
     @Override
@@ -62,13 +62,14 @@ final class Recordings extends BlockMacroProcessor {
         for (var run : recording.runs()) {
             var stills = recording.stills(run);
             lines.addAll(List.of("." + recording.title() + (run.rule().isEmpty() ? "" : ". " + run.rule()),
-                "[cols=\"1a,1a\",frame=none,grid=none]", "|==="));
+                "[%breakable,cols=\"1a,1a\",frame=none,grid=rows]", "|==="));       // the option keeps the title with its table
             for (int step : stills) {
                 var file = name + "-" + recording.runs().indexOf(run) + "-" + step + ".svg";
                 var shown = run.steps().get(step);
                 Files.writeString(pictures.resolve(file), withStyle(run.svg(step)));
                 var alternative = String.join(". ", shown.scene().facts());
-                lines.addAll(List.of("|image::%s[\"%s\",pdfwidth=100%%]".formatted(file, alternative), "", shown.sentence(), ""));
+                lines.addAll(List.of("|image::%s[\"%s\",pdfwidth=100%%]".formatted(file, alternative), "",
+                    "*Step " + (step + 1) + ".* " + shown.sentence(), ""));
             }
             lines.addAll(List.of(stills.size() % 2 == 0 ? "" : "|", "|===", ""));
         }

@@ -31,8 +31,9 @@ public final class PlayerHtml {
 
     private static void step(Markup html, Run run, int index, boolean isStill) {
         var step = run.steps().get(index);
+        var sentence = new Markup().add("%s", step.sentence()).toString().replaceAll("`(.*?)`", "<code>$1</code>");
         html.raw(isStill ? "<li class='still'>" : "<li>").raw(run.svg(index))
-            .raw(new Markup().add("<p>%s</p>", step.sentence()).toString().replaceAll("`(.*?)`", "<code>$1</code>"));
+            .add("<p data-step='%d'>", index + 1).raw(sentence + "</p>");
         if (step.isQuestion()) {
             html.raw("<ul>");
             for (var choice : step.choices()) {

@@ -44,14 +44,16 @@ public record Recording(String title, List<Run> runs) {
 
     /** Returns the first step at which the runs show something different, or 0 if they never do. */
     public int fork() {
-        return IntStream.range(0, runs.get(0).steps().size())
-            .filter(step -> runs.stream().map(run -> run.steps().get(step).scene().facts()).distinct().count() > 1)
-            .findFirst().orElse(0);
+        return IntStream.range(0, runs.get(0).steps().size()).filter(this::differsAt).findFirst().orElse(0);
+    }
+
+    private boolean differsAt(int step) {
+        return runs.stream().map(run -> run.steps().get(step).scene().facts()).distinct().count() > 1;
     }
 
     /** Returns the steps of a run that are stills. What all runs have in common is shown only with the first. */
     public List<Integer> stills(Run run) {
-        return IntStream.range(run == runs.get(0) ? 0 : fork(), run.steps().size())
-            .filter(step -> run.steps().get(step).isStill()).boxed().toList();
+        return IntStream.range(0, run.steps().size()).filter(step -> run.steps().get(step).isStill())
+            .filter(step -> run == runs.get(0) || differsAt(step)).boxed().toList();
     }
 }

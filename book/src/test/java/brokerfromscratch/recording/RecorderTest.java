@@ -51,7 +51,7 @@ class RecorderTest {
         recorder.step("`x` < y", "1 has x1");
 
         assertThat(PlayerHtml.of(new Recording("Title", recorder.run("Raft's rule"))))
-            .contains("<p><code>x</code> &lt; y</p>", "data-rule='Raft&#39;s rule'");
+            .contains("><code>x</code> &lt; y</p>", "data-rule='Raft&#39;s rule'");
     }
 
     private Run run(Logs end) {

@@ -21,7 +21,7 @@ final class HighWatermark {
             "1 has high watermark 1; acknowledged: x; 2 has high watermark 0; 3 has high watermark 0");
         brokers.cut(3);
         brokers.send("y");
-        recorder.step("The network of broker 3 fails. Broker 2 gets the reading `y`, and only with it the new high watermark.",
+        recorder.step("The network of broker 3 fails. Broker 2 gets the reading `y`, and with it the new high watermark.",
             "3 is cut off; 3 has x0; 2 has x0 y0; 2 has high watermark 1");
         brokers.pass(1_000);
         recorder.still("A second later, two brokers have `y`. But the leader still waits for broker 3, so `y` is not committed.",
@@ -29,6 +29,6 @@ final class HighWatermark {
         recorder.ask("Broker 3 stays silent. What happens to `y`?", List.of("It waits", "It is removed", "It is committed"), 2);
         recorder.still("After some seconds, broker 3 is removed from the in-sync replicas. All others have `y`: it is committed.",
             "3 is not in sync; 1 has high watermark 2; acknowledged: x y");
-        return new Recording("A reading is committed with the second Fetch", recorder.run(""));
+        return new Recording("Two readings are committed", recorder.run(""));
     }
 }

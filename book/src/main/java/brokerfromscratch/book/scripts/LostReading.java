@@ -26,7 +26,7 @@ final class LostReading {
             "1 has x0; 1 to 2: x, high watermark 0; 1 to 3: x, high watermark 0; 2 has nothing; 3 has nothing");
         recorder.step("Both followers append `x`. Their next Fetch tells the leader that they have it.",
             "2 has x0; 3 has x0; 2 to 1: " + fetch + "; 3 to 1: " + fetch + "; acknowledged: nothing");
-        recorder.still("All have `x`, so broker 1 raises its high watermark, and acknowledges it. Only broker 1 knows that.",
+        recorder.still("All have `x`, so broker 1 raises its high watermark, and acknowledges it. The followers still have 0.",
             "1 has high watermark 1; acknowledged: x; 2 has high watermark 0; 3 has high watermark 0");
         brokers.kill(1);
         recorder.step("Broker 1 is killed before its next answer can bring them the new high watermark.",
@@ -42,7 +42,7 @@ final class LostReading {
     }
 
     private static void lose(Brokers brokers, Recorder recorder) {
-        recorder.still("Broker 2 leads. Broker 3 removes everything after its high watermark, and asks for it again.",
+        recorder.still("Broker 2 takes over. Broker 3 removes everything after its high watermark, and asks for it again.",
             "2 leads epoch 1; 2 has x0; 3 has nothing; 3 to 2: Fetch from 0");
         brokers.kill(2);
         recorder.still("Broker 2 is killed before it answers. So broker 3 leads, without `x`.",
@@ -54,7 +54,7 @@ final class LostReading {
     }
 
     private static void keep(Brokers brokers, Recorder recorder) {
-        recorder.still("Broker 2 leads. Broker 3 keeps `x`, and sends its last epoch, so that the leader can compare.",
+        recorder.still("Broker 2 takes over. Broker 3 keeps `x`, and sends its last epoch, so that the leader can compare.",
             "2 leads epoch 1; 3 has x0; 3 to 2: Fetch from 1, last epoch 0");
         brokers.kill(2);
         recorder.still("Broker 2 is killed before it answers. So broker 3 leads, and it still has `x`.",

@@ -25,7 +25,7 @@ final class OldEpoch {
         nodes.write("a");
         recorder.step("Node 1 writes the record `a`. Nobody has fetched yet.", "1 has *1 a1; 2 has nothing; 3 has nothing");
         nodes.elect(3);
-        recorder.still("Only node 1 has `a`. Node 3 wins the next election, with its own vote and that of node 2.",
+        recorder.still("Only node 1 has `a`. Node 3 wins with the vote of node 2, and begins its own epoch with a `*`.",
             "1 has *1 a1; 2 has nothing; 3 leads epoch 2; 3 has *2; 2 to 3: vote");
         nodes.elect(1);
         recorder.still("Before anybody fetches from node 3, node 1 wins again. Node 2 is still empty, and votes for it.",
