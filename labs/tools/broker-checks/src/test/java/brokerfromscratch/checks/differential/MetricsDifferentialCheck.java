@@ -55,13 +55,17 @@ class MetricsDifferentialCheck {
 
     /** What must be alike. The first constant applies whose pattern is found in "name{labels} in situation". */
     private enum Likeness {
-        /** Times, and what depends on how often clients ask, on who was faster, or on the format of internal topics. */
+        /**
+         * Times, and what depends on how often clients ask, on who was faster, or on the format of internal topics. Kafka misses
+         * an expansion if the metadata is faster than the controller's response, so it may count none of them.
+         */
         NAME("timems|_percent|linux_disk_read|_(requests|errors)_total.*request=\"(?!Produce)|topic=\"__"
                 + "|raftmetrics_(current_vote|commit_latency|append_records|fetch_records)"
+                + "|isrexpands.* in (a leader was elected|broker 3 is back|a directory|two groups)"
                 + "|(_log_(size|logendoffset).*-moves|maxlag).* in two replicas are being moved"),
         /**
-         * Counts that depend on timing: their sums must be 0 in both clusters, or in neither. Kafka misses an expansion if the
-         * metadata is faster than the controller's response, and calls it unclean when a killed last replica leads again.
+         * Counts that depend on timing: their sums must be 0 in both clusters, or in neither. Kafka calls it unclean when a
+         * killed last replica leads again.
          */
         SIGN("totalfetchrequests|replicationbytesout|linux_disk_write|connection_count|raftchannelmetrics"
                 + "|raftmetrics_(?!current_state)|brokertopicmetrics_\\w+\\{} in two groups"
