@@ -66,6 +66,11 @@ public final class RandomCalls {
         FailedCase.repeat(calls, words).forEach(System.out::println);
     }
 
+    /** Returns the class with the same name in a new class loader, in which no static field of this project was used yet. */
+    public static Class<?> withNewClasses(Class<?> type) {
+        return SecondCopy.fresh(type);
+    }
+
     private void run(int cases) {
         var smallest = quietly(() -> search(Math.max(1, cases * Integer.getInteger("random.percent", 100) / 100))
             .map(found -> reduced(found, 40 + 8 * cases)));               // a step with few cases has slow calls

@@ -17,6 +17,9 @@ import minibroker.runtime.TodoError;
  */
 public final class Stories {
     private static final int STEPS_SHOWN = 12;
+    /** {@code lab check} looks for the words about shared state, and adds the lines of static fields. */
+    private static final String NEEDS_OLD_STATE = CheckFailure.FITS
+        + "objects share some state. The shortest run fails only after other runs, so it would pass in JShell.";
 
     private Stories() {}
 
@@ -26,6 +29,9 @@ public final class Stories {
      * @throws CheckFailure with the message of the story's own failure, and the command that shows the run
      */
     public static <S> void check(int seeds, SeededStory<S> story) {
+        if (FreshPlay.takesOver(story)) {
+            return;
+        }
         var page = StoryPage.of(calledBy());
         var only = Long.getLong("seed");
         if (only != null) {
@@ -59,7 +65,9 @@ public final class Stories {
             throw failure(failure, "The same steps have passed when they were played again, so this run cannot be repeated. "
                     + "The simulation itself depends only on its seed, " + seed + ".");
         }
-        throw failure(shown, tail(shown, steps.size(), page.write(shown, steps.size()), page.repeat(seed)));
+        var needsOldState = !shown.commands().isEmpty() && FreshPlay.passes(calledBy(), story, seed, steps, shortest);
+        var written = page.write(shown, steps.size());
+        throw failure(shown, needsOldState ? NEEDS_OLD_STATE : tail(shown, steps.size(), written, page.repeat(seed)));
     }
 
     private static CheckFailure failure(Playing<?> shown, String tail) {

@@ -96,6 +96,52 @@ class StoriesTest {
     }
 
     @Test
+    @DisplayName("that fails only because of what earlier runs left in a static field has no lines for JShell")
+    void staticField() {
+        assertThat(catchThrowableOfType(CheckFailure.class, new Counting()::failsAfterEarlierRuns).suspicion())
+            .contains("objects share some state").doesNotContain("paste");
+    }
+
+    @Test
+    @DisplayName("that fails with new classes, too, keeps its lines for JShell")
+    void staticFieldInOneRun() {
+        assertThat(catchThrowableOfType(CheckFailure.class, new Counting()::failsInOneRun).suspicion())
+            .contains("paste them").doesNotContain("objects share some state");
+    }
+
+    /** Two checks of code that counts its steps in a static field. */
+    static final class Counting {
+        private static int played;
+
+        void failsAfterEarlierRuns() {
+            Stories.check(100, story(10));
+        }
+
+        void failsInOneRun() {
+            Stories.check(100, story(0));
+        }
+
+        private static SeededStory<String> story(int limit) {
+            return new SeededStory<>() {
+                @Override
+                public List<String> steps(long seed) {
+                    return List.of("a", "b");
+                }
+
+                @Override
+                public void play(List<String> steps, SimulatedStage stage) {
+                    steps.forEach(step -> Expect.expect("whether the count is low", ++played <= limit).toBe(true, ""));
+                }
+
+                @Override
+                public List<String> commands(long seed, List<String> steps) {
+                    return steps;
+                }
+            };
+        }
+    }
+
+    @Test
     @DisplayName("that fails only once is told with that failure, and says that it cannot be repeated")
     void notRepeatable() {
         var story = new SeededStory<String>() {
