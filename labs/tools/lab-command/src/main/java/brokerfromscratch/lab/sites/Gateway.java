@@ -20,8 +20,8 @@ final class Gateway implements AutoCloseable {
     /** A gateway with a second site changes to it when a record is not acknowledged within this time. */
     static final int FAILOVER_AFTER_MS = 3_000;
     private static final int DEFAULT_TIMEOUT_MS = 120_000;
-    private static final int WARM_UP_WRITES = 500;
-    private static final int TIMED_WRITES = 30;
+    private static final Duration WARM_UP = Duration.ofSeconds(5);
+    private static final Duration TIMED = Duration.ofSeconds(2);
     private static final String VALUE = "x".repeat(100);
 
     private final String name;
@@ -49,17 +49,21 @@ final class Gateway implements AutoCloseable {
             "max.block.ms", timeoutMs, "request.timeout.ms", FAILOVER_AFTER_MS), new StringSerializer(), new StringSerializer());
     }
 
-    /** Writes one record after the other, and returns the milliseconds until each was acknowledged. */
+    /**
+     * Writes one record after the other, and returns the milliseconds until each was acknowledged. The first seconds do not
+     * count, because new processes still compile their code then, and a write takes several times as long.
+     */
     List<Double> timeWrites() throws InterruptedException {
-        for (int i = 0; i < WARM_UP_WRITES; i++) {
-            producer.send(new ProducerRecord<>(topic, name + "-warm-" + i, VALUE));
-        }
-        producer.flush();
+        writeSingly("-warm-", WARM_UP);
+        return writeSingly("-timed-", TIMED);
+    }
+
+    private List<Double> writeSingly(String label, Duration howLong) throws InterruptedException {
         var times = new ArrayList<Double>();
-        for (int i = 0; i < TIMED_WRITES; i++) {
+        for (var first = System.nanoTime(); System.nanoTime() - first < howLong.toNanos(); ) {
             var began = System.nanoTime();
             try {
-                producer.send(new ProducerRecord<>(topic, name + "-timed-" + i, VALUE)).get();
+                producer.send(new ProducerRecord<>(topic, name + label + times.size(), VALUE)).get();
             } catch (ExecutionException e) {
                 throw tooBusy();
             }
