@@ -18,7 +18,7 @@ steps:
     hints:
       - level: question
         text: |
-          You see the record a=1 at offset 0. What must you know about the rest of the log, before you can remove it?
+          You see the record a=1 at offset 0. What must you know about the rest of the log before you can remove it?
       - level: idea
         text: |
           Two fields are enough: the map, and the offset at which the first pass has ended. The second pass compares the offset of a
@@ -40,10 +40,10 @@ steps:
     hints:
       - level: question
         text: |
-          This compaction is the tenth one that finds the tombstone. When did its time begin?
+          This is the tenth compaction to find the tombstone. When did its clock start?
       - level: idea
         text: |
-          The time begins once: with the first compaction that removes the older records. After that, the horizon in the header never
+          The clock starts once: with the first compaction that removes the older records. After that, the horizon in the header never
           changes. A batch without a horizon has no expired tombstones.
       - level: code
         text: |
@@ -62,7 +62,7 @@ steps:
           The third segment of a log is too young, and the fourth one is not. Why can you not compact the fourth one?
       - level: idea
         text: |
-          Go through the segments from the first one on, and stop at the first one that may not be compacted. The last one is active, so
+          Go through the segments in order, and stop at the first one that may not be compacted. The last one is active, so
           you never get to it.
       - level: code
         text: |

@@ -4,5 +4,5 @@ file: CleanablePart.java
 replace: "segments.get(count).endOffset() <= safeEndOffset"
 with: "(count == 0 ? 0 : segments.get(count - 1).endOffset()) < safeEndOffset"
 caughtBy: CleanablePartCheck.safe
-message: "Its end decides"
+message: "Only its end matters"
 breaks: "Only what is safe is compacted. No record displaces another one before it is committed and on disk."

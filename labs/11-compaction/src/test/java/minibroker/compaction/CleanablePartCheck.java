@@ -55,7 +55,7 @@ class CleanablePartCheck {
                 "a segment that ends exactly at safeEndOffset is left out. Its endOffset() is not one of its records.")
             .toBe(2, "The records 0 to 19 are safe, and the second segment ends before 20. So it may be compacted.");
         expectCount(List.of(old(10), old(20), old(30), old(40)), 25)
-            .ifGot(3, "a segment counts as safe if it begins before safeEndOffset. Its end decides.")
+            .ifGot(3, "a segment counts as safe if it begins before safeEndOffset. Only its end matters.")
             .toBe(2, "Records from 25 on can still be lost. If one of them had displaced an older value, both would be gone.");
     }
 
@@ -79,7 +79,7 @@ class CleanablePartCheck {
     void worth() {
         expectWorth(600, 1_000, 0.5)
             .ifSo(CleanablePart.isWorthIt(1_000, 1_000, 0.5) && !CleanablePart.isWorthIt(999, 1_000, 0.001),
-                "two longs are divided, so each share below 1 becomes 0.")
+                "two longs are divided, so every share below 1 becomes 0.")
             .toBe(true, "600 of 1000 bytes are dirty. That is 0.6, and more than 0.5.");
         expectWorth(500, 1_000, 0.5).toBe(false, "500 of 1000 bytes are dirty. That is 0.5, and not more than 0.5.");
         expectWorth(400, 1_000, 0.5).toBe(false, "400 of 1000 bytes are dirty. That is 0.4, and less than 0.5.");

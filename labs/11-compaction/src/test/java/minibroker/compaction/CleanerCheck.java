@@ -70,7 +70,7 @@ class CleanerCheck {
             .ifSo(cleaner.keeps(record(FAR, "container-1", "-20"), false)
                 && afterFirstPass(List.of(old), 17).keeps(old, false), "a record is removed if its key is not in the map.")
             .toBe(true,
-                "The first pass reads only the new records, and none of them is of container-7. So this is still its last one.");
+                "The first pass reads only the new records, and none of them is for container-7. So this is still its last one.");
         expect("keeps(record 18)", cleaner.keeps(record(18, "container-1", "-19"), false)).toBe(false,
             "container-1 has a newer record at %d.".formatted(FAR));
     }
@@ -80,7 +80,7 @@ class CleanerCheck {
     @Must("last")
     void keysAreBytes() {
         expectTwoKeys("the bytes 01 and 02", new byte[] {1}, new byte[] {2});
-        expectTwoKeys("the bytes c8 and c9, which are not a text in UTF-8", new byte[] {(byte) 0xc8}, new byte[] {(byte) 0xc9});
+        expectTwoKeys("the bytes c8 and c9, which are not valid UTF-8", new byte[] {(byte) 0xc8}, new byte[] {(byte) 0xc9});
         expectTwoKeys("\"Aa\" and \"BB\"", new byte[] {'A', 'a'}, new byte[] {'B', 'B'});
         expectTwoKeys("\"a\" and \"A\"", new byte[] {'a'}, new byte[] {'A'});
         var longKey = new byte[300];
@@ -115,7 +115,7 @@ class CleanerCheck {
     }
 
     @Test
-    @DisplayName("everything stays that the first pass has not read")
+    @DisplayName("everything that the first pass has not read stays")
     @Must("unread")
     void unread() {
         var cleaner = new Cleaner(SmallLog.mapFor(4), 0);              // three keys, because a quarter stays free

@@ -33,7 +33,7 @@ class DeleteHorizonCheck {
             .toBe(TOMORROW, "The older records go now, so the tombstone stays for one more day.");
         expectNext(NONE, false)
             .ifGot(TOMORROW, "the time begins even if `isCompacted` is false.")
-            .toBe(NONE, "The older records are still in the log, so the time of the tombstone has not begun.");
+            .toBe(NONE, "The older records are still in the log, so the tombstone's clock has not started.");
     }
 
     @Test

@@ -27,8 +27,8 @@ class FileSwapCheck {
         var folder = SwapFolder.onLinux(0);
         folder.replace();
         expect("the log", folder.log()).toBe(SwapFolder.NEW, "The old files are " + SwapFolder.REPLACED
-            + ". Not each of them has a new file of the same name, and not each new file has an old one.");
-        expect("what else is in the folder", folder.leftovers()).toBe(List.of(), "The next swap would take it for its own.");
+            + ". Not all of them have a new file of the same name, and not every new file has an old one.");
+        expect("what else is in the folder", folder.leftovers()).toBe(List.of(), "The next swap would mistake it for its own.");
     }
 
     @Test
@@ -52,7 +52,7 @@ class FileSwapCheck {
         expect("the log", folder.log()).toBe(SwapFolder.NEW, "Open files must make no difference.");
         var aside = folder.disk().list(SwapFolder.LOG).stream().filter(name -> name.endsWith(".deleted")).toList();
         expect("the old files", aside).toBe(SwapFolder.REPLACED.stream().map(name -> name + ".deleted").toList(),
-            "Each old file stays, with the ending .deleted. On Windows, a deleted file can keep its name as long as it is open.");
+            "Each old file stays, with the suffix .deleted. On Windows, a deleted file can keep its name as long as it is open.");
     }
 
     @Test
@@ -75,8 +75,8 @@ class FileSwapCheck {
     @DisplayName("a power loss at any moment leaves the old log or the new one")
     @Must("power")
     void powerLost() throws IOException {
-        crashOnce(POWER_LOSS, SEEDS, "The power failed during replace, and then recover ran. That can undo each change of a "
-            + "name that was not forced, and keep a later one, also in cleaned/.");
+        crashOnce(POWER_LOSS, SEEDS, "The power failed during replace, and then recover ran. That can undo any change of a "
+            + "name that was not forced, and keep a later one, even in cleaned/.");
     }
 
     @Test
@@ -143,7 +143,7 @@ class FileSwapCheck {
             .toSatisfy(log.equals(SwapFolder.OLD) || log.equals(SwapFolder.NEW), SwapFolder.OLD + " or\n" + SwapFolder.NEW,
                 facts);
         expect("what else is in the folder after recover", folder.leftovers()).toBe(List.of(),
-            "The next swap would take it for its own.");
+            "The next swap would mistake it for its own.");
     }
 
     @RandomCheck
