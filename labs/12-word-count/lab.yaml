@@ -4,7 +4,7 @@ title: Word count
 packageName: wordcount
 minutes: 115
 learn: count words with Kafka Streams, find the counts in a log, and count nothing twice
-moment: Your program counts words on a real broker. We kill it, another instance continues with its counts. With the Tally of step 3, no line is counted twice.
+moment: Your program counts words on a real broker. We kill it, and another instance continues with its counts. With the Tally of step 3, no line is counted twice.
 
 steps:
   - number: 1
@@ -17,8 +17,8 @@ steps:
     hints:
       - level: question
         text: |
-          A line comes in, and several words must come out. Which method turns one record into several? And by what do you group the
-          records, if all lines have the key null?
+          A line comes in, and several words must come out. Which method turns one record into several? And how do you group the
+          records, if all lines have a null key?
       - level: idea
         text: |
           Six calls, one after the other: stream, flatMapValues, groupBy, count, toStream, to. Group by the word, not by the key of the
@@ -82,12 +82,12 @@ steps:
     hints:
       - level: question
         text: |
-          A line was written at 10:59 and arrives at 11:05. To which hour do its words belong, and how long must the count of that hour
+          A line was written at 10:59 and arrives at 11:05. Which hour do its words belong to, and how long must the count of that hour
           stay open?
       - level: idea
         text: |
           The same calls as in step 1, with windowedBy between groupBy and count. The key that comes out of count has the word and its
-          window; toStream can turn it into a text.
+          window; toStream can turn it into a string.
       - level: code
         text: |
           .windowedBy(TimeWindows.ofSizeAndGrace(WINDOW, GRACE))

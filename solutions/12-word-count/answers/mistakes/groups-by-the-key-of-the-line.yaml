@@ -1,4 +1,4 @@
-seen: "the lines have the key null, so grouping by their key drops all of them"
+seen: "the lines have a null key, so grouping by their key drops all of them"
 step: 1
 file: WordCountTopology.java
 replace: ".groupBy((key, word) -> word)"

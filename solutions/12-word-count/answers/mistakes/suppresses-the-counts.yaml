@@ -1,4 +1,4 @@
-seen: "only final counts are written, as many examples of windows do it"
+seen: "only final counts are written, as in many examples of windows"
 step: 4
 file: HourlyTopology.java
 replace: ".count()"

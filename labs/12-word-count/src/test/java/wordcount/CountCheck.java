@@ -55,7 +55,7 @@ class CountCheck {
     }
 
     @Test
-    @DisplayName("the counts are in a store with the name counts-store")
+    @DisplayName("the counts are in a store named counts-store")
     @Must("count-store")
     void hasStore() {
         send("to be or not to be");
@@ -91,7 +91,7 @@ class CountCheck {
     }
 
     @Test
-    @DisplayName("upper case, punctuation and empty lines make no words of their own")
+    @DisplayName("upper case, punctuation and empty lines do not create extra words")
     @Must("count-words")
     void usesWords() {
         send("Été! 'Storm' -- storm?", "", " ");
@@ -100,7 +100,7 @@ class CountCheck {
     }
 
     @Test
-    @DisplayName("the words pass a repartition topic before they are counted")
+    @DisplayName("the words pass through a repartition topic before they are counted")
     @Must("count-words")
     void bringsWordsTogether() {
         for (var part : WordCountTopology.create().describe().subtopologies()) {

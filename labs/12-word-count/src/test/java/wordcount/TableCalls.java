@@ -77,7 +77,7 @@ public final class TableCalls {
             var table = changelog.read(1, 50_000);
             expect("the table, if the only record arrives after several hours, and 50000 empty polls", table)
                 .ifGot(Map.of(), "the loop gives up after some time, or after a number of polls.")
-                .toBe(Map.of("to", 1L), "However long it takes, only the position tells whether the table is complete.");
+                .toBe(Map.of("to", 1L), "However long it takes, only the position shows whether the table is complete.");
         }
     }
 }

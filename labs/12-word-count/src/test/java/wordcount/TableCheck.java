@@ -145,8 +145,8 @@ class TableCheck {
             "Compaction may have removed the older records of this word, so there may be no row to remove.");
         var texts = new TreeMap<String, String>();
         ChangelogTable.apply(texts, new ConsumerRecord<>(CHANGELOG.topic(), 0, 0, "to", ""));
-        expect("a table of texts after the change to=\"\"", texts).toBe(new TreeMap<>(Map.of("to", "")),
-            "Only null is a tombstone. An empty text is a value.");
+        expect("a table of strings after the change to=\"\"", texts).toBe(new TreeMap<>(Map.of("to", "")),
+            "Only null is a tombstone. An empty string is a value.");
     }
 
     @Test
@@ -165,7 +165,7 @@ class TableCheck {
         changelog.endsAt(2).then(0, "to", 1L).thenNothing().thenNothing().then(1, "be", 1L);
         expect("the table", table()).ifSo(changelog.polls == 2 && changelog.position == 1, "the loop ends at an empty poll.")
             .toBe(new TreeMap<>(Map.of("to", 1L, "be", 1L)), "The polls return to=1, nothing, nothing, and be=1, because the "
-                + "network is slow. Only the position tells whether the end is reached.");
+                + "network is slow. Only the position shows whether the end is reached.");
     }
 
     @Test
@@ -178,7 +178,7 @@ class TableCheck {
     }
 
     @Test
-    @DisplayName("reading also ends if the last offset has no record")
+    @DisplayName("reading ends even if the last offset has no record")
     @Must("table-end")
     void lastOffsetWithoutRecord() {
         changelog.endsAt(3).then(0, "to", 1L).then(1, "be", 1L).thenMarker(2);
@@ -187,7 +187,7 @@ class TableCheck {
     }
 
     @Test
-    @DisplayName("reading also ends if somebody adds a record at the same time")
+    @DisplayName("reading ends even if somebody adds a record at the same time")
     @Must("table-end")
     void addedMeanwhile() {
         changelog.endsAt(2).then(0, "to", 1L).thenBoth(1, "be", "or");
@@ -198,7 +198,7 @@ class TableCheck {
     }
 
     @Test
-    @DisplayName("reading also ends if another program never stops adding records")
+    @DisplayName("reading ends even if another program never stops adding records")
     @Must("table-end")
     void keepsGrowing() {
         changelog.endsAt(1);

@@ -56,14 +56,14 @@ class TallyCheck {
                 "only a smaller number counts as repeated. The same number is not a new line either.")
             .toBe(2L, "Line 3 of ship-1 has the word twice, and arrives twice.");
         expect("count after lines 3, 5, 3, 5", tally(line3, line5, line3, line5).count()).toBe(3L,
-            "Line 3 has the word twice, and line 5 once. After a crash, lines are read again from an older one on.");
+            "Line 3 has the word twice, and line 5 once. After a crash, reading resumes at an earlier line.");
         var later = new Occurrences(1, "ship-1", 3_000_000_000L);
         expect("count after lines 3, 3000000000, 3000000000", tally(line3, later, later).count()).toBe(3L,
             "Line 3 has the word twice, and line 3000000000 once.");
     }
 
     @Test
-    @DisplayName("a late line of another sender counts")
+    @DisplayName("a late line from another sender counts")
     @Must("once-late")
     void countsLate() {
         var early = new Occurrences(1, "ship-1", 90);
@@ -84,7 +84,7 @@ class TallyCheck {
         var numbers = new HashMap<String, Long>();
         IntStream.rangeClosed(3, 20_001).forEach(ship -> numbers.put("ship-" + ship, 7L));
         expect("the senders in a tally", new Tally(19_999, numbers).plus(late).lastNumbers().size()).toBe(20_000,
-            "It had 19999 senders before a line of a new one. Each of them can still repeat its last line.");
+            "It had 19999 senders before a line from a new one. Each of them can still repeat its last line.");
     }
 
     @RandomCheck
