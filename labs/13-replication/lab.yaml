@@ -18,8 +18,8 @@ steps:
     hints:
       - level: question
         text: |
-          The high watermark must be right even if the leader is killed in this very moment. Which replicas could be elected then? The
-          controller knows them better than you: what may it have decided without your knowing it yet?
+          The high watermark must be right even if the leader is killed at this very moment. Which replicas could be elected then? The
+          controller knows them better than you: what might it have decided that you do not know yet?
       - level: idea
         text: |
           Four fields are enough: the leader's id, a map with the end of each follower's log, the set of in-sync replicas, and a set of
@@ -44,7 +44,7 @@ steps:
     hints:
       - level: question
         text: |
-          A log has two ends: the high watermark, and the log end offset. Which of them tells what you have, and which one tells what is
+          A log has two ends: the high watermark, and the log end offset. Which one shows what you have, and which one shows what is
           safe?
       - level: idea
         text: |
@@ -69,7 +69,7 @@ steps:
       - level: idea
         text: |
           Ask the questions in this order: do I still lead? Is the batch committed? Are enough replicas in sync? Only after the first
-          question does the high watermark mean anything, because the offset of the batch may have another record now.
+          question does the high watermark mean anything, because the offset of the batch may hold a different record now.
       - level: code
         text: |
           !isLeading                        Optional.of(Errors.NOT_LEADER_OR_FOLLOWER)
@@ -86,7 +86,7 @@ steps:
     hints:
       - level: question
         text: |
-          The follower asks for offset 100 now. At which moment did the leader's log end at 100, or before it?
+          The follower asks for offset 100 now. When did the leader's log end at 100, or before it?
       - level: idea
         text: |
           Remember two things about the last Fetch: when it came, and where the leader's log ended then. If the next one begins there or

@@ -1,4 +1,4 @@
-seen: "a broker that does not lead any more looks at its high watermark first"
+seen: "a broker that no longer leads looks at its high watermark first"
 step: 3
 file: AcksAll.java
 replace: "if (!isLeading) {"

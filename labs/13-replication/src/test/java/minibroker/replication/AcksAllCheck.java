@@ -45,10 +45,10 @@ class AcksAllCheck {
     @DisplayName("a broker that no longer leads promises nothing")
     @Must("leader")
     void noLongerLeads() {
-        expect("the answer of a broker that does not lead any more, with the high watermark 97",
+        expect("the answer of a broker that no longer leads, with the high watermark 97",
             AcksAll.answer(REQUIRED_OFFSET, false, 97, true)).toBe(Optional.of(Errors.NOT_LEADER_OR_FOLLOWER),
             "The producer must ask the new leader. If it waits here, it waits until its timeout.");
-        expect("the answer of a broker that does not lead any more, with the high watermark 120",
+        expect("the answer of a broker that no longer leads, with the high watermark 120",
             AcksAll.answer(REQUIRED_OFFSET, false, 120, true))
             .ifGot(Optional.of(Errors.NONE), "isLeading is ignored once the high watermark has passed the batch.")
             .toBe(Optional.of(Errors.NOT_LEADER_OR_FOLLOWER), "The new leader may have other records at the offsets 97 to 99.");

@@ -53,7 +53,7 @@ class FollowerLagCheck {
             lag.fetched(i, 10 * (i + 1), 1_000 * i);
         }
         expect("isTooLong after 100 requests, when the follower has a tenth of the records", lag.isTooLong(1_010, 100_500, MAX_LAG_MS))
-            .toBe(true, "To send requests is not enough. It has never had all the records of any moment.");
+            .toBe(true, "Sending requests is not enough. It has never caught up with the leader.");
     }
 
     @RandomCheck

@@ -65,7 +65,7 @@ class LogCopyCheck {
         copy.begin();
         expect("the end of a log with the high watermark 3, after begin()", log.offsets().logEndOffset())
             .ifGot(5L, "begin() removes nothing from this log.")
-            .toBe(3L, "The records 3 and 4 are not certainly committed. The new leader may have others at these offsets.");
+            .toBe(3L, "The records 3 and 4 are not known to be committed. The new leader may have others at these offsets.");
     }
 
     @Test
@@ -107,7 +107,7 @@ class LogCopyCheck {
         copy.answered(reading(5), 4);
         expect("the high watermark after an answer with the record 5 and the high watermark 4", log.offsets().highWatermark())
             .ifGot(6L, "the high watermark is moved to the end of this log.")
-            .toBe(4L, "That this follower has the record 5 does not mean that the others have it. Only the leader knows that.");
+            .toBe(4L, "This follower has record 5, but the others may not. Only the leader knows that.");
     }
 
     @Test

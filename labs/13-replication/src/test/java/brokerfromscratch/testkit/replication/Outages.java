@@ -140,7 +140,7 @@ public class Outages implements SeededStory<Outages.Event> {
                 .toBe("they catch up", "Each answer of the leader must bring a follower closer to the leader's log.");
         expect("the in-sync replicas, one minute after all outages have ended",
                 partition.state().isr().stream().sorted().toList()).toBe(List.of(1, 2, 3),
-                "All three brokers are running and can fetch, so each follower has had the time to catch up and be added.");
+                "All three brokers are running and can fetch, so each follower has had time to catch up and be added.");
         expect("all three logs are equal", settled).toBe(true, "The followers have had one minute to copy the leader's log.");
         for (int broker = 1; broker <= 3; broker++) {
             requireAcknowledged(partition, broker);
