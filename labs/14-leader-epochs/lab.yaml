@@ -18,12 +18,12 @@ steps:
     hints:
       - level: question
         text: |
-          You know where epoch 3 begins. What do you know about the epoch before it? And which epoch has no other one after it?
+          You know where epoch 3 begins. What do you know about the epoch before it? And which epoch has none after it?
       - level: idea
         text: |
           One field is enough: a list with the first batch of each epoch. Nobody tells you when an epoch ends. It ends where the next one
           in the list begins, and the last one ends where the log ends.
-          To find the end of an epoch, go through the list until an epoch is larger than the one that you look for.
+          To find the end of an epoch, go through the list until an epoch is larger than the one you are looking for.
       - level: code
         text: |
           appended:      add the batch if the list is empty, or if its epoch is larger than that of the last one in the list
@@ -64,11 +64,11 @@ steps:
           Both logs have the epoch that the leader has sent. In which of them does it end earlier?
       - level: idea
         text: |
-          Two logs with the same epoch are equal up to the end of this epoch in the log where it ends earlier. The leader has sent its
+          Two logs with the same epoch are equal until that epoch ends in either of them. The leader has sent its
           end. Look up yours.
       - level: code
         text: |
-          the smaller one of leaders.endOffset() and ours.endOf(leaders.epoch(), logEndOffset).endOffset()
+          the smaller of leaders.endOffset() and ours.endOf(leaders.epoch(), logEndOffset).endOffset()
 
 breaks:
   main: minibroker.epoch.LostReading

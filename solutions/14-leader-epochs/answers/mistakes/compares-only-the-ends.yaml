@@ -1,4 +1,4 @@
-seen: "the leader looks only whether its log is long enough"
+seen: "the leader checks only whether its log is long enough"
 step: 2
 file: EpochComparison.java
 replace: "end.epoch() == lastEpoch && end.endOffset() >= fetchOffset"

@@ -1,4 +1,4 @@
-seen: "the leader looks only whether it has the follower's epoch"
+seen: "the leader checks only whether it has the follower's epoch"
 step: 2
 file: EpochComparison.java
 replace: "end.epoch() == lastEpoch && end.endOffset() >= fetchOffset"

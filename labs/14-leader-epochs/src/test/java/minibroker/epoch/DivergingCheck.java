@@ -70,7 +70,7 @@ class DivergingCheck {
     }
 
     @Test
-    @DisplayName("records that the leader does not have are found, also if it has their epoch")
+    @DisplayName("records that the leader does not have are found, even if it has their epoch")
     @Must("diverging")
     void tooLong() {
         answer(1, 110)
@@ -90,7 +90,7 @@ class DivergingCheck {
         ours.appended(new Batch(4, FAR, FAR + 9));
         expect("the answer to: Fetch from %d, my last epoch is 4".formatted(FAR + 20),
             EpochComparison.diverging(ours, FAR + 10, 4, FAR + 20)).toBe(Optional.of(new EpochEnd(4, FAR + 10)),
-                "The leader's epoch 4 ends at " + (FAR + 10) + ", so the follower has ten records more.");
+                "The leader's epoch 4 ends at " + (FAR + 10) + ", so the follower has ten more records.");
     }
 
     @Test

@@ -68,7 +68,7 @@ class LeaderEpochsCheck {
     @Must("end")
     void endOfUnknownEpoch() {
         fill();
-        endOf(2, 35).ifGot(new EpochEnd(2, 20), "the result has the epoch of the question, not the one that was found.")
+        endOf(2, 35).ifGot(new EpochEnd(2, 20), "the result has the epoch that was asked for, not the one that was found.")
             .toBe(new EpochEnd(1, 20), "The log has no record of epoch 2. The last epoch before that is 1, and it ends at 20.");
         endOf(9, 35).toBe(new EpochEnd(4, 35), "The last epoch in this log is 4, and it ends where the log ends.");
     }
@@ -97,14 +97,14 @@ class LeaderEpochsCheck {
     }
 
     @Test
-    @DisplayName("an epoch ends where the next one begins, also after a gap")
+    @DisplayName("an epoch ends where the next one begins, even after a gap")
     @Must("end")
     void gap() {
         epochs.appended(new Batch(1, 0, 9));
         epochs.appended(new Batch(3, 20, 24));
         endOf(1, 30).ifGot(new EpochEnd(1, 10), "the end is computed from the lastOffset of a batch.")
             .toBe(new EpochEnd(1, 20), "After a restart, the broker has passed only the first batches: 0 to 9 of epoch 1, and "
-                + "20 to 24 of epoch 3. The records 10 to 19 are of epoch 1, too.");
+                + "20 to 24 of epoch 3. The records 10 to 19 are from epoch 1, too.");
     }
 
     @Test
