@@ -22,7 +22,7 @@ steps:
       - level: idea
         text: |
           In clean(), first compute the in-sync replicas and the leader that the partition should have. Only then compare them
-          with `now`: another leader needs withLeader(), another list alone needs withIsr(), and otherwise nothing changes.
+          with `now`: a new leader needs withLeader(), a new list alone needs withIsr(), and otherwise nothing changes.
           unclean() can begin with a call of clean().
       - level: code
         text: |
@@ -60,7 +60,7 @@ steps:
     hints:
       - level: question
         text: |
-          One of the two methods begins a registration, and the other one ends one. Which broker epoch does each of them name?
+          One of the two methods begins a registration, and the other ends it. Which broker epoch does each of them name?
       - level: idea
         text: |
           Each method makes one record about the broker. LeaderElection.after() adds the records about partitions, so you need
@@ -81,8 +81,8 @@ steps:
     hints:
       - level: question
         text: |
-          Sort the replicas into three groups: has all committed records for certain, had them before a crash, has missed some.
-          Which event moves a replica from one group into another?
+          Sort the replicas into three groups: certainly has all committed records, had them before a crash, has missed some.
+          Which event moves a replica from one group to another?
       - level: idea
         text: |
           The first group is the in-sync replicas together with the eligible ones. It loses a member only by a crash, or when

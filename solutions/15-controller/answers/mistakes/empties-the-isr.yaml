@@ -1,4 +1,4 @@
-seen: "every fenced replica is removed, also the last one"
+seen: "every fenced replica is removed, even the last one"
 step: 1
 file: PartitionElection.java
 replace: "candidates.isEmpty() ? now.isr() : candidates"

@@ -35,14 +35,14 @@ class EligibilityCheck {
             .toBe(Candidates.NONE, "Three replicas commit records that 0 does not get.");
         change(2, 300, 2).toBe(Candidates.NONE, "Two replicas are enough to commit records that 1 does not get.");
         change(2, 300).ifGot(lists(List.of(0, 1, 2), List.of()), "replicas that have left earlier are eligible, too.")
-            .toBe(lists(List.of(2), List.of()), "Nothing is committed after 2 has left. 0 and 1 have missed records.");
+            .toBe(lists(List.of(2), List.of()), "Nothing was committed after 2 left. 0 and 1 have missed records.");
     }
 
     @Test
     @DisplayName("the lists stay until enough replicas are in sync")
     @Must("lists")
     void returning() {
-        change(3, 300, 2).toBe(lists(List.of(0, 1), List.of()), "0 and 1 have left together, and nothing is committed since.");
+        change(3, 300, 2).toBe(lists(List.of(0, 1), List.of()), "0 and 1 left together, and nothing has been committed since.");
         change(3, 300).ifGot(lists(List.of(2), List.of()), "those that were eligible before are forgotten.")
             .toBe(lists(List.of(0, 1, 2), List.of()), "Still nothing is committed, so 0 and 1 have everything, too.");
         candidates = lists(List.of(0), List.of(1, 2));
@@ -71,7 +71,7 @@ class EligibilityCheck {
         isr = List.of(0);
         candidates = lists(List.of(1, 2), List.of(300));
         leader(300, 2, 1).toBe(2, "1 and 2 have all committed records, and 2 comes first in replicas().");
-        leader(300, 1).toBe(1, "1 is the only available replica that has all committed records for certain.");
+        leader(300, 1).toBe(1, "1 is the only available replica certain to have all committed records.");
     }
 
     @Test
@@ -81,7 +81,7 @@ class EligibilityCheck {
         isr = List.of();
         candidates = lists(List.of(1), List.of(2, 300));
         logEnds.putAll(Map.of(2, new LogEnd(4, 90), 300, new LogEnd(4, 90)));
-        leader(300, 2, 0).toBe(NOBODY, "1 has all committed records for certain, so the partition waits for it.");
+        leader(300, 2, 0).toBe(NOBODY, "1 is certain to have all committed records, so the partition waits for it.");
         isr = List.of(1);
         candidates = lists(List.of(), List.of(2, 300));
         leader(300, 2, 0).toBe(NOBODY, "1 is in sync and has not crashed, so the partition waits for it.");

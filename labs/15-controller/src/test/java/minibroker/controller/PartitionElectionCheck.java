@@ -59,7 +59,7 @@ class PartitionElectionCheck {
     @Must("leader")
     void stays() {
         clean(partition(200, 200, 300, 0), 300, 0, 200).is(200, List.of(200, 300, 0),
-            "Each change of the leader interrupts the clients, so clean() keeps a leader that works.");
+            "Every leader change interrupts the clients, so clean() keeps a leader that works.");
         clean(partition(0, 200, 300, 0), 300, 0, 200).is(0, List.of(200, 300, 0), "Broker 0 leads, and is available.");
     }
 
@@ -165,11 +165,11 @@ class PartitionElectionCheck {
             leaderAndIsr.toBe(inWords(leader, isr), why);
             var epoch = expect("the leader epoch after " + what, after.leaderEpoch());
             if (leader == before.leader()) {
-                epoch.ifGot(before.leaderEpoch() + 1, "withLeader() begins a new epoch, also for the same leader.")
+                epoch.ifGot(before.leaderEpoch() + 1, "withLeader() begins a new epoch, even for the same leader.")
                     .toBe(before.leaderEpoch(), "The leader is the same as before, so the epoch stays.");
             } else {
                 epoch.toSatisfy(after.leaderEpoch() > before.leaderEpoch(), "more than " + before.leaderEpoch(),
-                    "Each change of the leader needs a new epoch, or followers cannot compare their logs.");
+                    "Every leader change needs a new epoch, or followers cannot compare their logs.");
             }
             if (leader == before.leader() && isr.size() == before.isr().size()) {
                 expect(what, after).toBe(before, "Nothing has changed, so the result is `now`. The controller stores any other "

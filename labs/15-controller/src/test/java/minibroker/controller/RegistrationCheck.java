@@ -45,7 +45,7 @@ class RegistrationCheck {
                 .ifSo(before.fenced() && !after.fenced() && after.epoch() == before.epoch(),
                     "the broker registers with its old epoch.")
                 .toSatisfy(after.epoch() > before.epoch(), "more than " + before.epoch(),
-                    "Only a higher epoch tells a new request from a late one of the process before.");
+                    "Only a higher epoch tells a new request from a late one from the previous process.");
             expect("whether it is fenced after that", after.fenced()).toBe(false, "A broker that has joined is available.");
         }
     }
@@ -112,7 +112,7 @@ class RegistrationCheck {
     void nothingToLeave() {
         expect("leave() of broker 2, which is fenced", registration(2).leave()).toBe(List.of(), "It has left already.");
         expect("leave() of broker 9, which has never registered", registration(9).leave())
-            .toBe(List.of(), "Each process calls leave() when it starts, also the very first one.");
+            .toBe(List.of(), "Each process calls leave() when it starts, even the very first one.");
     }
 
     private BrokerRegistration registration(int broker) {

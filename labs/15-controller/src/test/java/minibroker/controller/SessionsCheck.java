@@ -88,7 +88,7 @@ class SessionsCheck implements Controller.Quorum {
         List.of(1, 2, 3).forEach(id -> silent(id, 60_000));
         closed.add(2);
         image = image.with(new BrokerRegistrationChangeRecord(1, 4, true)).with(new BrokerRegistrationChangeRecord(2, 4, true));
-        fenced(9_000).toBe(List.of(3), "Brokers 1 and 2 are fenced already, and broker 3 is not.");
+        fenced(9_000).toBe(List.of(3), "Brokers 1 and 2 are already fenced, and broker 3 is not.");
     }
 
     void silent(int broker, long ms) {
