@@ -46,7 +46,7 @@ steps:
       - level: idea
         text: |
           watch() is its own watch. It forgets the old list first, and stores the new one when it arrives.
-          fencings() goes through the brokers of the image. Their ids are numbers, but the names of nodes are texts.
+          fencings() goes through the brokers of the image. Their ids are numbers, but node names are strings.
       - level: code
         text: |
           watch:     alive = null; zooKeeper.children(Nodes.BROKER_IDS, this::watch, names -> { alive = names; onChange.run(); })

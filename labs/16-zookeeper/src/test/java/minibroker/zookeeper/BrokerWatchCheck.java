@@ -70,7 +70,7 @@ class BrokerWatchCheck {
     }
 
     @Test
-    @DisplayName("the controller is told of each list, also if it equals the one before")
+    @DisplayName("the controller is told of each list, even if it equals the previous one")
     @Must("follows")
     void sameList() {
         startWith(11, 200);
@@ -89,7 +89,7 @@ class BrokerWatchCheck {
     void before() {
         startWith(11, 200);
         expect("the fenced brokers", gone()).toBe(List.of(0, 1),
-            "The image has the available brokers 0, 1, 11 and 200. The names of the nodes are the texts \"11\" and \"200\". "
+            "The image has the available brokers 0, 1, 11 and 200. The names of the nodes are the strings \"11\" and \"200\". "
                 + "fencings() is called in onChange and after it, and none of its records has been written.");
         expect("the fenced brokers, at a second call with the same image", gone()).toBe(List.of(0, 1),
             "The first records were not written, for example because this broker was not the controller yet.");
@@ -119,7 +119,7 @@ class BrokerWatchCheck {
     }
 
     @Test
-    @DisplayName("a broker that is fenced already gets no record")
+    @DisplayName("a broker that is already fenced gets no record")
     @Must("gone")
     void once() {
         startWith(11, 200);
@@ -137,7 +137,7 @@ class BrokerWatchCheck {
     }
 
     @Test
-    @DisplayName("exactly the brokers without a node are fenced, also in a large cluster")
+    @DisplayName("exactly the brokers without a node are fenced, even in a large cluster")
     @Must("gone")
     void many() {
         var ids = IntStream.rangeClosed(0, 200).boxed().toList();

@@ -230,7 +230,7 @@ class ControllerElectionCheck {
     }
 
     @Test
-    @DisplayName("each election has one winner, also if a slow broker loses its connection")
+    @DisplayName("each election has one winner, even if a slow broker loses its connection")
     @Must("knows")
     void oneWinner() {
         for (int roundTrips = 0; roundTrips < MOST_ROUND_TRIPS - 1; roundTrips++) {

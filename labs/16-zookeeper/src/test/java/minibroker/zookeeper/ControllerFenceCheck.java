@@ -120,7 +120,7 @@ class ControllerFenceCheck {
         expect("the answers to the second write, in epoch 200", write(EPOCH, DECISION)).toBe(List.of(Errors.NONE),
             "A write of epoch 199 was still on its way, with another callback.");
         expect("the answers to the first write, in epoch 199", others).toBe(List.of(Errors.NOT_CONTROLLER),
-            "Each write has an answer of its own.");
+            "Each write has its own answer.");
     }
 
     @Test
@@ -130,7 +130,7 @@ class ControllerFenceCheck {
         fence.write(EPOCH, DECISION, first -> fence.write(EPOCH, List.of(Op.delete("/alarms")), answers::add));
         controller.settle();
         expect("the answers to the second write", answers).toBe(List.of(Errors.NONE),
-            "Both writes are of the latest epoch, and the second one began in the callback of the first.");
+            "Both writes are from the latest epoch, and the second one began in the callback of the first.");
     }
 
     @Test
