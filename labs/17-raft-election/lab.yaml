@@ -3,8 +3,8 @@ name: raft-election
 title: Raft election
 packageName: minibroker.election
 minutes: 120
-learn: how brokers elect one controller by epochs and votes, although messages are late and brokers fail
-moment: The controller of three brokers is killed. Your broker takes part in the election of the next one, and stock clients continue.
+learn: how brokers elect one controller by epochs and votes, even if messages are late and brokers fail
+moment: The controller of a three-broker cluster is killed. Your broker takes part in the election of the next one, and stock clients continue.
 
 steps:
   - number: 1
@@ -18,12 +18,12 @@ steps:
       - level: question
         text: |
           Take a pen and draw three brokers. Two of them are candidates in epoch 1. Which broker decides who wins? What must it
-          remember for how long?
+          remember, and for how long?
       - level: idea
         text: |
           Three fields are enough, besides the values that never change: the epoch, the vote of this broker in this epoch, and the
           set of brokers that have voted for this one in this epoch.
-          All three belong together. When the epoch changes, the other two begin again. So let observeEpoch() be the only method
+          All three belong together. When the epoch changes, the other two are reset. So let observeEpoch() be the only method
           that changes the epoch, and call it from becomeCandidate() and vote(), too.
       - level: code
         text: |
@@ -47,7 +47,7 @@ steps:
           controller, which wrote one. Whose log is longer? Whose log must survive?
       - level: idea
         text: |
-          The epoch of the last record says who wrote it. A controller of a later epoch had all decisions that counted by then.
+          The epoch of the last record shows who wrote it. The controller of a later epoch had all decisions that counted by then.
           So compare the epochs first, and the offsets only if the epochs are equal.
       - level: code
         text: |
@@ -62,7 +62,7 @@ steps:
     hints:
       - level: question
         text: |
-          Two people want to pass through a door, stop, wait one second, and walk again. How do they solve it?
+          Two people meet in a doorway. Both stop, wait one second, and try again. How do they ever get through?
       - level: idea
         text: |
           Each broker adds a random time. Then one of them asks earlier than the others, and has their votes before they ask.

@@ -1,4 +1,4 @@
-seen: "each vote that arrives is counted, without a look at its epoch"
+seen: "each vote that arrives is counted, whatever its epoch"
 step: 1
 file: Election.java
 replace: |

@@ -20,5 +20,5 @@ with: |
           // lesson::step3[todo="a random time"]
           return backoffMs;
 caughtBy: WaitCheck.soon
-message: "all brokers wait equally long"
+message: "all brokers wait the same time"
 breaks: "It ends. If a majority can talk to each other, one of them becomes the controller soon."

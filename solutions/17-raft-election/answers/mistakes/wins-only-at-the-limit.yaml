@@ -1,4 +1,4 @@
-seen: "== in place of >: the vote of the third broker ends the victory"
+seen: "== in place of >: the vote of the third broker undoes the win"
 step: 1
 file: Election.java
 replace: "votes.size() > voterCount / 2"

@@ -43,7 +43,7 @@ final class SameMoment implements SeededStory<Integer> {
         var hasController = stage.simulation()
             .runUntil(() -> started.brokers.values().stream().anyMatch(QuorumState::isLeader), MINUTE_MS);
         expect("the time until there is a controller", hasController ? "less than a minute" : "more than a minute")
-            .ifSo(isAlwaysEqual(), "all brokers wait equally long, so they ask at the same moment again and again.")
+            .ifSo(isAlwaysEqual(), "all brokers wait the same time, so they ask at the same moment again and again.")
             .toBe("less than a minute", "The brokers start at the same moment, and are equally fast, so only their waiting "
                 + "times can differ. They have begun %d epochs.".formatted(started.epochs()));
     }

@@ -43,7 +43,7 @@ class WaitCheck {
     }
 
     @Test
-    @DisplayName("randomElectionMs() uses all of the time between its limits")
+    @DisplayName("randomElectionMs() uses the full range between its limits")
     @Must("limits")
     void limits() {
         within("randomElectionMs()", random -> TIMEOUTS.randomElectionMs(random), 1_000, 2_000,
@@ -51,7 +51,7 @@ class WaitCheck {
     }
 
     @Test
-    @DisplayName("randomBackoffMs() uses all of the time between its limits")
+    @DisplayName("randomBackoffMs() uses the full range between its limits")
     @Must("limits")
     void limitsOfBackoff() {
         within("randomBackoffMs()", random -> TIMEOUTS.randomBackoffMs(random), 0, 100,
