@@ -19,7 +19,7 @@ steps:
       - level: question
         text: |
           Five voters end at 20, 18, 15, 9 and UNKNOWN. Which is the largest offset that three of them have reached?
-          At which place of this list is it? And with four voters?
+          Where in this list is it? And with four voters?
       - level: idea
         text: |
           Keep a map with an entry for every voter from the beginning, and add no others. Sort their offsets, the largest first,
@@ -41,7 +41,7 @@ steps:
     hints:
       - level: question
         text: |
-          You ask your log for the end of the follower's epoch. What does it mean if it returns another epoch? A smaller offset?
+          You ask your log for the end of the follower's epoch. What does it mean if it returns a different epoch? A smaller offset?
           Nothing at all?
       - level: idea
         text: |

@@ -1,8 +1,8 @@
-seen: "the high watermark is computed anew each time"
+seen: "the high watermark is recomputed each time"
 step: 1
 file: LeaderState.java
 replace: "Math.max(highWatermark, onMajority)"
 with: "onMajority"
 caughtBy: LeaderStateCheck.neverBack
-message: "computed anew"
+message: "recomputed"
 breaks: "Committed for ever. A new leader has every record that was committed before its election."

@@ -27,14 +27,14 @@ class LeaderStateCheck {
     @Must("remember")
     void remembers() {
         begin(200, List.of(300, 0, 200), 10);
-        expectVoter(0, UNKNOWN, 1_000, "Nothing is known about its log yet. Its time is that at which the epoch began.");
+        expectVoter(0, UNKNOWN, 1_000, "Nothing is known about its log yet. Its time is the start of the epoch.");
         expectVoter(200, UNKNOWN, 1_000, "The leader is a voter, too. It calls stored() for its own disk.");
         requested(300, LARGE);
         stored(300, 7);
-        expectVoter(300, 7, LARGE, "stored() changes only the offset. It does so also before epochStartOffset.");
+        expectVoter(300, 7, LARGE, "stored() changes only the offset. It does so even before epochStartOffset.");
         requested(300, LARGE + 1);
         expectVoter(300, 7, LARGE + 1, "requested() changes only the time.");
-        expectVoter(0, UNKNOWN, 1_000, "Each voter has values of its own.");
+        expectVoter(0, UNKNOWN, 1_000, "Each voter has its own values.");
         stored(300, 0);
         expectVoter(300, 0, LARGE + 1, "The last report counts, even if it is lower: this node has a new, empty disk.");
     }
@@ -48,7 +48,7 @@ class LeaderStateCheck {
         stored(1, 20);
         stored(1, 20);
         committed().ifGot(at(20), "one voter is enough while the others have not reported.")
-            .toBe(at(UNKNOWN), "One of three is no majority. Voters that have not reported yet count as having nothing.");
+            .toBe(at(UNKNOWN), "One of three is not a majority. Voters that have not reported yet count as having nothing.");
         stored(3, 15);
         committed().toBe(at(15), "Two of three have everything before 15. Node 2 is not needed: it may be dead.");
         stored(2, 18);
@@ -99,7 +99,7 @@ class LeaderStateCheck {
         stored(2, 0);
         committed().toBe(at(20), "Node 2 has lost its disk. But the records were applied, and that cannot be undone.");
         stored(3, 15);
-        committed().ifGot(at(15), "the high watermark is computed anew, and can decrease.")
+        committed().ifGot(at(15), "the high watermark is recomputed, and can decrease.")
             .toBe(at(20), "The records before 20 were applied, and that cannot be undone.");
         stored(3, 30);
         stored(3, 0);
@@ -135,7 +135,7 @@ class LeaderStateCheck {
     @Must("alone")
     void cutOff() {
         begin(200, List.of(300, 0, 200), 10);
-        expectMajority(900, true, "The epoch has just begun. That counts as a request of each voter, so they have time.");
+        expectMajority(900, true, "The epoch has just begun. That counts as a request from each voter, so they have time.");
         expectMajority(2_000, false, "No follower has sent a request since then.");
         requested(0, 3_000);
         expectMajority(2_000, true, "The leader and node 0 are two of three. The leader always counts, without any request.");
@@ -150,7 +150,7 @@ class LeaderStateCheck {
     }
 
     @Test
-    @DisplayName("a node that is no voter does not count")
+    @DisplayName("a node that is not a voter does not count")
     @Must("remember")
     void strangers() {
         begin(1, List.of(1, 2, 3), 10);
@@ -163,7 +163,7 @@ class LeaderStateCheck {
         }
         committed().toBe(at(12),
             "Of the voters, two have reached 12. Nodes 7 and 8 do not vote, so their copies do not count.");
-        expectMajority(4_000, false, "No follower has sent a request since then. Nodes 7 and 8 are no voters.");
+        expectMajority(4_000, false, "No follower has sent a request since then. Nodes 7 and 8 are not voters.");
     }
 
     private void begin(int leader, List<Integer> voters, long epochStartOffset) {
