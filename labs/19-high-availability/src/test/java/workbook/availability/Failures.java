@@ -64,7 +64,7 @@ final class Failures {
         new Failure("shutdown", "an operator stops the leader for an upgrade.",
             List.of(), broker("controlled.shutdown.enable=false"), broker("controlled.shutdown.enable=true"), Effect.STOPPED,
             stage -> stage.stop(stage.leader())),
-        new Failure("one-power", "the leader loses its power while it is the only in-sync replica, and comes back first.",
+        new Failure("one-power", "the leader loses power while it is the only in-sync replica, and comes back first.",
             List.of(TWO_REPLICAS, SHORT_LAG), topic("min.insync.replicas=1"), topic("min.insync.replicas=2"), Effect.MISSING,
             new WithPause(stage -> {
                 stage.pause(stage.follower());
@@ -74,7 +74,7 @@ final class Failures {
                 stage.without().awaitMore(1);
                 stage.resume(stage.follower());
             })),
-        new Failure("power", "all brokers lose their power at the same moment.",
+        new Failure("power", "all brokers lose power at the same moment.",
             List.of(broker("log.flush.offset.checkpoint.interval.ms=100")), topic("flush.messages=10000"),
             topic("flush.messages=1"), Effect.MISSING, Stage::losePower));
 

@@ -95,7 +95,7 @@ record Stage(BrokerCluster cluster, Clients clients, List<Integer> replicas, Lis
         for (var writer : writers) {
             new PowerLoss(cluster.broker(broker).data(), writer.topic()).strike();
         }
-        tell(broker, "loses its power, and what was not forced to disk");
+        tell(broker, "loses power, and whatever was not forced to disk");
     }
 
     /** All three brokers lose their power at the same moment, and are started again. */
@@ -114,7 +114,7 @@ record Stage(BrokerCluster cluster, Clients clients, List<Integer> replicas, Lis
                 new PowerLoss(broker.data(), writer.topic()).strike();
             }
         }
-        tell("all brokers lose their power, and what was not forced to disk");
+        tell("all brokers lose power, and whatever was not forced to disk");
         cluster.start();
         tell("all brokers are started again");
         writers.forEach(Writer::goOn);
