@@ -40,7 +40,7 @@ steps:
     hints:
       - level: question
         text: |
-          A broker that starts again has an empty map. Which of the two methods is called for the batches that are already in its log?
+          A broker that restarts has an empty map. Which of the two methods is called for the batches that are already in its log?
       - level: idea
         text: |
           admit only asks the producer's entry, and changes nothing. appended is the only method that adds to the map.
@@ -60,10 +60,10 @@ steps:
     hints:
       - level: question
         text: |
-          The log ends at newEndOffset now. How do you see whether a batch is still in it?
+          The log ends at newEndOffset now. How can you tell whether a batch is still in it?
       - level: idea
         text: |
-          Your class of step 1 cannot remove a batch, but it can begin again. Make a new object for the same epoch, and add the batches that
+          Your class from step 1 cannot remove a batch, but you can start over. Make a new object for the same epoch, and add the batches that
           are still in the log.
       - level: code
         text: |

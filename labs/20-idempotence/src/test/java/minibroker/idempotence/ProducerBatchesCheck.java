@@ -51,7 +51,7 @@ class ProducerBatchesCheck {
         producer.appended(batch(0, 9, 100, 110));
         answerTo(EPOCH, 15, 19)
             .ifSo(answer(EPOCH, 8, 12).equals(GAP) && answer(EPOCH, 900, 909).equals(ACCEPTED),
-                "each larger number is accepted. Only one number is the next one.")
+                "any larger number is accepted. Only one number is the next one.")
             .toBe(GAP, "The log has 0 to 9. The batch with the numbers 10 to 14 is missing.");
         answerTo(EPOCH, 10, 14).toBe(ACCEPTED, "The log has 0 to 9, so 10 comes next.");
     }
@@ -101,14 +101,14 @@ class ProducerBatchesCheck {
     }
 
     @Test
-    @DisplayName("a batch that only begins with the same number is no repetition")
+    @DisplayName("a batch that only begins with the same number is not a duplicate")
     @Must("repeated")
     void otherEnd() {
         fill();
         answerTo(EPOCH, 60, 64)
             .ifSo(answer(EPOCH, 60, 64).equals(answer(EPOCH, 60, 75)) && answer(EPOCH, 60, 75).endsWith("220")
                 && answer(EPOCH, 61, 69).equals(GAP), "only the first number of a batch is compared.")
-            .toBe(GAP, "The log has a batch with 60 to 69. A repetition has the same first and last number.");
+            .toBe(GAP, "The log has a batch with 60 to 69. A duplicate has the same first and last number.");
     }
 
     @Test
@@ -116,7 +116,7 @@ class ProducerBatchesCheck {
     @Must("epoch")
     void olderEpoch() {
         fill();
-        answerTo(EPOCH - 1, 70, 79).toBe("INVALID_PRODUCER_EPOCH", "The log has batches of epoch 3, and this one is of epoch 2.");
+        answerTo(EPOCH - 1, 70, 79).toBe("INVALID_PRODUCER_EPOCH", "The log has batches of epoch 3, but this one has epoch 2.");
         answerTo(EPOCH - 1, 60, 69).ifGot("a duplicate, stored at offset 220", REPETITION_FIRST)
             .toBe("INVALID_PRODUCER_EPOCH", "The log has 60 to 69 of epoch 3. This batch has the same numbers, but epoch 2.");
     }
@@ -127,7 +127,7 @@ class ProducerBatchesCheck {
     void newerEpoch() {
         producer.appended(batch(0, 9, 100, 110));
         answerTo(EPOCH + 1, 0, 9).ifGot("a duplicate, stored at offset 100", REPETITION_FIRST)
-            .toBe(ACCEPTED, "The log has 0 to 9 of epoch 3. This is another batch, because it is of epoch 4.");
+            .toBe(ACCEPTED, "The log has 0 to 9 of epoch 3. This is a different batch, because it is from epoch 4.");
         answerTo(EPOCH + 1, 10, 19).toBe(GAP, "The log has no batch of epoch 4, so 0 to 9 of this epoch are missing.");
     }
 

@@ -68,7 +68,7 @@ class ProducerStateCheck {
     void unknownProducer() {
         answerTo("the batch 500 to 509 of an unknown producer", log.send(TRUCK, 2, 500, 10))
             .ifGot(GAP, "an unknown producer has to begin with 0, for example because a new entry is asked.")
-            .toBe(ACCEPTED, "Its older batches were deleted, because the topic keeps its records only for some days.");
+            .toBe(ACCEPTED, "Its older batches were deleted, because the topic keeps its records for only a few days.");
     }
 
     @Test
@@ -92,11 +92,11 @@ class ProducerStateCheck {
         log.sendToFullDisk(TRUCK, 0, 10, 10);
         answerTo("a batch that the disk had rejected", log.send(TRUCK, 0, 10, 10))
             .ifGot("a duplicate, stored at offset 10", "admit remembers the batch. It must not change anything.")
-            .toBe(ACCEPTED, "The disk was full when it came first, so admit was called, but appended was not.");
+            .toBe(ACCEPTED, "The disk was full when it first arrived, so admit was called, but appended was not.");
     }
 
     @Test
-    @DisplayName("a repetition is recognised after a restart")
+    @DisplayName("a duplicate is recognised after a restart")
     @Must("log")
     void restart() {
         log.send(TRUCK, 0, 0, 10);
@@ -108,7 +108,7 @@ class ProducerStateCheck {
     }
 
     @Test
-    @DisplayName("a repetition is recognised by a follower that becomes the leader")
+    @DisplayName("a duplicate is recognised by a follower that becomes the leader")
     @Must("log")
     void newLeader() {
         log.copy(TRUCK, 0, 0, 10);

@@ -54,7 +54,7 @@ class RemovedBatchesCheck {
         answerTo(10)
             .ifSo(answer(10).startsWith("a duplicate") && answer(20).equals("accepted"),
                 "the batch that begins at newEndOffset is kept. Its producer gets an acknowledgement, and its readings are lost.")
-            .toBe("accepted", "The log had batches of ten records at 100, 110 and 120. All from offset 110 on was removed.");
+            .toBe("accepted", "The log had batches of ten records at 100, 110 and 120. It was truncated at offset 110.");
     }
 
     @Test
