@@ -23,7 +23,7 @@ steps:
         text: |
           You need no fields. In add and end, compare the epochs first, and then look at the state. If a request is rejected,
           return the transaction that you were given. Only start can change the transaction and return an error, too: it does
-          what a timeout does, and lets the new producer wait.
+          what a timeout does, and makes the new producer wait.
       - level: code
         text: |
           start:           ONGOING or prepared: timedOut(now), CONCURRENT_TRANSACTIONS. Otherwise the next epoch, EMPTY, NONE
@@ -43,7 +43,7 @@ steps:
     hints:
       - level: question
         text: |
-          Each of the two epochs of a marker can be smaller than that of the log, equal, or larger. Which of these cases are late?
+          Each of a marker's two epochs can be smaller than the log's, equal, or larger. Which of these cases are late?
       - level: idea
         text: |
           Compare the two epochs of the marker with those that the log has. Smaller is late, and larger is fine. Equal is fine,

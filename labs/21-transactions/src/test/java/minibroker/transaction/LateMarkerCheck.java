@@ -65,7 +65,7 @@ class LateMarkerCheck {
     }
 
     @Test
-    @DisplayName("a marker of an earlier coordinator is rejected")
+    @DisplayName("a marker from an earlier coordinator is rejected")
     @Must("old-coordinator")
     void oldCoordinator() {
         var why = "The sender of this marker has been replaced.";

@@ -47,7 +47,7 @@ class PendingCommitsCheck {
         end(A, false).ifGot("offset 40", "the offset is returned, whatever isCommit is.")
             .toBe(NOTHING, "The results are aborted, so their input has to be processed again.");
         end(A, true).ifGot("offset 40", "the entry stays in the list after an abort.")
-            .toBe(NOTHING, "This marker is of A's next transaction, which has written no offset.");
+            .toBe(NOTHING, "This marker belongs to A's next transaction, which has written no offset.");
     }
 
     @Test
@@ -68,9 +68,9 @@ class PendingCommitsCheck {
         add(B, 50);
         add(C, 60);
         end(B, false).toBe(NOTHING, "B has aborted.");
-        end(A, true).toBe("offset 40", "B has aborted, so its offset has not replaced that of A.");
+        end(A, true).toBe("offset 40", "B has aborted, so its offset has not replaced A's.");
         end(C, true).ifSo(keepsLaterOffsetAfterAbort(), "a commit also removes the entries after its own.")
-            .toBe("offset 60", "C has written after A, so its offset still counts when it commits.");
+            .toBe("offset 60", "C wrote after A, so its offset still counts when it commits.");
     }
 
     @Test
@@ -80,10 +80,10 @@ class PendingCommitsCheck {
         add(A, 40);
         add(B, 50);
         add(C, 10);
-        end(C, true).toBe("offset 10", "C has written last. Its offset may be smaller: a group can go back on purpose.");
+        end(C, true).toBe("offset 10", "C wrote last. Its offset may be smaller: a group can go back on purpose.");
         expect("isEmpty() after " + String.join(", ", calls), commits.isEmpty()).toBe(true,
-            "A and B have written before C, so their offsets can never count now.");
-        end(B, true).toBe(NOTHING, "B has written before C, so its offset is out of date.");
+            "A and B wrote before C, so their offsets can never count now.");
+        end(B, true).toBe(NOTHING, "B wrote before C, so its offset is out of date.");
     }
 
     private static boolean keepsLaterOffsetAfterAbort() {

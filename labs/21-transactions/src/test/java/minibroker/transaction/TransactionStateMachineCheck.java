@@ -35,7 +35,7 @@ class TransactionStateMachineCheck {
     private static final int EPOCH = 3;
 
     @Test
-    @DisplayName("the first add begins a transaction, also after an earlier one")
+    @DisplayName("the first add begins a transaction, even after an earlier one")
     @Must("commit")
     void begins() {
         for (var state : IDLE) {
@@ -81,7 +81,7 @@ class TransactionStateMachineCheck {
         start(Transaction.NEW).gives(new Transaction(0, EMPTY, Set.of()), NONE, "The first producer gets epoch 0.");
         for (var state : IDLE) {
             start(in(state)).gives(in(EMPTY).withNextEpoch(), NONE,
-                "The new producer has no transaction yet, and needs another epoch than the old one, which may still be alive.");
+                "The new producer has no transaction yet, and needs a new epoch, because the old producer may still be alive.");
         }
     }
 
@@ -91,7 +91,7 @@ class TransactionStateMachineCheck {
     void fencedAdd() {
         for (var state : TransactionState.values()) {
             add(in(state), EPOCH - 1, MORE_TICKETS).changesNothing(PRODUCER_FENCED,
-                "This is the zombie. It is fenced in each state.");
+                "This is the zombie. It is fenced in every state.");
             add(in(state), EPOCH + 1, MORE_TICKETS).changesNothing(PRODUCER_FENCED,
                 "Unlike in lab 20, a producer cannot raise its own epoch. Only the current one is valid.");
         }
@@ -149,7 +149,7 @@ class TransactionStateMachineCheck {
                 .ifGot(in(PREPARE_ABORT).withNextEpoch(), CONCURRENT_TRANSACTIONS,
                     "a prepared transaction is treated like an ongoing one.")
                 .changesNothing(CONCURRENT_TRANSACTIONS,
-                    "The result is decided, also if its producer is gone. start is called again when the markers are written.");
+                    "The result is decided, even if its producer is gone. start is called again when the markers are written.");
             add(in(state), EPOCH, ALARMS).changesNothing(CONCURRENT_TRANSACTIONS,
                 "This is for the next transaction. If it began now, a marker of the last one could land after its records.");
         }
@@ -163,7 +163,7 @@ class TransactionStateMachineCheck {
             end(in(state), EPOCH, state.isCommitted())
                 .ifGot(in(state), CONCURRENT_TRANSACTIONS, "end waits for the markers. Only start and add do that.")
                 .changesNothing(NONE,
-                    "The response was lost, and the producer asks again. It has the result that it wants, so this is no error.");
+                    "The response was lost, and the producer asks again. It has the result it wants, so this is not an error.");
         }
     }
 
