@@ -43,7 +43,7 @@ steps:
     hints:
       - level: question
         text: |
-          There are many ways in which two ranges overlap, but only two in which they do not. Which?
+          Two ranges can overlap in many ways, but there are only two ways to miss each other. Which?
       - level: idea
         text: |
           Leave out a transaction if its marker is before from, or if it begins at to or later. Most consumers read near the end

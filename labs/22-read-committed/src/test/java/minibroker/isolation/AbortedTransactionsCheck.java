@@ -19,7 +19,7 @@ class AbortedTransactionsCheck {
     private final List<TransactionRange> added = new ArrayList<>();
 
     @Test
-    @DisplayName("all transactions within the offsets are found, also several of one producer")
+    @DisplayName("all transactions within the offsets are found, even several from one producer")
     @Must("overlap")
     void within() {
         add("A", 10, 12);
@@ -50,7 +50,7 @@ class AbortedTransactionsCheck {
             .ifSo(found(10, 30).size() == 2 && found(11, 30).equals(List.of("B 12..13")),
                 "only transactions that begin within the offsets are found.")
             .toBe(List.of("A 10..20"), "The consumer begins in the middle of A's transaction, and must skip the rest of it.");
-        overlapping(20, 30).toBe(List.of("A 10..20"), "from is inclusive, and the marker is a part of its transaction.");
+        overlapping(20, 30).toBe(List.of("A 10..20"), "from is inclusive, and the marker is part of its transaction.");
     }
 
     @Test
@@ -77,7 +77,7 @@ class AbortedTransactionsCheck {
         var before = LogInWords.text(first);
         aborted.overlapping(20, 23);
         expect("the result of overlapping(10, 13), after a call of overlapping(20, 23)", LogInWords.text(first))
-            .toBe(before, "Each response needs a list of its own.");
+            .toBe(before, "Each response needs its own list.");
     }
 
     @Test

@@ -56,7 +56,7 @@ class IndexSnapshotCheck {
     }
 
     @Test
-    @DisplayName("the index is called in the order of the offsets, also if transactions overlap")
+    @DisplayName("the index is called in the order of the offsets, even if transactions overlap")
     @Must("log-order")
     void orderOfCalls() throws Throwable {
         var offsets = RecordingOfIndex.offsetsOfRestore(new long[][] {{A, 9, IndexSnapshot.OPEN}, {A, 5, 8},
@@ -64,7 +64,7 @@ class IndexSnapshotCheck {
         expect("the offsets in the calls of appended and ended", offsets)
             .ifGot(List.of(0L, 3L, 1L, 6L, 2L, 5L, 8L, 9L), "each marker is given to the index directly after its first offset.")
             .toSatisfy(offsets.equals(offsets.stream().sorted().toList()), "[0, 1, 2, 3, 5, 6, 8, 9]",
-                "The snapshot has A open from 9, A 5..8, C open from 2, B 1..6 and A 0..3. A class of step 1 may rely on the "
+                "The snapshot has A open from 9, A 5..8, C open from 2, B 1..6 and A 0..3. A class from step 1 may rely on the "
                     + "order of the log.");
     }
 

@@ -13,7 +13,7 @@ final class Puzzle {
     private Puzzle() {}
 
     public static void main(String[] arguments) {
-        System.out.println("A, B and C write in transactions. After each part, all is replicated, and one consumer reads on.");
+        System.out.println("A, B and C write in transactions. After each part, the log is replicated and one consumer reads on.");
         var puzzle = new Puzzle();
         for (var part : List.of("B B", "B:commit A A A:abort", "A C A:commit", "C:commit")) {
             puzzle.append(part);

@@ -74,9 +74,9 @@ class TransactionIndexCheck {
     void oldest() {
         log.append("- C A B C A:commit");
         stable(6).ifSo(stableOf("- C A B C A:commit", 6) == 6 && stableOf("A", 1) == 1, "open transactions are not looked at.")
-            .toBe(1L, "C and B are open, and C began first. A has committed, but its record comes after one of C.");
+            .toBe(1L, "C and B are open, and C began first. A has committed, but its record comes after one of C's.");
         log.append("C:abort C");
-        stable(8).toBe(3L, "The first transaction of C has ended. Now that of B is the oldest.");
+        stable(8).toBe(3L, "The first transaction of C has ended. Now B's is the oldest.");
     }
 
     @Test
@@ -111,12 +111,12 @@ class TransactionIndexCheck {
             .toBe(1L, "A's marker is at offset 3. The high watermark is the first offset that is not replicated.");
         stable(3).ifSo(true, "lastStableOffset removes something that is still needed.")
             .toBe(1L, "Nothing has changed since the last call, which had the right result.");
-        stable(4).toBe(2L, "A's marker is replicated now, but that of B is not. The rule is the same for an abort.");
+        stable(4).toBe(2L, "A's marker is replicated now, but B's is not. The rule is the same for an abort.");
         stable(5).toBe(5L, "Both markers are replicated.");
     }
 
     @Test
-    @DisplayName("the transaction that began first stops consumers, in whatever order the markers are")
+    @DisplayName("the transaction that began first stops consumers, whatever the order of the markers")
     @Must("replicated")
     void markersInAnotherOrder() {
         log.append("- A B C B:commit A:commit C:commit");
@@ -172,8 +172,8 @@ class TransactionIndexCheck {
     void aborted() {
         log.append("A B A A:abort B:commit A A:commit A:abort A A:abort A:abort C");
         expectAborted(0, 12, List.of("A 0..3", "A 8..9"),
-            "Each reaches from its first record to its marker. The markers at 7 and 10 have no transaction to abort.");
-        expectAborted(4, 8, List.of(), "No aborted transaction has a part in these offsets.");
+            "Each extends from its first record to its marker. The markers at 7 and 10 have no transaction to abort.");
+        expectAborted(4, 8, List.of(), "No aborted transaction overlaps these offsets.");
     }
 
     @Test
