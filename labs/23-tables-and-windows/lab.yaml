@@ -18,11 +18,11 @@ steps:
       - level: question
         text: |
           Look at the chain for the warmest reading of a day. What is your row, and what is an empty one? What must your
-          function return for a reading that is in the row already?
+          function return for a reading that is already in the row?
       - level: idea
         text: |
           Write two statements. The first makes the table: groupByKey, windowedBy, aggregate. Your function returns the same
-          hour if its times contain the time of the reading. The second turns the table into a stream of texts, and writes it.
+          hour if its times contain the time of the reading. The second turns the table into a stream of strings, and writes it.
           Then return the table.
       - level: code
         text: |

@@ -23,7 +23,7 @@ steps:
       - level: idea
         text: |
           Keep the sub-topology, the delivery, the store and the next offset in fields. In process, begin with a list that has
-          one KeyValue. For each node, replace the list by all results for its elements. Send what is left at the end.
+          one KeyValue. For each node, replace the list with all results for its elements. Send what is left at the end.
       - level: code
         text: |
           var records = List.of(new KeyValue(input.key(), input.value()));
@@ -64,7 +64,7 @@ steps:
     hints:
       - level: question
         text: |
-          From which line of commit on can you be sure that all callbacks have run? What is in your field if one record fails,
+          After which line of commit can you be sure that all callbacks have run? What is in your field if one record fails,
           and the next one is stored?
       - level: idea
         text: |

@@ -3,7 +3,7 @@ name: kubernetes
 title: Kubernetes
 packageName: kubernetes
 minutes: 110
-learn: run three brokers on Kubernetes, so that each keeps its name, its disk and its clients, and restarts that nobody notices
+learn: run three brokers on Kubernetes, so that each keeps its name, its disk and its clients, and nobody notices a restart
 moment: All three brokers are restarted, one after the other, as your manifest says. A Kafka client writes all the time, and notices nothing.
 
 steps:
@@ -47,7 +47,7 @@ steps:
           A client asks any broker, and gets the addresses of all three. Which address leads to mini-broker-2, and to no other?
       - level: idea
         text: |
-          The name of a pod in DNS is POD.SERVICE. All pods share one template, so the name of the pod must come from a variable.
+          A pod's DNS name is POD.SERVICE. All pods share one template, so the name of the pod must come from a variable.
       - level: code
         text: |
           - name: KAFKA_ADVERTISED_LISTENERS
@@ -65,7 +65,7 @@ steps:
           answer to each question?
       - level: idea
         text: |
-          The liveness probe asks port 9093, the readiness probe asks port 9092. The budget limits how many of the three may be missing.
+          The liveness probe uses port 9093, and the readiness probe port 9092. The budget limits how many of the three may be missing.
       - level: code
         text: |
           livenessProbe:

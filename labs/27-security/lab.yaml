@@ -18,7 +18,7 @@ steps:
     hints:
       - level: question
         text: |
-          You have found an ACL that allows the action. Can you return? And if no ACL fits this user, what else must you know
+          You have found an ACL that allows the action. Can you return? And if no ACL matches this user, what else must you know
           before allowIfNoAcl is the answer?
       - level: idea
         text: |

@@ -17,7 +17,7 @@ steps:
     hints:
       - level: question
         text: |
-          Follow one record. On how many disks does it end? How often does a broker send it? And while a group catches up, what
+          Follow one record. On how many disks does it end up? How often does a broker send it? And while a group catches up, what
           do the producers do?
       - level: idea
         text: |
@@ -39,7 +39,7 @@ steps:
     hints:
       - level: question
         text: |
-          Somebody waits for a reading from the moment at which the sensor has it. Which two fields of a trip are their wait?
+          Somebody waits for a reading from the moment the sensor has it. Which two fields of a trip are their wait?
           How long do they wait for one that is lost?
       - level: idea
         text: |
@@ -63,7 +63,7 @@ steps:
       - level: idea
         text: |
           Go from the worst verdict to the best. The last look is enough for LOSING, and the first and the last for STUCK. For
-          FALLING_BEHIND, a lag that has grown is not enough: also ask whether records of the look before are still waiting.
+          FALLING_BEHIND, a lag that has grown is not enough: also ask whether records from the previous look are still waiting.
       - level: code
         text: |
           var hasOldRecordsLeft = last.committed() < looks.get(looks.size() - 2).logEnd();

@@ -23,7 +23,7 @@ steps:
         text: |
           Remember for each reading which sites are known to have it. You learn that from a send that returns, and from has. An
           upload asks the other site, sends what the site in use lacks, and forgets what both have. Give has and send a try
-          block each. For the change, remember when the present row of failures began.
+          block each. For the change, remember when the current run of failures began.
       - level: code
         text: |
           private final Map<Reading, Set<Uplink>> kept = new LinkedHashMap<>();
@@ -45,8 +45,8 @@ steps:
     hints:
       - level: question
         text: |
-          The consumer's offset is 490, and you know 350→100 and 500→200. Of which record in the copy are you sure that it has
-          read it? And under which name did it read, at east, the records that west has in its own topic readings?
+          The consumer's offset is 490, and you know 350→100 and 500→200. Which record in the copy can you be sure
+          it has read? And under which name did it read, at east, the records that west has in its own topic readings?
       - level: idea
         text: |
           translate: take the last sync that is not after the offset. If the consumer has read the record of this sync, continue

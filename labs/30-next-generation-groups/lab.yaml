@@ -17,7 +17,7 @@ steps:
     hints:
       - level: question
         text: |
-          Take one partition that must go from m1 to m3. From which moment on may m3 read it? Who can know that, and in which
+          Take one partition that must go from m1 to m3. When may m3 read it? Who can know that, and in which
           of the four arguments does it arrive?
       - level: idea
         text: |
@@ -41,11 +41,11 @@ steps:
     hints:
       - level: question
         text: |
-          A member comes with an old epoch. What is the harm that it could do, and what in its heartbeat shows that it does not?
+          A member comes with an old epoch. What harm could it do, and what in its heartbeat shows that it does not?
       - level: idea
         text: |
           The harm is that it reads a partition that belongs to somebody else by now. So every partition in its report must be
-          assigned to it. It may well have fewer, because the lost response can have brought new ones.
+          assigned to it. It may well have fewer, because the lost response may have brought new ones.
       - level: code
         text: |
           epoch == current.epoch():                                                              NONE

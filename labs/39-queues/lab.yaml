@@ -17,11 +17,11 @@ steps:
     hints:
       - level: question
         text: |
-          Draw the offsets 0 to 9 after ann has got 0 to 5, and has accepted 2 and 3. What is the shortest description of your
+          Draw the offsets 0 to 9 after ann has received 0 to 5, and has accepted 2 and 3. What is the shortest description of your
           drawing? How must it change if she releases 4? Does it get longer if offsets 10 to 5,000,000,000 are archived?
       - level: idea
         text: |
-          Keep the start offset, and ranges in the order of their offsets. Let the last one be untouched and endless, so that each
+          Keep the start offset, and ranges in offset order. Let the last one be untouched and endless, so that each
           offset is in exactly one range. Two private methods then do the work for all others. One returns the parts of the ranges
           between two offsets. The other replaces what is known about one range, and then drops the finished ranges at the front.
       - level: code

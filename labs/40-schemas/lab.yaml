@@ -4,7 +4,7 @@ title: Schemas
 packageName: workbook.schemas
 minutes: 120
 learn: put a schema's id before each value, decide which changes are safe, and keep a registry in a topic
-moment: A ship gets new software, and the old monitor goes on reading. Two instances of your registry compete, and agree on each id.
+moment: A ship gets new software, and the old monitor keeps reading. Two instances of your registry compete, and agree on each id.
 
 steps:
   - number: 1
@@ -20,7 +20,7 @@ steps:
           in a value that is JSON, or has only three bytes?
       - level: idea
         text: |
-          Handle null first. write: a buffer of five bytes more than Avro's, with put, putInt and put. read: test the length and
+          Handle null first. write: a buffer five bytes longer than Avro's, with put, putInt and put. read: test the length and
           the first byte, get the writer's schema for the int at position 1, and decode the rest with both schemas.
       - level: code
         text: |

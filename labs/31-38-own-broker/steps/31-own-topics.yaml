@@ -18,7 +18,7 @@ steps:
           How do you know where one request ends and the next begins? And who serves a second client while you wait for the next request of the first?
       - level: idea
         text: |
-          Give each accepted socket a thread. It loops: read an int, read exactly so many bytes, parse them, make the response, write its length and its bytes,
+          Give each accepted socket a thread. It loops: read an int, read exactly that many bytes, parse them, make the response, write its length and its bytes,
           and flush. If a length is absurd, close that connection. The settings are a java.util.Properties.
       - level: code
         text: |
@@ -39,7 +39,7 @@ steps:
     hints:
       - level: question
         text: |
-          Your settings have two addresses. At which one do you listen, and which one must a client use for its next connection?
+          Your settings have two addresses. Which one do you listen on, and which one must a client use for its next connection?
       - level: idea
         text: |
           Metadata has one broker: your node.id, with host and port from advertised.listeners. The same id is the controller. Each topic that the request names
@@ -62,7 +62,7 @@ steps:
           Two clients create the same topic at the same moment, in two threads. What keeps both from succeeding?
       - level: idea
         text: |
-          A map from the name to the partitions is enough, with one lock around each request. Decide for each topic of the request alone: a bad name, a name
+          A map from the name to the partitions is enough, with one lock around each request. Decide separately for each topic: a bad name, a name
           that exists, a bad number of partitions, or else create it, unless the request says validateOnly. -1 partitions means one.
       - level: code
         text: |

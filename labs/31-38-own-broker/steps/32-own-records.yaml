@@ -19,7 +19,7 @@ steps:
       - level: idea
         text: |
           A partition is a list of batches and the next offset. Check the CRC, write the offset into the batch, and keep the bytes as they are. Catch errors for
-          each partition alone. With acks=0, do all that, and write no response.
+          each partition separately. With acks=0, do all that, and write no response.
       - level: code
         text: |
           var records = (MemoryRecords) partitionData.records();
@@ -41,7 +41,7 @@ steps:
           A consumer asks for offset 3, and the batch with the offsets 2 to 4 is compressed. What do you send?
       - level: idea
         text: |
-          Find the first batch whose last offset is not below the offset that is asked for. Copy it and the following ones into one buffer. The high watermark
+          Find the first batch whose last offset is not below the requested offset. Copy it and the following ones into one buffer. The high watermark
           is the end offset of the partition. ListOffsets has three cases: the beginning, the end, and a search by time, which you may refuse.
       - level: code
         text: |

@@ -15,7 +15,7 @@ steps:
     hints:
       - level: question
         text: |
-          Which requests change anything in your broker? If you had all of them again, in their order, would you get the same state?
+          Which requests change anything in your broker? If you had all of them again, in order, would you get the same state?
       - level: idea
         text: |
           One file is enough: append the bytes of each CreateTopics and Produce before you carry it out, with their length before them. At the start, read the
@@ -33,7 +33,7 @@ steps:
     hints:
       - level: question
         text: |
-          Your start has found half an entry at the end, and has stopped reading. Where does the next entry go, and what does the next start find?
+          Recovery has found half an entry at the end, and has stopped reading. Where does the next entry go, and what does the next start find?
       - level: idea
         text: |
           Put a CRC before each entry, which covers its length and its bytes. At the start, stop at the first entry that is too short or has a wrong CRC, and
@@ -57,8 +57,8 @@ steps:
           A batch has a producer id and the sequence number of its first record. What must a partition remember to tell "again" from "next" from "too early"?
       - level: idea
         text: |
-          For each partition, producer id and epoch, keep the first sequence number and the offset of the last five batches. If this is a part of appending, the replay
-          rebuilds it for free. Take random producer ids, because a counter begins again after a restart.
+          For each partition, producer id and epoch, keep the first sequence number and the offset of the last five batches. If this is part of appending, the replay
+          rebuilds it for free. Use random producer ids, because a counter begins again after a restart.
       - level: code
         text: |
           if (batch.hasProducerId()) {
@@ -80,7 +80,7 @@ steps:
       - level: idea
         text: |
           wait(ms) releases the lock while it sleeps, and notifyAll() wakes it. Read; if that is not enough and there is time left, wait, and read again. Each
-          append calls notifyAll. Mind that wait(0) waits for ever.
+          append calls notifyAll. Note that wait(0) waits forever.
       - level: code
         text: |
           var deadline = now() + request.maxWaitMs();

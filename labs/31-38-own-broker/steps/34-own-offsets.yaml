@@ -18,7 +18,7 @@ steps:
           A commit must survive a kill. What do you already have that survives one?
       - level: idea
         text: |
-          A commit is a third kind of change, beside CreateTopics and Produce, and takes the same way through your file. Its state is a map from group, topic
+          A commit is a third kind of change, beside CreateTopics and Produce, and takes the same path through your file. Its state is a map from group, topic
           and partition to the offset. OffsetFetch without a list of topics asks for all keys of its group. FindCoordinator names your own broker.
       - level: code
         text: |
@@ -59,7 +59,7 @@ steps:
           Your broker has restarted, and a consumer sends a heartbeat with the id that it got before. What should it learn from your response?
       - level: idea
         text: |
-          Keep a map of groups, each with its members. A heartbeat of a known member gets no error, and that of any other UNKNOWN_MEMBER_ID. LeaveGroup removes
+          Keep a map of groups, each with its members. A known member's heartbeat gets no error, and anybody else's gets UNKNOWN_MEMBER_ID. LeaveGroup removes
           the member. Random ids are never used twice.
       - level: code
         text: |

@@ -19,8 +19,8 @@ steps:
       - level: idea
         text: |
           A group is in one of three phases. JOINING: heartbeats get REBALANCE_IN_PROGRESS, and each JoinGroup waits until all members have sent one. SYNCING:
-          each SyncGroup waits until the leader has sent the plan. STABLE. Both waits work like that of your Fetch.
-          The protocol of a generation is one that all members have, so refuse a member with which there would be none.
+          each SyncGroup waits until the leader has sent the plan. STABLE. Both waits work like the one in your Fetch.
+          The protocol of a generation is one that all members have, so refuse a member that shares none with the others.
       - level: code
         text: |
           join:   if (no protocol of the request is known to all other members) throw INCONSISTENT_GROUP_PROTOCOL
@@ -42,7 +42,7 @@ steps:
           A member has died, and all others wait in JoinGroup. No request will come. Which thread notices?
       - level: idea
         text: |
-          Let a timer look at all members ten times in a second. Remove one if it has been silent for its session timeout, or if a rebalance has waited for it
+          Let a timer look at all members ten times a second. Remove one if it has been silent for its session timeout, or if a rebalance has waited for it
           longer than the rebalance timeout, but never one whose request you hold. Removing is the same as LeaveGroup.
       - level: code
         text: |

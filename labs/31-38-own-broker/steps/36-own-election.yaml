@@ -4,7 +4,7 @@ title: Three processes, one leader
 packageName: ownbroker
 minutes: 170
 learn: "let three processes find each other, and elect one leader"
-moment: "An unmodified Admin sees a leader, and another one after that is killed."
+moment: "An unmodified Admin sees a leader, and another one after it is killed."
 
 steps:
   - number: 1
@@ -15,11 +15,11 @@ steps:
     hints:
       - level: question
         text: |
-          Node 1 must tell clients the address of node 2. Its settings have an address of node 2, but which one?
+          Node 1 must tell clients the address of node 2. Its settings have an address for node 2, but which one?
       - level: idea
         text: |
-          Listen at your own address in controller.quorum.voters, with the code that you have for clients. Start a thread for each other node, which connects,
-          sends a message ten times in a second, and reads the answer. Each message has the id and the advertised address of its sender.
+          Listen on your own address in controller.quorum.voters, with the code that you have for clients. Start a thread for each other node, which connects,
+          sends a message ten times a second, and reads the answer. Each message has the id and the advertised address of its sender.
       - level: code
         text: |
           while (true) {
@@ -37,7 +37,7 @@ steps:
     hints:
       - level: question
         text: |
-          All three nodes start together, and none hears a leader. What keeps them from voting for themselves, again and again?
+          All three nodes start together, and none hears from a leader. What keeps them from voting for themselves, again and again?
       - level: idea
         text: |
           A node has a term, a role, and its vote in this term. After a random time without a heartbeat, it raises the term, votes for itself, and asks the
@@ -60,8 +60,8 @@ steps:
           A node votes, crashes, and is back within the same term. What does it answer to a second candidate? And how does a leader learn that it is alone?
       - level: idea
         text: |
-          Write the term and the vote to a file before you send anything that depends on them, and read the file at the start. A leader notes when each node has
-          last answered. Without a majority in the last three seconds, it becomes a follower.
+          Write the term and the vote to a file before you send anything that depends on them, and read the file at the start. A leader notes when each node last answered.
+          Without a majority in the last three seconds, it becomes a follower.
       - level: code
         text: |
           save:   Files.writeString(fresh, term + " " + votedFor, CREATE, TRUNCATE_EXISTING, SYNC);  Files.move(fresh, file, ATOMIC_MOVE);

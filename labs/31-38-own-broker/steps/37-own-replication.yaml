@@ -4,7 +4,7 @@ title: A majority has it
 packageName: ownbroker
 minutes: 170
 learn: "copy the journal to the followers, and acknowledge what a majority has"
-moment: "A producer writes while one follower after the other is killed, and nothing is lost."
+moment: "A producer writes while the followers are killed in turn, and nothing is lost."
 
 steps:
   - number: 1
@@ -41,7 +41,7 @@ steps:
       - level: idea
         text: |
           Metadata and FindCoordinator name the leader. On a follower, Produce, Fetch and ListOffsets get NOT_LEADER_OR_FOLLOWER, CreateTopics gets
-          NOT_CONTROLLER, and the requests of groups get NOT_COORDINATOR. InitProducerId is served by each node.
+          NOT_CONTROLLER, and group requests get NOT_COORDINATOR. InitProducerId is served by each node.
       - level: code
         text: |
           var response = request.getErrorResponse(errorFor(api).exception());

@@ -38,7 +38,7 @@ steps:
       - level: idea
         text: |
           A request for a vote has the length of the journal and the term of its last entry. Refuse it if your own last term is higher, or is the same and your
-          journal is longer. And where an entry from the leader has another term than yours at that index, cut your journal there.
+          journal is longer. And where an entry from the leader has a different term from yours at that index, cut your journal there.
       - level: code
         text: |
           vote:    if (myLastTerm > itsLastTerm || myLastTerm == itsLastTerm && mySize > itsSize) return NO;

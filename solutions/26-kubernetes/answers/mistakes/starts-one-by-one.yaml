@@ -4,6 +4,6 @@ file: mini-broker.yaml
 replace: "podManagementPolicy: Parallel"
 with: "podManagementPolicy: OrderedReady"
 caughtBy: IdentityCheck.together
-message: "Both wait for ever"
+message: "Both wait forever"
 breaks: "Together. No broker waits for another one that Kubernetes has not started yet."
 evidence: null

@@ -4,5 +4,5 @@ file: Authorizer.java
 replace: "answers.contains(AclPermissionType.ALLOW) && !answers.contains(AclPermissionType.DENY)"
 with: "!answers.contains(AclPermissionType.DENY)"
 caughtBy: AuthorizerCheck.nothingElse
-message: "all that no ACL denies is allowed"
+message: "everything that no ACL denies is allowed"
 breaks: "Only what is allowed. On a resource that any ACL is about, a user can do only what an ACL allows."

@@ -4,4 +4,4 @@ file: ReadRequests.java
 replace: ">= minBytes"
 with: "> 0"
 caughtBy: WaitingCheck.enough
-message: "go on waiting"
+message: "keep waiting"

@@ -70,7 +70,7 @@ class AtLeastOnceCheck {
         delivery.commit(nextOffsets());
         producer.flush();
         expect("the records that are stored", describe(producer.stored())).toBe(describe(records),
-            "send has got these four. Only the task knows the partition and the timestamp, and the value null deletes a row.");
+            "send got these four. Only the task knows the partition and the timestamp, and the value null deletes a row.");
     }
 
     private static List<String> describe(List<ProducerRecord<String, String>> records) {
@@ -172,7 +172,7 @@ class AtLeastOnceCheck {
     }
 
     @Test
-    @DisplayName("a commit that is rejected because of a rebalance is no error, but other failures are")
+    @DisplayName("a commit that is rejected because of a rebalance is not an error, but other failures are")
     @Must("commit-rebalance")
     void survivesRebalance() {
         for (var rejection : List.of(new CommitFailedException("not a member"), new RebalanceInProgressException("rebalance"))) {
@@ -239,7 +239,7 @@ class AtLeastOnceCheck {
         public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets) {
             expect("the offsets that commitSync gets", texts(offsets)).toSatisfy(
                 !offsets.isEmpty() && texts(uncommitted).containsAll(texts(offsets)), texts(uncommitted).toString(),
-                "These are the offsets that commit has got in this turn. Other partitions may have a new owner.");
+                "These are the offsets that commit has received in this turn. Other partitions may have a new owner.");
             expect("calls of commitSync in one turn", ++attempts).toSatisfy(attempts < 100, "a few", "Each of them has failed.");
             if (commitFailure != null) {
                 throw commitFailure;

@@ -21,7 +21,7 @@ class StoreCheck {
     private final Store store = new Store(new TopicPartition("changelog", 2), topics);
 
     @Test
-    @DisplayName("put changes the row, and sends each change, also a deletion")
+    @DisplayName("put changes the row, and sends each change, even a deletion")
     @Must("store-put")
     void logs() {
         store.put("storm", "1");

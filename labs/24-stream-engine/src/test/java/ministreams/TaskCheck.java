@@ -46,7 +46,7 @@ class TaskCheck {
     }
 
     @Test
-    @DisplayName("without nodes, a record is copied, also if its key is null")
+    @DisplayName("without nodes, a record is copied, even if its key is null")
     @Must("task-nodes")
     void copies() {
         task(0, null).process(MemoryTopics.input(0, 0, 0, null, "storm"));
@@ -103,7 +103,7 @@ class TaskCheck {
         task.process(MemoryTopics.input(0, 5_000_000_000L, 0, "a", "storm"));
         expect("offsetToCommit after offset 5000000000", task.offsetToCommit())
             .ifGot(5_000_000_000L, "you return the offset of the last record.")
-            .toBe(5_000_000_001L, "A committed offset is that of the next record to read, and a task can start at any offset.");
+            .toBe(5_000_000_001L, "A committed offset names the next record to read, and a task can start at any offset.");
         task.process(MemoryTopics.input(0, 5_000_000_007L, 0, "a", "or"));
         expect("offsetToCommit after offset 5000000007", task.offsetToCommit()).toBe(5_000_000_008L,
             "Offsets can have gaps, and a record that a node has dropped is processed, too.");

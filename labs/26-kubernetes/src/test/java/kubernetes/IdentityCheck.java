@@ -52,7 +52,7 @@ class IdentityCheck {
             .ifSo(ids.get(0).contains("$("), "$(NAME) is replaced only if NAME is defined before, in the same list.")
             .ifSo(ids.get(0).matches("\\d+") && ids.get(0).equals(ids.get(1)),
                 "the value is fixed. All pods are made from one template, so it is the same in all of them.")
-            .toBe(List.of("0", "1", "2"), "A node id is a number. The label apps.kubernetes.io/pod-index has that of the pod.");
+            .toBe(List.of("0", "1", "2"), "A node id is a number. The label apps.kubernetes.io/pod-index has the pod's number.");
     }
 
     @Test
@@ -109,7 +109,7 @@ class IdentityCheck {
         manifest.require("how they start");
         expect("podManagementPolicy", manifest.statefulSet().get("podManagementPolicy").text()).toBe("Parallel",
             "With the default, OrderedReady, mini-broker-1 is created when mini-broker-0 is ready. But that is ready when "
-                + "it has found a second broker. Both wait for ever.");
+                + "it has found a second broker. Both wait forever.");
         expect("publishNotReadyAddresses", manifest.object("Service").get("spec", "publishNotReadyAddresses").text()).toBe("true",
             "Without it, DNS knows only pods that are ready. But a broker is ready only when it has found a second one.");
     }

@@ -42,7 +42,7 @@ class AlarmsCheck {
     }
 
     @Test
-    @DisplayName("each reading above the limit causes an alarm, also a late one, and one that is only a little too warm")
+    @DisplayName("each reading above the limit causes an alarm, even a late one, and one that is only a little too warm")
     @Must("alarm-warm")
     void alarmsEachTime() {
         row("c-1", "milk 4");
@@ -100,7 +100,7 @@ class AlarmsCheck {
                 .ifGot(List.of("c-1 = -9.0 is too warm for fish"), "you keep the limits in a collection of your own. Kafka "
                     + "Streams gives you no row again that it has restored, so after a real start, your collection is empty.")
                 .toSatisfy(!alarms.toString().contains("too warm"), "none about fish",
-                    "Only the first start has got the row c-1 = fish -15.");
+                    "Only the first start has received the row c-1 = fish -15.");
         }
     }
 

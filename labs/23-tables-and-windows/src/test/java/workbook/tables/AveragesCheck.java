@@ -89,7 +89,7 @@ class AveragesCheck {
             .ifGot(Map.of("c-1" + TEN, -14.7), "a reading is compared only with the last one, and not with all of its hour.")
             .toEndWith(Map.of("c-1" + TEN, -13.0), "c-1 sends -18 of 10:00, -8 of 10:20, and then twice more the first one.");
         expectAverages(10, List.of("c-1 10:00 -18", "c-1 10:00 -2", "c-2 10:00 -18", "c-2 10:00:00.001 -8"),
-            Map.of("c-1" + TEN, -18.0, "c-2" + TEN, -13.0), "Two readings are the same exactly if container and time are.");
+            Map.of("c-1" + TEN, -18.0, "c-2" + TEN, -13.0), "Two readings are the same if and only if container and time are.");
     }
 
     @Test

@@ -53,7 +53,7 @@ class MomentCheck {
     @DisplayName("the same readings are processed again with a longer grace period, and the warm hour is found")
     void reprocesses(Cluster cluster) throws Exception {
         try (var topics = new BrokerTopics(cluster.bootstrapServers())) {
-            System.out.println(Voyage.READINGS.size() + " readings are in the topic. Those of c-2 came two hours late.");
+            System.out.println(Voyage.READINGS.size() + " readings are in the topic. The ones from c-2 came two hours late.");
             expect("the first report of " + WARM_HOUR, run(cluster, topics, "fleet-v1", Duration.ofMinutes(10)))
                 .toBe("incomplete", "Two of its readings came after the grace period.");
             expect("the second report of " + WARM_HOUR, run(cluster, topics, "fleet-v2", Duration.ofHours(3)))

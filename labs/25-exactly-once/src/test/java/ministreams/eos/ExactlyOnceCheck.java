@@ -110,7 +110,7 @@ class ExactlyOnceCheck {
     }
 
     @Test
-    @DisplayName("the offsets are part of the transaction, also in a turn without results")
+    @DisplayName("the offsets are part of the transaction, even in a turn without results")
     @Must("once-offsets")
     void sendsOffsets() {
         var delivery = new ExactlyOnce(producer, consumer);

@@ -80,7 +80,7 @@ class SupervisorCheck {
             supervisor.turn();
             expect("what has happened", events).toSatisfy(events.get(events.size() - 1).equals("close"), "close, or an exception",
                 "The turn has failed with a NumberFormatException. The engine is past records that it has not committed.");
-        }), "Each turn of the engine throws it. It is no KafkaException, and a new engine does not help.");
+        }), "Each turn of the engine throws it. It is not a KafkaException, and a new engine does not help.");
     }
 
     @Test
@@ -102,7 +102,7 @@ class SupervisorCheck {
             "Each commit throws a RecordTooLargeException, and MAX_FAILURES is 5.");
         expect("the failure that is thrown, if an empty turn comes before each", failUntilThrown(true))
             .ifGot("none of 20", "an empty turn sets the count back.")
-            .toBe("number 5", "An empty turn is no progress: each new engine has some while it joins the group.");
+            .toBe("number 5", "An empty turn is not progress: each new engine has some while it joins the group.");
         FastClock.run(SlowFailures.class);
     }
 

@@ -39,7 +39,7 @@ class AuthorizerCheck {
         closed("ALLOW " + READS)
                 .ifSo(closed("ALLOW " + READS).allows("monitor WRITE topic readings")
                         && !closed("DENY " + READS).allows(READS) && closed("DENY " + READS).allows("ships READ topic readings"),
-                        "all that no ACL denies is allowed.")
+                        "everything that no ACL denies is allowed.")
                 .refuse("billing READ topic readings", "The ACL is for another user.")
                 .refuse("monitor-2 READ topic readings", "The name of a user is never a prefix.")
                 .refuse("Monitor READ topic readings", "Upper and lower case make two users.")

@@ -68,7 +68,7 @@ class TokenBucketCheck {
     @Must("wait")
     void waits() {
         waits(bucket(2_000), 0, "There is no debt.");
-        waits(bucket(0), 0, "An empty bucket is no debt.");
+        waits(bucket(0), 0, "An empty bucket is not a debt.");
         waits(bucket(-3_000), 3_000, "3,000 bytes flow in within three seconds, and the result is in milliseconds.");
         waits(bucket(-250), 250, "A wait can be a part of a second.");
         waits(new TokenBucket(300, 3_000, -600, 7_000), 2_000, "The result is a duration: 600 bytes at 300 a second.");

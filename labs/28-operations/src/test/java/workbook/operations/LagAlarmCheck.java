@@ -43,7 +43,7 @@ class LagAlarmCheck {
         expectVerdict("0 0 0", "0 900000 1800000", "5000000 5100000 5200000", Verdict.FINE,
                 "The lag is large, but it shrinks. Nobody needs to get up for that.");
         expectVerdict("0 0 0 0", "0 1000 2000 3000", "10 1010 2010 80000", Verdict.FINE,
-                "A ship has just uploaded its readings. The group has processed all that was there at the look before.");
+                "A ship has just uploaded its readings. The group has processed everything from the previous look.");
     }
 
     @Test

@@ -44,7 +44,7 @@ class SizingCheck {
         void covers(long needed, long highestEstimate, String facts) {
             var most = highestEstimate + (highestEstimate + 1) / 2;
             expectation.toSatisfy(found >= needed && found <= most, "from " + needed + " to " + most,
-                    facts + (found > most ? " A reserve may add up to half." : ""));
+                    facts + (found > most ? " Headroom may add up to half." : ""));
         }
     }
 

@@ -274,7 +274,7 @@ class GatewayCheck {
     }
 
     @Test
-    @DisplayName("the second site gets all readings, also if the mirror was a day behind")
+    @DisplayName("the second site gets all readings, even if the mirror was a day behind")
     @Must("again")
     void sendsManyAgain() {
         for (int hour = 0; hour < 24; hour++) {

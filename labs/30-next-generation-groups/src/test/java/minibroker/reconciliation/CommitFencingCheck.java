@@ -33,7 +33,7 @@ class CommitFencingCheck {
     @DisplayName("an older epoch is accepted for partitions that the member has had ever since")
     @Must("kept")
     void kept() {
-        expect("the answer to epoch 200 for 0, which it owns since 200", error(200, readings(0))).toBe(Errors.NONE,
+        expect("the answer to epoch 200 for 0, which it has owned since 200", error(200, readings(0))).toBe(Errors.NONE,
                 "The member got 0 in that very epoch, and nobody else has read it since.");
         expect("the answer to epoch 290 for 0 and 1", error(290, readings(0, 1))).toBe(Errors.NONE,
                 "Other members have raised the epoch. This one has owned both partitions all the time.");
@@ -56,7 +56,7 @@ class CommitFencingCheck {
     @DisplayName("an older epoch is rejected for a partition that was lost and has come back")
     @Must("stale")
     void cameBack() {
-        expect("the answer to epoch 249 for 1, which it owns since 250", error(249, readings(1)))
+        expect("the answer to epoch 249 for 1, which it has owned since 250", error(249, readings(1)))
                 .ifSo(error(1, readings(1)) == Errors.NONE && error(249, readings(2)) == Errors.STALE_MEMBER_EPOCH,
                     "it is enough that the member owns the partition now. The epoch in ownedSince is not compared.")
                 .toBe(Errors.STALE_MEMBER_EPOCH,

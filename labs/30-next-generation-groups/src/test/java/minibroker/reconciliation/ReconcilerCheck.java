@@ -107,7 +107,7 @@ class ReconcilerCheck {
     void goesOn() {
         expect("the assignment after the report 0", next(REVOKING, new Target(8, readings(0, 2, 3)), owns(readings(0)), NOTHING))
                 .toBe(new Assignment(8, readings(0, 2, 3), NOTHING),
-                        "1 and 2 are given up, and 2 and 3 are free. The epoch is that of the target, which can be far ahead.");
+                        "1 and 2 are given up, and 2 and 3 are free. The epoch is the target's, which can be far ahead.");
     }
 
     @Test
@@ -175,7 +175,7 @@ class ReconcilerCheck {
         expect("the assignment of a member that was told 0 1 2, reports 0 1, and has the target 0 1",
                 next(STABLE, new Target(6, readings(0, 1)), owns(readings(0, 1)), NOTHING))
                 .ifGot(new Assignment(5, readings(0, 1), readings(2)), "the member must give up a partition that is not in its "
-                    + "report. To this member, 0 1 is no change, so it would never send another report.")
+                    + "report. To this member, 0 1 is not a change, so it would never send another report.")
                 .toBe(new Assignment(6, readings(0, 1), NOTHING),
                     "The response with 2 was lost, so the member has nothing to give up.");
         expect("the assignment of a member that joins again, with an empty report",

@@ -175,7 +175,7 @@ final class SlowGroup implements AutoCloseable {
                     firstOfM3Nanos.complete(nowNanos);
                 }
                 Optional.ofNullable(owners.put(each, name))
-                        .ifPresent(other -> flaws.add(name + " has got partition " + each + " while " + other + " had it"));
+                        .ifPresent(other -> flaws.add(name + " has received partition " + each + " while " + other + " had it"));
             });
         }
     }

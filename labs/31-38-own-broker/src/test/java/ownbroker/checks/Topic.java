@@ -133,7 +133,7 @@ public record Topic(Brokers brokers, Caller caller, String name) {
         var results = caller.succeed(Requests.committed(group, name, partition), OffsetFetchResponseData.class).topics().stream()
             .flatMap(topic -> topic.partitions().stream()).toList();
         caller.expect("the number of partitions in the response to OffsetFetch", results.size(), 1,
-            "Each partition of the request needs a result, also if nothing was committed for it.");
+            "Each partition of the request needs a result, even if nothing was committed for it.");
         return results.get(0).committedOffset();
     }
 

@@ -65,7 +65,7 @@ class InFlightRecordsCheck {
     }
 
     @Test
-    @DisplayName("nothing is locked beyond the window, or outside of the offsets in the call")
+    @DisplayName("nothing is locked beyond the window, or outside the offsets in the call")
     @Must("acquire")
     void staysInside() {
         var before = begin(FAR, acquired(FAR, FAR, BOB, 1), acknowledged(FAR + 1, FAR + 6));
@@ -173,7 +173,7 @@ class InFlightRecordsCheck {
         records.release(new HeldBy("ann"));
         expectState("after her lock on 2 has ended")
                 .ifGot(words(0, first, archived(1, 1), available(2, 2, 3)), "the limit is not applied when a lock ends. Then a "
-                    + "record that crashes its workers comes again for ever.")
+                    + "record that crashes its workers comes again forever.")
                 .toBe(words(0, first, archived(1, 2)), "That was delivery 3, and the limit is 3.");
     }
 

@@ -29,7 +29,7 @@ class FetchCheck {
     @DisplayName("says where a partition begins and ends")
     void ends(Brokers brokers, Caller caller) {
         Offered.by(caller).requires("A consumer needs it.", ApiKeys.LIST_OFFSETS, ApiKeys.FETCH)
-            .requires(ApiKeys.FETCH, 4, "Offer a range. kcat looks for version 4, and without it waits for ever.");
+            .requires(ApiKeys.FETCH, 4, "Offer a range. kcat looks for version 4, and without it waits forever.");
         var readings = Topic.create(brokers, caller, "readings", 2);
         readings.write(0, "a", "b", "c");
 
@@ -70,7 +70,7 @@ class FetchCheck {
         var expected = "offset " + offset + " with the timestamp " + itsTime;
         caller.expect("the result of a search for the time " + time, found,
             answer.error() != Errors.NONE || found.equals(expected),
-            expected + ", or an error", "A timestamp from 0 on asks for the first record that is not older; both numbers are -1 "
+            expected + ", or an error", "A timestamp >= 0 asks for the first record that is not older; both numbers are -1 "
                 + "if there is none. If you do not search, answer UNSUPPORTED_FOR_MESSAGE_FORMAT. A client trusts any offset.");
     }
 
@@ -96,7 +96,7 @@ class FetchCheck {
         var atEnd = fetch(caller, 6, newest);
         caller.expect("the records from offset 6, and the high watermark", Topic.valuesIn(atEnd) + " "
             + atEnd.responses().stream().flatMap(topic -> topic.partitions().stream()).map(each -> each.highWatermark()).toList(),
-            "[] [6]", "A consumer that has read everything asks for the next offset. That is no error.");
+            "[] [6]", "A consumer that has read everything asks for the next offset. That is not an error.");
         caller.expectError("the error for offset 7", caller.ask(Requests.fetch("readings", 7, Requests.NO_LIMIT, 0)),
             Errors.OFFSET_OUT_OF_RANGE, "With this error, a consumer goes back to the beginning or to the end.");
         var mixed = caller.expectError("the error for partition 1",

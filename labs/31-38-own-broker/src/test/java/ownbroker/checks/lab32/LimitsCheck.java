@@ -40,7 +40,7 @@ class LimitsCheck {
     }
 
     @Test
-    @DisplayName("sends a large first batch also if the partitions before it have nothing")
+    @DisplayName("sends a large first batch even if the partitions before it have nothing")
     void firstWithRecords(Brokers brokers, Caller caller) {
         Topic.create(brokers, caller, "readings", 2).write(1, READING);
 

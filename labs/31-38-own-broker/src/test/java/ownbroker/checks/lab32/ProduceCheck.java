@@ -21,7 +21,7 @@ import ownbroker.checks.Topic;
 @DisplayName("A broker that gets records")
 class ProduceCheck {
     @Test
-    @DisplayName("offers the requests of a producer, also in old versions")
+    @DisplayName("offers the requests of a producer, including old versions")
     void offers(Caller caller) {
         Offered.by(caller)
             .requires("A stock producer asks for an id before its first record, and fails without this request.",

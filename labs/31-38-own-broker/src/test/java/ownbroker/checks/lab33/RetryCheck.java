@@ -46,7 +46,7 @@ class RetryCheck {
         expectGap(caller, "sequence 7, when 6 is the next one", Requests.batch(ship, 7, "i"));
         expectStored(caller, "sequence 6", Requests.batch(ship, 6, "h"), 8, "A batch that was refused changes nothing.");
         expectStored(caller, "sequence 7, sent again", Requests.batch(ship, 7, "i"), 9,
-            "It was refused the first time, so it is no repeat, and now it is the next one.");
+            "It was refused the first time, so it is not a repeat, and now it is the next one.");
     }
 
     @Test

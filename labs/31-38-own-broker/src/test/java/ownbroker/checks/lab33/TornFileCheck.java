@@ -75,7 +75,7 @@ class TornFileCheck {
 
         brokers.startAll();
         caller.expect("the records after the start", readings.read(0), List.of("a", "b"),
-            "Keep all that is complete. A length or a CRC shows where that ends.");
+            "Keep everything that is complete. A length or a CRC shows where that ends.");
         caller.expect("the offset of the next batch", readings.write(0, "c"), 2L, "It takes the place of the damaged one.");
 
         brokers.restartAll();

@@ -23,8 +23,8 @@ class WaitingCheck {
         readings.write(0, "a");
         var waiting = caller.send(1, Requests.fetch("readings", 1, Requests.NO_LIMIT, 0).setMaxWaitMs(600_000));
         caller.expectSilence("the answer to a Fetch that may wait for ten minutes", waiting, Duration.ofMillis(300),
-            "If you answer that there is nothing, the consumer asks again immediately, thousands of times in a second.");
-        brokers.await("the processor time of your program while a Fetch waits", "almost none", () -> isIdle(brokers),
+            "If you answer that there is nothing, the consumer asks again immediately, thousands of times a second.");
+        brokers.await("the CPU time of your program while a Fetch waits", "almost none", () -> isIdle(brokers),
             () -> "more than a fifth of a core",
             "Do not look again and again. Sleep until a Produce wakes you, or the time is over.");
 
@@ -51,7 +51,7 @@ class WaitingCheck {
         readings.write(0, "x".repeat(1_000));
         for (var fetch : waiting) {
             caller.expectSilence("the answer to a Fetch that has 1,070 of 1,500 bytes", fetch, Duration.ofMillis(150),
-                "After each change, compare the size of the response with minBytes, and go on waiting if it is smaller.");
+                "After each change, compare the size of the response with minBytes, and keep waiting if it is smaller.");
         }
         readings.write(1, "y".repeat(1_000));
 

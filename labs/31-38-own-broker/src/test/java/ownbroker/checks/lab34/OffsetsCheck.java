@@ -23,7 +23,7 @@ import ownbroker.checks.Topic;
 @DisplayName("A broker that keeps the offsets of groups")
 class OffsetsCheck {
     @Test
-    @DisplayName("returns the last commit of each group and partition, also after a kill")
+    @DisplayName("returns the last commit of each group and partition, even after a kill")
     void committed(Brokers brokers, Caller caller) {
         Offered.by(caller).requires("A consumer with a group needs it.", ApiKeys.FIND_COORDINATOR, ApiKeys.OFFSET_COMMIT,
             ApiKeys.OFFSET_FETCH);
@@ -65,7 +65,7 @@ class OffsetsCheck {
             "A commit can have several topics, and 0 is an offset like any other.");
 
         brokers.note("as in Admin.listConsumerGroupOffsets, the list of topics is null: it asks for all offsets of the group");
-        var why = "A list of topics that is null asks for all that this group has committed. "
+        var why = "A list of topics that is null asks for everything this group has committed. "
             + "Admin.listConsumerGroupOffsets sends that.";
         var answer = caller.answerTo(caller.send(1, new OffsetFetchRequestData().setGroupId("monitor").setTopics(null)), why);
 

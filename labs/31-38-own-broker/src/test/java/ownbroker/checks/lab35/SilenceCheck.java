@@ -32,7 +32,7 @@ class SilenceCheck {
     }
 
     @Test
-    @DisplayName("does not wait for it for ever in a rebalance, and does not remove the one that waits")
+    @DisplayName("does not wait for it forever in a rebalance, and does not remove the one that waits")
     void duringRebalance(Brokers brokers, Caller caller) {
         new Member(caller, "monitor", "dead").withSessionTimeout(4_000).alone();
         var waiting = new Member(caller, "monitor", "waiting").withSessionTimeout(2_000);
@@ -49,7 +49,7 @@ class SilenceCheck {
     }
 
     @Test
-    @DisplayName("does not wait for ever for the plan of a dead leader, and does not remove the one that waits for it")
+    @DisplayName("does not wait forever for the plan of a dead leader, and does not remove the one that waits for it")
     void deadLeader(Brokers brokers, Caller caller) {
         var first = new Member(caller, "monitor", "first").withSessionTimeout(4_000).alone();
         var second = new Member(caller, "monitor", "second").withSessionTimeout(2_000);

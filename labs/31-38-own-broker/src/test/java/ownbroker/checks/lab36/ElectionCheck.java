@@ -25,7 +25,7 @@ class ElectionCheck {
 
         brokers.await("the leaders, as time goes by", "one that stays for four seconds", () -> {
             var view = quorum.awaitAgreement(
-                "A node that hears no leader asks for votes. A random timeout lets one be the first.");
+                "A node that hears from no leader asks for votes. A random timeout lets one be the first.");
             views.add(view);
             return !brokers.happensWithin(Duration.ofSeconds(4), () -> !quorum.viewOf(view.leader()).equals(view));
         }, () -> views, "A leader sends heartbeats much more often than the election timeout, and each one restarts that timer.");

@@ -23,7 +23,7 @@ class NeighboursCheck {
     }
 
     @Test
-    @DisplayName("finds the others, also if they start seconds after it")
+    @DisplayName("finds the others, even if they start seconds after it")
     void anyOrder(Brokers brokers, Caller caller) {
         brokers.killAll();
         brokers.launch(2);

@@ -53,7 +53,7 @@ class NewLeaderCheck {
      * If the timing does not fit, or a node raises no term while it is alone, this check proves nothing, and passes.
      */
     @Test
-    @DisplayName("give one vote in a term, also if they are killed after it")
+    @DisplayName("vote once per term, even if they are killed after it")
     void oneVote(Brokers brokers, Caller caller) {
         var quorum = new Quorum(brokers, caller);
         var first = quorum.awaitAgreement("Three nodes elect a leader.");

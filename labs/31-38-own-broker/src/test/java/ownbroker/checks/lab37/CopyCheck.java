@@ -14,7 +14,7 @@ import ownbroker.checks.Topic;
 @DisplayName("A cluster in which a topic is created")
 class CopyCheck {
     @Test
-    @DisplayName("has it on each node, also on one that was away")
+    @DisplayName("has it on each node, even on one that was away")
     void everywhere(Brokers brokers, Caller caller) {
         var readings = Topic.create(brokers, caller, "readings", 1);
         var away = brokers.othersThan(readings.leader()).get(0);

@@ -113,13 +113,13 @@ class StaleNodeCheck {
 
         brokers.note("the producer of the removed batch sends it again");
         ledger.note(sent.lastKey(), 0, readings.write(0, sent.lastEntry().getValue()));
-        ledger.verify("The batch was removed, so its retry is no repeat. Its sequence number must be removed with it.");
+        ledger.verify("The batch was removed, so its retry is not a repeat. Its sequence number must be removed with it.");
     }
 
     /** Makes this node the leader, and compares its records with those that were acknowledged. */
     private static void readFrom(int old, Brokers brokers, Ledger ledger) {
         var others = brokers.othersThan(old);
-        var why = "Where an entry of the leader has another term than its own, a follower removes its own, and all after it.";
+        var why = "Where an entry of the leader differs in term from its own, a follower removes its own, and all after it.";
         brokers.kill(others.get(0));
         ledger.write(5, "The old leader is needed for a majority now. " + why);
         brokers.kill(others.get(1));
