@@ -3,7 +3,7 @@ title: Readings vanish between the ships and the invoices
 level: hard
 labs: 03, 27, 28
 report: |
-  Since today's releases, most readings are missing from the invoices, and each minute costs us
+  Since today's releases, most readings are missing from the invoices, and every minute costs us
   money. There is no error anywhere. The lag of billing rose for a while, but it levels off, so
   billing seems to cope. I think that the gateway loses them, because it got compression today.
   Or the brokers have become slow. Shall I roll the gateway back?
@@ -26,13 +26,13 @@ hints:
 metric: {name: kafka_consumer_fetch_manager_fetch_throttle_time_max, above: 0}
 debrief: |
   The new settings of billing were copied from the nightly reports, with their client.id, and that
-  id has a quota. A broker does not reject a client above its quota, but lets it wait. So billing
+  id has a quota. A broker does not reject a client above its quota, but makes it wait. So billing
   fell behind, until retention deleted the readings that it needed next. With auto.offset.reset,
-  it went on at the oldest one that was left. That kept its lag flat. Kafka's client warns when it
+  it continued at the oldest one that was left. That kept its lag flat. Kafka's client warns when it
   is throttled, but billing logs only its errors.
 
   The consumer's fetch-throttle-time-max showed it first. More instances do not help, because all
-  clients with one id share its quota. And each minute of the search cost readings: when data is
+  clients with one id share its quota. And every minute of the search cost readings: when data is
   being deleted, raise the retention first, and look for the cause afterwards.
 
   Alert on the age of the oldest unread record, compared with the retention. With

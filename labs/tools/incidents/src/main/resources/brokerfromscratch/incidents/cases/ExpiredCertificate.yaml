@@ -5,7 +5,7 @@ labs: "27"
 report: |
   We restarted the gateway 20 minutes ago, for an update of its operating system. Since then, no
   reading has arrived. It is the same program with the same settings, and it had run for months.
-  Nobody has touched the brokers. All that the security team has ever sent us is in
+  Nobody has touched the brokers. Everything the security team has ever sent us is in
   {folder}/keys.
 hints:
   - |
@@ -21,7 +21,7 @@ hints:
       {lab} incident restart gateway
 metric: {name: kafka_producer_connection_close_total, above: 10}
 debrief: |
-  The certificate of the gateway expired yesterday, and nothing happened. TLS checks a certificate
+  The gateway's certificate expired yesterday, and nothing happened. TLS checks a certificate
   only when a connection begins, and Kafka's clients keep busy connections open. The restart was
   just the first new connection. The new certificate had arrived in time, but nobody installed it.
 
@@ -29,5 +29,5 @@ debrief: |
   failure whose date is known years ahead: alert on the days that each certificate has left, and
   measure the one that is in use, not the newest file. Let a program renew and install them.
 
-  With the key of admin, the readings would flow, too. But then the one machine that all ships can
+  With admin's key, the readings would flow, too. But then the one machine that all ships can
   reach may delete every topic, and such a repair tends to stay.

@@ -9,7 +9,7 @@ report: |
 hints:
   - |
     A leader raises this alert, but it is about its followers. Which replicas are out of sync? Do
-    they stand still, or do they copy? Compare how fast the logs on the three disks grow.
+    they stand still, or are they copying? Compare how fast the logs on the three disks grow.
       {lab} kafka topics --describe --topic {topic}
       {lab} incident metrics logendoffset {topic}
   - |
@@ -18,7 +18,7 @@ hints:
       {lab} kafka configs --describe --entity-type brokers
       {lab} kafka configs --describe --entity-type topics --entity-name {topic}
   - |
-    Somebody has moved replicas with a throttle, and has never removed it. Do that now:
+    Somebody moved replicas with a throttle, and never removed it. Do that now:
       {lab} kafka configs --alter --entity-type topics --entity-name {topic} --delete-config "leader.replication.throttled.replicas,follower.replication.throttled.replicas"
 metric: {name: kafka_server_replicamanager_underreplicatedpartitions, above: 0}
 debrief: |
@@ -34,6 +34,6 @@ debrief: |
   rolling restart wait until all replicas are in sync, and not only until the process runs.
 
   At Wikimedia in 2023, a throttled move also showed up somewhere else: a job failed to produce, and
-  was restarted several times. Our mechanism is another one, which KIP-352 describes.
+  was restarted several times. Our mechanism is a different one, which KIP-352 describes.
     https://wikitech.wikimedia.org/wiki/Incidents/2023-09-28_mw-page-content-change-enrich
     https://cwiki.apache.org/confluence/pages/diffpagesbyversion.action?pageId=89066367&selectedPageVersions=5&selectedPageVersions=6

@@ -27,8 +27,8 @@ metric: {name: kafka_log_log_size, above: 280000}
 debrief: |
   The clock of a container on the {ship} jumped a year ahead, and the gateway uses the time of a
   reading as the timestamp of its record. A segment expires when its largest timestamp is old
-  enough, and the segments after it wait for it. So one partition deleted nothing any more, on the
-  two brokers that have it. The new settings of the gateway played no part.
+  enough, and the segments after it wait for it. So one partition stopped deleting anything, on the
+  two brokers that have it. The gateway's new settings played no part.
 
   The Size of that log (kafka.log:type=Log) showed it first, and its LogStartOffset stood still.
   A shorter retention.ms only hurts the healthy partitions. retention.bytes is a good second limit.

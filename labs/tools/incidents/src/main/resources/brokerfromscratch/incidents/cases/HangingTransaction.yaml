@@ -27,7 +27,7 @@ debrief: |
   A job that corrects readings crashed in the middle of a transaction. Its coordinator would have
   aborted that after the timeout, but the clean-up deleted __transaction_state, where coordinators
   keep all they know. So partition {partition} never got a marker, its last stable offset stood
-  still, and each consumer with read_committed waited there. Waiting is not an error, so nobody
+  still, and every consumer with read_committed waited there. Waiting is not an error, so nobody
   logged one.
 
   PartitionsWithLateTransactionsCount (kafka.server:type=ReplicaManager) showed it first. It counts

@@ -21,7 +21,7 @@ hints:
       {lab} incident restart gateway
 metric: {name: kafka_consumergroup_lag, above: 100}
 debrief: |
-  The key was the ship, and the {ship} takes nine of ten readings. Records with the same key go
+  The key was the ship, and the {ship} sends nine out of ten readings. Records with the same key go
   to the same partition, and one member of a group reads it. So neither more consumers nor more
   partitions help against a hot key.
 
@@ -29,5 +29,5 @@ debrief: |
   were near 0. On the brokers, the Size of that log (kafka.log:type=Log) stood out in the same way.
 
   Choose the smallest unit whose order matters as the key. Without a key, the load is even, too,
-  but there is no order at all. A change of the key has a price as well: until the old backlog is
+  but there is no order at all. Changing the key has a price as well: until the old backlog is
   gone, a container's new readings overtake its old ones.

@@ -8,7 +8,7 @@ report: |
   this is the one ship whose readings we really want to see.
 hints:
   - |
-    Are that ship's readings missing in the topic, or only in the alarms? If they are missing in
+    Are that ship's readings missing from the topic, or only from the alarms? If they are missing from
     the topic, ask the producer:
       {lab} incident logs gateway
   - |
@@ -22,10 +22,10 @@ hints:
 metric: {name: kafka_producer_record_error_total, above: 0}
 debrief: |
   The {ship} attached the log of its broken compressor to a reading. The producer rejected that
-  record itself (max.request.size), and the gateway tried it again for ever, although this error
+  record itself (max.request.size), and the gateway retried it forever, although this error
   never goes away by itself.
 
-  The producer's record-error-total showed it first. No metric of a broker could, because the
+  The producer's record-error-total showed it first. No broker metric could, because the
   record never left the gateway. So collect the metrics of your clients, too.
 
   The second limit, the topic's max.message.bytes, applies to the compressed batch, so a

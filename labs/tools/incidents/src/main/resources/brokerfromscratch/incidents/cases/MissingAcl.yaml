@@ -15,7 +15,7 @@ hints:
     A consumer uses two resources, and needs an ACL for each. Compare the list with the log:
       {lab} kafka acls --list --command-config {folder}/admin.properties
   - |
-    Allow this one user this one group. The application tries again by itself.
+    Allow this one user this one group. The application retries automatically.
       {lab} kafka acls --command-config {folder}/admin.properties --add --allow-principal User:alarms --operation Read --group {group}
 metric: {name: kafka_consumergroup_lag, above: 100}
 debrief: |
@@ -27,6 +27,6 @@ debrief: |
   user, the operation and the resource. It asked for DESCRIBE here, because a consumer first looks
   for its coordinator; READ includes that, and DESCRIBE alone only leads to the next refusal.
 
-  The wildcard would have ended the incident, too, and so would the key of admin. But whoever may
+  The wildcard would have ended the incident, too, and so would admin's key. But whoever may
   use a group can commit its offsets, and make it skip readings. Before you remove a wide ACL, add
   the narrow ones. The option --consumer of kafka-acls adds those for a topic and a group together.

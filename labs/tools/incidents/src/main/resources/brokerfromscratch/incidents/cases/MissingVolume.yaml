@@ -4,7 +4,7 @@ level: medium
 labs: 03, 15
 report: |
   One of the machines rebooted 20 minutes ago. Its broker came back by itself, and all three are
-  running. But since then, the ships get rid of hardly any readings. Somebody on the internet says
+  running. But since then, the ships can deliver hardly any readings. Somebody on the internet says
   that we should delete the topic and create it again. Shall I?
 hints:
   - |
@@ -18,11 +18,11 @@ hints:
       {lab} incident logs broker-{broker}
   - |
     The disk is fine, but it was mounted at mnt/sdb1, and volume-2 is an empty mount point. In
-    {folder}/broker-{broker}/server.properties, replace volume-2 by mnt/sdb1, and then:
+    {folder}/broker-{broker}/server.properties, replace volume-2 with mnt/sdb1, and then:
       {lab} incident restart broker-{broker}
 metric: {name: kafka_log_logmanager_offlinelogdirectorycount, above: 0}
 debrief: |
-  After the reboot, the second disk of broker {broker} was mounted at another path. The broker found an
+  After the reboot, the second disk of broker {broker} was mounted at a different path. The broker found an
   empty directory, took it offline, and went on with its other one. {topic} has one
   replica of each partition, so one partition had no leader, and each ship soon had a reading that
   waited for it.

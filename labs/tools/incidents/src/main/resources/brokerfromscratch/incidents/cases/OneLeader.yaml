@@ -28,5 +28,5 @@ debrief: |
   LeaderCount (kafka.server:type=ReplicaManager) showed it first: it should be about the same on
   all brokers. No alert about replicas fired, because all of them were in sync.
 
-  An election of the preferred leaders copies no data, so it takes a moment. Make it the last step
+  An election of the preferred leaders copies no data, so it takes only a moment. Make it the last step
   of each rolling restart, or switch the automatic one on.

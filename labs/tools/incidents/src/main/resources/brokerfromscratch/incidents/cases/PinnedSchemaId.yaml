@@ -1,10 +1,10 @@
 name: gdansk
-title: The customs hear of no open door
+title: Customs gets no reports of open doors
 level: medium
 labs: 10, 40
 report: |
   The application customs has stopped reporting opened doors, and we have to report each one.
-  Its log speaks of a schema. But that cannot be: we have a schema registry, it refuses harmful
+  Its log mentions a schema. But that cannot be: we have a schema registry, it refuses harmful
   changes, and nobody has registered anything for months. The temperatures are fine.
 hints:
   - |
@@ -29,12 +29,12 @@ debrief: |
   was even compatible, and the registry would have given it id 2. But nobody asked, and a broker
   does not look into records.
 
-  Avro's bytes have no names. With schema 1, the consumer took the battery's charge for the length
-  of a text, and ran out of bytes. That was luck: with the new field before another number, it
+  Avro's bytes have no names. With schema 1, the consumer mistook the battery's charge for the length
+  of a string, and ran out of bytes. That was luck: with the new field before another number, it
   would have reported wrong values without any error.
 
   The lag of the group (kafka_consumergroup_lag) showed it first. Repairing the producer does not
   repair the records that it has written. They are complete, so skipping them is a needless loss:
-  they only need the right schema. Each other consumer of this topic needs the same exception, for
-  as long as retention keeps them. So never fix an id in a setting. Let the serializer look up the
+  they only need the right schema. Every other consumer of this topic needs the same exception, for
+  as long as retention keeps them. So never hard-code an id in a setting. Let the serializer look up the
   id of the schema that it really uses.

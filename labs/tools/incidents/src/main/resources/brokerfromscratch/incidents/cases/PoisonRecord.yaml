@@ -4,7 +4,7 @@ level: easy
 labs: 09, 10
 report: |
   We have not had a single alarm for 20 minutes, and the people from billing say that their
-  numbers stand still, too. The two programs have nothing to do with each other, and nobody has
+  numbers have stalled, too. The two programs have nothing to do with each other, and nobody has
   deployed anything. I have restarted both, twice. It must be Kafka.
 hints:
   - |
@@ -13,7 +13,7 @@ hints:
       {lab} kafka consumer-groups --describe --all-groups
       {lab} incident logs alarms
   - |
-    Both applications fail at the same record of partition {partition}. A restart does not help,
+    Both applications fail on the same record of partition {partition}. A restart does not help,
     because they continue at their committed offset, which is that record. Look at it, with the
     offset from the log:
       {lab} kafka console-consumer --topic {topic} --partition {partition} --max-messages 1 --offset OFFSET
@@ -24,15 +24,15 @@ hints:
       {lab} incident start alarms billing
 metric: {name: kafka_consumergroup_lag, above: 100}
 debrief: |
-  The {ship} tested a new firmware, and sent one record in another format. A broker does not look
-  into records, so it stored this one like any other. Each consumer failed at it, did not commit,
+  The {ship} tested new firmware, and sent one record in another format. A broker does not look
+  into records, so it stored this one like any other. Every consumer failed on it, did not commit,
   and read it again. Such a record is called a poison pill.
 
   The lag of the groups (kafka_consumergroup_lag) showed it first: it grew while the committed
   offsets stood still. All metrics of the brokers were normal. Lag is not one of them: an exporter
   computes it from the offsets.
 
-  Moving a group by one record loses nothing else, while --to-latest skips all that has arrived
-  since. With on.unreadable=skip, the next such record stops nobody, but a wrong firmware on all
+  Moving a group by one record loses nothing else, while --to-latest skips everything that has arrived
+  since. With on.unreadable=skip, the next such record stops nobody, but faulty firmware on all
   ships would go unnoticed. So real applications copy what they skip to a dead letter topic, and
   alert on that. A schema keeps such records out in the first place.

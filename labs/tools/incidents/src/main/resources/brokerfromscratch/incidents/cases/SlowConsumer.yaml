@@ -3,8 +3,8 @@ title: The same alarms, again and again
 level: easy
 labs: 07, 10
 report: |
-  The alarms were switched off for 20 minutes while their database was moved. Since they are back,
-  the night shift gets the same old alarms every few seconds, and no new ones. The program is busy
+  The alarms were switched off for 20 minutes while their database was moved. Since they came back, the
+  night shift has been getting the same old alarms every few seconds, and no new ones. The program is busy
   all the time, and it has run like this for a year without any trouble.
 hints:
   - |
@@ -14,7 +14,7 @@ hints:
       {lab} incident logs alarms
   - |
     With a backlog, each poll returns max.poll.records records: 500, unless you set it. The log
-    tells how many readings the application handles in ten seconds. How long do 500 take, and how
+    shows how many readings the application handles in ten seconds. How long do 500 take, and how
     long may they take?
   - |
     Add max.poll.records=50 to {folder}/alarms/application.properties, and then:
@@ -26,7 +26,7 @@ debrief: |
   again, and it got the same 500 records. Without a backlog, a poll returns a handful of records,
   which is why the mistake could wait for a year.
 
-  The consumer's time-between-poll-max showed it first: alert when it comes near to
+  The consumer's time-between-poll-max showed it first: alert when it comes close to
   max.poll.interval.ms. The lag only told you that something was wrong.
 
   Keep max.poll.records times the slowest record well below that interval. A longer interval

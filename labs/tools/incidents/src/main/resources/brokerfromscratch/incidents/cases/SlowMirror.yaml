@@ -3,9 +3,9 @@ title: The second site lives in the past
 level: medium
 labs: 06, 29
 report: |
-  We copy {topic} to our second site, west, in case we lose this one. Since west has moved to
-  the other side of the world, the readings in its topic east.{topic} are old, and they never
-  get up to date. MirrorMaker runs, reports no error and is almost idle. The network people say that
+  We copy {topic} to our second site, west, in case we lose this one. Since west moved to
+  the other side of the world, the readings in its topic east.{topic} have been old, and they never
+  catch up. MirrorMaker runs, reports no error and is almost idle. The network people say that
   the link is almost empty. Nobody has changed a setting.
 hints:
   - |
@@ -13,13 +13,13 @@ hints:
     and go out in each site:
       {lab} incident metrics
   - |
-    MirrorMaker is a consumer of east, and a consumer has one fetch at a time on its way to each
+    MirrorMaker is a consumer of east, and a consumer has one fetch at a time in flight to each
     broker. A round trip takes 400 ms. How many bytes can one fetch bring? See
     {folder}/mirror/mirror-maker.properties.
   - |
     Set east.consumer.fetch.max.bytes=8000000 in {folder}/mirror/mirror-maker.properties, and then:
       {lab} incident restart mirror
-    MirrorMaker needs some seconds to start.
+    MirrorMaker needs a few seconds to start.
 metric: {name: mirror_lag_seconds, above: 60}
 debrief: |
   A consumer gets at most fetch.max.bytes from a broker in each round trip, or one batch if that is
@@ -30,8 +30,8 @@ debrief: |
 
   The lag of a mirror is what you lose with the first site, so measure it in seconds, and alert on it.
   No consumer group shows it, because MirrorMaker keeps its position in a topic of its own. Here,
-  mirror_lag_seconds compares the newest timestamps of both sites; MirrorMaker's own metric for it is
-  replication-latency-ms.
+  mirror_lag_seconds compares the newest timestamps of both sites; MirrorMaker's own replication-latency-ms
+  sees only records that have arrived.
 
   Over a long distance, a fetch must hold at least what is written during one round trip, and so must
   the buffers of the sockets. Starting the mirror at the end makes the lag disappear, but it leaves a

@@ -5,7 +5,7 @@ labs: 13, 19
 report: |
   For 20 minutes, hardly any readings have come in. The ships keep them on board, so nothing is
   lost yet. We only changed a setting this morning, on one broker at a time. And we have three
-  brokers exactly so that nothing can happen, don't we?
+  brokers precisely so that nothing can happen, don't we?
 hints:
   - |
     The producer is told why its records are rejected. Then compare "Replicas" with "Isr":
@@ -13,7 +13,7 @@ hints:
       {lab} kafka topics --describe --topic {topic}
   - |
     The topic has two replicas, and min.insync.replicas=2 needs both. Broker {broker} is missing in
-    four of the six partitions. Why does it not run?
+    four of the six partitions. Why isn't it running?
       {lab} incident logs broker-{broker}
   - |
     A setting that ends in .ms takes a number. Write log.retention.ms=604800000 into

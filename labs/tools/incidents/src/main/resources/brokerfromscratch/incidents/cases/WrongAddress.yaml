@@ -3,8 +3,8 @@ title: Timeouts, although every replica is in sync
 level: hard
 labs: 04, 13, 15
 report: |
-  We have restarted broker {broker} with a new setting for its network, and since then the gateway has
-  nothing but timeouts. I do not understand it: the broker is back, each partition has a leader,
+  We restarted broker {broker} with a new setting for its network, and since then the gateway has
+  had nothing but timeouts. I do not understand it: the broker is back, each partition has a leader,
   and all replicas are in sync. It must be that setting, or broker {broker} is overloaded. Shall I take
   the setting out, and restart it once more?
 hints:
@@ -16,7 +16,7 @@ hints:
       {lab} incident metrics requests_total produce
   - |
     That leader is healthy, and the other brokers reach it, but no client does. A client uses
-    bootstrap.servers only to ask for the brokers' addresses. Compare what it is told with them:
+    bootstrap.servers only to ask for the brokers' addresses. Compare what it is told with the real ones:
       {lab} kafka cluster list-endpoints
       {lab} incident status
   - |
