@@ -65,7 +65,7 @@ steps:
           answer to each question?
       - level: idea
         text: |
-          The liveness probe uses port 9093, and the readiness probe port 9092. The budget limits how many of the three may be missing.
+          The liveness probe uses port 9093, and the readiness probe port 9092. The budget limits how many brokers may be down.
       - level: code
         text: |
           livenessProbe:
