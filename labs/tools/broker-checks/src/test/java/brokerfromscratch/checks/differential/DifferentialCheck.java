@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Not part of a usual build: it needs Apache Kafka's jars. CONTRIBUTING.md has the command that runs it.
+ * Not part of a usual build: it needs Apache Kafka's jars. labs/tools/LONG-TESTS.md has the command that runs it.
  *
  * <pre>
  *   -Dseeds=200            the histories of so many seeds

@@ -10,6 +10,6 @@
  *
  * A {@link brokerfromscratch.checks.differential.History history} is the questions of one seed. Each question follows from the
  * seed and its own number alone, so that a history without some of its questions is a history, too: that is how a difference is
- * made small. CONTRIBUTING.md has the command that runs it; {@code permitted.yaml} says what may differ, and why.
+ * made small. labs/tools/LONG-TESTS.md has its command; {@code permitted.yaml} says what may differ, and why.
  */
 package brokerfromscratch.checks.differential;

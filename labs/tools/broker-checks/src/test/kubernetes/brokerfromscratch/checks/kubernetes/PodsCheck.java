@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the pods of the chart for real, without a Kubernetes cluster. See "Long-running commands" in CONTRIBUTING.md.
+ * Runs the pods of the chart for real, without a Kubernetes cluster. labs/tools/LONG-TESTS.md has the command.
  *
  * <p>{@code -Devents=stop:2,stop:0,kill:1} says which pods are stopped or killed, and in which order. {@code -Dimage=NAME} uses an
  * existing image; otherwise one is built, and {@code -Dbase.image=NAME} names an image with a JDK for it.
