@@ -6,7 +6,7 @@ minutes: 105
 edition: 2
 changes: You write the mailbox of the event loop from an empty page, and the timers and the turn have files of their own. Measuring the longest turn is given.
 learn: let one thread own a log, run timers, and serve many clients without a lock
-moment: Two Kafka producers write at the same time to a broker that runs on your event loop.
+moment: Two Kafka producers write concurrently to a broker that runs on your event loop.
 
 steps:
   - number: 1
@@ -23,8 +23,8 @@ steps:
           notice that the new one does not belong to this turn?
       - level: idea
         text: |
-          Two fields are enough: a queue that many threads can use, and wakeup. In submit, first add the event, then wake the loop. In runEvents, count the
-          events before the first one runs, and then remove and run as many, one at a time.
+          Two fields are enough: a thread-safe queue, and wakeup. In submit, first add the event, then wake the loop. In runEvents, count the
+          events before the first one runs, and then remove and run that many, one at a time.
       - level: code
         text: |
           fields:     private final Queue<Runnable> events = new ConcurrentLinkedQueue<>();  private final Runnable wakeup;
@@ -44,7 +44,7 @@ steps:
           delay, when does your runDue end?
       - level: idea
         text: |
-          Each timer has a number, and no two have the same. So the number decides if the deadlines are equal. It also tells which timers are new: before the
+          Each timer has a number, and no two have the same. So the number breaks ties between equal deadlines. It also shows which timers are new: before the
           first one runs, remember the number that the next timer will get. In the loop, remove one timer, run it, and look at the first one again.
       - level: code
         text: |
@@ -62,11 +62,11 @@ steps:
     hints:
       - level: question
         text: |
-          In which two cases must the network not wait? When do you know whether it is one of them?
+          In which two cases must the network not wait? At what point can you tell?
       - level: idea
         text: |
-          Call the three parts one after the other. Directly before the last one, look into the mailbox and at `stopping`, because the events of this turn can
-          have changed both.
+          Call the three parts one after the other. Just before the last one, check the mailbox and `stopping`, because this turn's events
+          may have changed both.
       - level: code
         text: |
           mailbox.runEvents(); timers.runDue();

@@ -5,5 +5,5 @@ replace: " && timers.first().number() < end) {"
 with: ") {"
 caughtBy: TimersCheck.nextTurn
 message: "runDue looks only at the deadline"
-breaks: "Each turn ends. What is added in a turn runs in the next turn."
+breaks: "Each turn ends. Work added during a turn runs in the next one."
 evidence: null

@@ -48,7 +48,7 @@ class MailboxCheck {
         mailbox.runEvents();
         expect("the events that ran in the next turn", journal.ran())
             .ifGot(List.of("a", "b", "c", "d"), "the events stay in the queue after they have run.")
-            .toBe(List.of(), "Nobody has submitted anything since then.");
+            .toBe(List.of(), "Nothing has been submitted since then.");
     }
 
     @Test
@@ -62,13 +62,13 @@ class MailboxCheck {
         submit("b");
         submit("c");
         expect("what runEvents has thrown", thrownBy(mailbox::runEvents))
-            .ifGot(null, "runEvents catches it. Let it out.")
+            .ifGot(null, "runEvents catches it. Let it propagate.")
             .toBe(failure, "The first event throws this. It has made only half of its changes, so the broker must not "
                 + "continue as if nothing had happened.");
         expect("the events after it that ran in the same turn", journal.ran()).toBe(List.of(),
             "The exception ends the turn.");
         var isEmpty = mailbox.isEmpty();
-        expect("what the next turn has thrown", thrownBy(mailbox::runEvents))
+        expect("what the next turn threw", thrownBy(mailbox::runEvents))
             .ifGot(failure, "an event is removed only after it has run, so this one ran again.")
             .toBe(null, "The event that failed has had its turn, and the other two throw nothing.");
         expect("the events that ran in the next turn", journal.ran())
@@ -159,7 +159,7 @@ class MailboxCheck {
             inAnotherThread(() -> box.get().submit(() -> {}));
             expect("the calls of wakeup in " + which, looks.size())
                 .toSatisfy(!looks.isEmpty(), "at least 1",
-                    "The loop may be waiting for the network, and does not look into the mailbox before it wakes up.");
+                    "The loop may be waiting for the network, and does not check the mailbox until it wakes up.");
             var emptyAtWakeup = looks.get(looks.size() - 1).get();
             expect("isEmpty() when the loop woke up in " + which, emptyAtWakeup)
                 .ifSo(!box.get().isEmpty(), "wakeup runs before the event is added. Change the order.")
@@ -207,9 +207,9 @@ class MailboxCheck {
         var all = IntStream.range(0, EVENTS).boxed().toList();
         for (var numbers : received) {
             expect("the events of one thread that ran", numbers.size()).toBe(EVENTS,
-                "Each of three threads has submitted so many, while the loop was running turns.");
+                "Each of three threads submitted this many while the loop was running turns.");
             expect("their order", numbers.equals(all) ? "as submitted" : "changed").toBe("as submitted",
-                "The events of a thread run in the order in which it has submitted them.");
+                "The events of a thread run in the order in which it submitted them.");
         }
     }
 
@@ -245,7 +245,7 @@ class MailboxCheck {
         mailbox.runEvents();
         expect("submit, called by another thread while an event runs", returned[0] ? "returns" : "waits for the event")
             .ifGot("waits for the event", "runEvents holds a lock while it runs an event, and submit needs this lock.")
-            .toBe("returns", "An event can take long, and other threads must not wait for it.");
+            .toBe("returns", "An event can be slow, and other threads must not wait for it.");
     }
 
     /** The limit is much longer than a slow computer needs, and is only reached if the thread hangs. */

@@ -45,7 +45,7 @@ class TimersCheck {
         clock.passMs(90);
         expect("the timers that ran after 100 ms", runDue())
             .ifGot(List.of("10 ms", "20 ms", "30 ms"), "timers stay in the set after they have run.")
-            .toBe(List.of("20 ms", "30 ms"), "Both are due, and the earlier one runs first. The timer of 10 ms has run already.");
+            .toBe(List.of("20 ms", "30 ms"), "Both are due, and the earlier one runs first. The 10 ms timer has already run.");
     }
 
     @Test
@@ -88,13 +88,13 @@ class TimersCheck {
         schedule(10, "b");
         clock.passMs(10);
         expect("what runDue has thrown", MailboxCheck.thrownBy(timers::runDue))
-            .ifGot(null, "runDue catches it. Let it out.")
+            .ifGot(null, "runDue catches it. Let it propagate.")
             .toBe(failure, "The first timer throws this. It has made only half of its changes, so the broker must not continue "
                 + "as if nothing had happened.");
         var isEmpty = timers.nanosToNext() == Long.MAX_VALUE;
-        expect("what runDue has thrown in the next turn", MailboxCheck.thrownBy(timers::runDue))
+        expect("what runDue threw in the next turn", MailboxCheck.thrownBy(timers::runDue))
             .ifGot(failure, "a timer is removed only after it has run, so this one ran again.")
-            .toBe(null, "Each timer runs once, also one that fails.");
+            .toBe(null, "Each timer runs once, even one that fails.");
         expect("the timers that ran in these two turns", journal.ran())
             .ifSo(isEmpty, "all due timers leave the set together, so the exception drops those that have not run.")
             .toBe(List.of("b"), "\"b\" is due directly after the timer that failed.");
