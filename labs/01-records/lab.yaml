@@ -4,7 +4,7 @@ title: Records
 packageName: minibroker.record
 minutes: 110
 edition: 2
-changes: You write the numbers of variable length from an empty page, then read a record and compute the CRC of a batch. Writing records and reading the header are given.
+changes: You write the variable-length numbers from an empty page, then read a record and compute the CRC of a batch. Writing records and reading the header are given.
 learn: write readings as bytes that every Kafka client understands, and notice a changed bit
 moment: An unmodified consumer reads a batch that your code has written.
 
@@ -19,12 +19,12 @@ steps:
     hints:
       - level: question
         text: |
-          After zig-zag, 300 is 600, or 100 1011000 in bits. Which 7 bits are in the first byte? How does a reader know that another byte follows? And what
+          After zig-zag, 300 is 600, or 100 1011000 in binary. Which 7 bits are in the first byte? How does a reader know that another byte follows? And what
           is left of the number after you have written the first byte?
       - level: idea
         text: |
-          Zig-zag: shift the number one bit to the left, and turn all bits round if it was negative. Write: as long as more than 7 bits are left, write the
-          lowest 7 with the highest bit of the byte set, and shift them away. Then write the rest. Read: byte number i has the bits from 7 * i on. A byte whose
+          Zig-zag: shift the number one bit to the left, and flip all bits if it was negative. Write: as long as more than 7 bits are left, write the
+          lowest 7 with the highest bit of the byte set, and shift them out. Then write the rest. Read: byte number i has the bits from 7 * i on. A byte whose
           highest bit is 0 is the last one.
       - level: code
         text: |
@@ -43,10 +43,10 @@ steps:
     hints:
       - level: question
         text: |
-          The length of a key says 63, but the record has only 8 more bytes. After them, the next record begins. What is in your key if you trust the 63?
+          A key's length is 63, but the record has only 8 bytes left. After them, the next record begins. What is in your key if you trust the 63?
       - level: idea
         text: |
-          `frame` has one record, and ends with it. `take` is the only method that removes bytes from it, so only `take` must check a length. At the end of
+          `frame` holds exactly one record. `take` is the only method that removes bytes from it, so only `take` must check a length. At the end of
           readFields, the frame must be empty.
       - level: code
         text: |
@@ -64,11 +64,11 @@ steps:
     hints:
       - level: question
         text: |
-          You want to compute the CRC of as many bytes as the header says. What must you know before that? And what before you read the header?
+          You want to compute the CRC of as many bytes as the header says. What must you know before that? And before you read the header?
       - level: idea
         text: |
-          inspect: are 61 bytes there? Then read the header, and ask `frame`. Only if its answer is "whole", all bytes of the batch are there. Then compute the CRC and
-          ask `content`. crcOf: a duplicate of the buffer has a position and a limit of its own.
+          inspect: are 61 bytes there? Then read the header, and ask `frame`. Only if it returns "whole" is the entire batch there. Then compute the CRC and
+          ask `content`. crcOf: a duplicate of the buffer has its own position and limit.
       - level: code
         text: |
           inspect: var header = BatchHeader.read(buffer, position); var frame = frame(header, limit - position);
@@ -85,11 +85,11 @@ steps:
     hints:
       - level: question
         text: |
-          A batch has 500 records. How many bytes must change, so that all of them have the broker's time?
+          A batch has 500 records. How many bytes must change for all of them to have the broker's time?
       - level: idea
         text: |
-          The attributes have a bit that tells readers to use maxTimestamp for each record. So set the bit and maxTimestamp. The CRC covers both fields; compute it again after
-          that.
+          The attributes have a bit that tells readers to use maxTimestamp for each record. So set the bit and maxTimestamp. The CRC covers both fields; recompute it
+          afterwards.
       - level: code
         text: |
           buffer.putShort(position + BatchFormat.ATTRIBUTES, (short) (attributes | BatchFormat.LOG_APPEND_TIME_BIT));

@@ -5,6 +5,6 @@ replace: "return frame.isWhole() ? content(header, crcOf(buffer, position, heade
 with: "return content(header, crcOf(buffer, position, header.sizeInBytes()));"
 caughtBy: BatchCheck.torn
 message: "the CRC is computed before `frame`"
-breaks: "No length is trusted. A length is used only if so many bytes are there."
+breaks: "No length is trusted. A length is used only if that many bytes are available."
 evidence: |
   A batch whose end is missing is torn. But the code throws an exception, because it has used the length in the header to read bytes that are not there.

@@ -4,7 +4,7 @@ file: RecordReader.java
 replace: "return length == -1 ? null"
 with: "return length <= 0 ? null"
 caughtBy: RecordCheck.nulls
-message: "the length 0 is taken for null"
+message: "the length 0 is treated as null"
 breaks: "Same bytes. A value has the same bytes as in Kafka, and is read as it was written. Null is not empty."
 evidence: |
   The producer has written an empty value for c-2, and the code reads null. These are different things: the length 0 means empty, and -1 means null.

@@ -5,5 +5,5 @@ replace: "i < mostBytes"
 with: "i < MOST_BYTES_OF_A_LONG"
 caughtBy: VarintCheck.tooLong
 message: "readInt has the limit of a long"
-breaks: "No length is trusted. A length is used only if so many bytes are there."
+breaks: "No length is trusted. A length is used only if that many bytes are available."
 evidence: null

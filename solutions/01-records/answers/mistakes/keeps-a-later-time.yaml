@@ -9,6 +9,6 @@ with: |-
           buffer.putLong(position + BatchFormat.MAX_TIMESTAMP,
                   Math.max(timestampMs, buffer.getLong(position + BatchFormat.MAX_TIMESTAMP)));
 caughtBy: StampCheck.time
-message: "also if it was later before"
+message: "even if it was later before"
 breaks: "Same bytes. A value has the same bytes as in Kafka, and is read as it was written. Null is not empty."
 evidence: null

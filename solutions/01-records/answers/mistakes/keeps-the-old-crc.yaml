@@ -9,7 +9,7 @@ with: |-
   LOG_APPEND_TIME_BIT));
           buffer.putLong(position + BatchFormat.MAX_TIMESTAMP, timestampMs);
 caughtBy: StampCheck.crc
-message: "Compute it again after the last change"
-breaks: "The CRC fits. If the broker changes a field that the CRC covers, it computes the CRC again."
+message: "Recompute it after the last change"
+breaks: "The CRC fits. If the broker changes a field that the CRC covers, it recomputes the CRC."
 evidence: |
   The attributes and maxTimestamp have changed, and the CRC covers both. But the CRC is the same as before, so a consumer would reject this batch.

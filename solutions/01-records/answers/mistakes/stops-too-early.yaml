@@ -4,6 +4,6 @@ file: Varint.java
 replace: "(bits & ~LOWEST_7_BITS) != 0"
 with: "bits > LOWEST_7_BITS"
 caughtBy: VarintCheck.writes
-message: "Java takes it for a negative number"
+message: "Java treats it as a negative number"
 breaks: "Same bytes. A value has the same bytes as in Kafka, and is read as it was written. Null is not empty."
 evidence: null

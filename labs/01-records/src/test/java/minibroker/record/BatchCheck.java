@@ -51,7 +51,7 @@ class BatchCheck {
             .ifGot(checksum(new CRC32C(), 21, size - 12),
                 "this CRC ends 12 bytes too early. `sizeInBytes` is the size of the whole batch.")
             .toBe(hex(stored),
-                "Kafka's producer has computed this CRC-32C of the bytes from the attributes, at 21, to the end of the batch.");
+                "Kafka's producer computed this CRC-32C of the bytes from the attributes, at 21, to the end of the batch.");
         var buffer = at(11, batch).position(4).limit(120);
         expect("crcOf the same batch at position 11 of a larger buffer", hex(BatchValidator.crcOf(buffer, 11,
             size))).toBe(hex(stored),
@@ -100,7 +100,7 @@ class BatchCheck {
             expect("inspect of the first %d of %d bytes".formatted(length, size), found)
                 .ifSo(readsTooMuch && length < BatchFormat.HEADER_BYTES,
                     "the header is read, although its 61 bytes are not there.")
-                .ifSo(readsTooMuch, "the CRC is computed before `frame` has said that the batch is complete.")
+                .ifSo(readsTooMuch, "the CRC is computed before `frame` confirms that the batch is complete.")
                 .toBe(TORN, "The rest may still arrive, or a crash has cut it off. Nobody has changed these bytes.");
         }
         var endless = copy(batch).putInt(BatchFormat.BATCH_LENGTH, Integer.MAX_VALUE);
@@ -115,7 +115,7 @@ class BatchCheck {
         for (int at = BatchFormat.ATTRIBUTES; at < size; at++) {
             var changed = copy(batch).put(at, (byte) (batch.get(at) ^ 0b1000));
             expect("inspect after one bit of byte %d has changed".formatted(at), inspect(changed, 0, size)).toBe(CORRUPT,
-                "The CRC of the bytes is another one than the CRC in the header.");
+                "The CRC of the bytes differs from the CRC in the header.");
         }
     }
 

@@ -52,11 +52,11 @@ class RecordCheck {
             expect("the timestamp" + of, found.get(i).timestampMs()).toBe(expected.get(i).timestampMs(),
                 "It is baseTimestamp + timestampDelta.");
             expect("the key" + of, shown(found.get(i).key()))
-                .ifSo(isEmpty(expected.get(i).key()) && found.get(i).key() == null, "the length 0 is taken for null.")
+                .ifSo(isEmpty(expected.get(i).key()) && found.get(i).key() == null, "the length 0 is treated as null.")
                 .toBe(shown(expected.get(i).key()),
                     "The key begins directly after its length. The length -1 means null, and 0 means empty.");
             expect("the value" + of, shown(found.get(i).value()))
-                .ifSo(isEmpty(expected.get(i).value()) && found.get(i).value() == null, "the length 0 is taken for null.")
+                .ifSo(isEmpty(expected.get(i).value()) && found.get(i).value() == null, "the length 0 is treated as null.")
                 .toBe(shown(expected.get(i).value()),
                     "The value begins directly after its length. The length -1 means null, and 0 means empty.");
             expect("the headers" + of, found.get(i).headers()).toBe(expected.get(i).headers(),
@@ -149,10 +149,10 @@ class RecordCheck {
     private static void expectMalformed(String what, ByteBuffer batch, int length) {
         var found = outcome(batch);
         expect("reading " + what, found)
-            .ifSo(found.contains("OutOfMemoryError"), "memory is reserved before the length is compared with what is left.")
+            .ifSo(found.contains("OutOfMemoryError"), "memory is allocated before the length is compared with what is left.")
             .ifSo(length == Integer.MAX_VALUE,
                 "the length is added to something, and the sum can be too large for an int. Compare it with remaining().")
-            .ifSo(length < 0 && found.startsWith("records: [null="), "each negative length is taken for null.")
+            .ifSo(length < 0 && found.startsWith("records: [null="), "each negative length is treated as null.")
             .toBe(MALFORMED, "A length is -1 for null, or else from 0 to the number of bytes that are left in the record.");
     }
 

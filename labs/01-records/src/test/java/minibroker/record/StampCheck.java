@@ -46,7 +46,7 @@ class StampCheck {
             var withoutCrc = copy(batch).putInt(BatchFormat.CRC, expected.getInt(BatchFormat.CRC));
             Bytes.expect("a batch with the codec " + codec + ", apart from its CRC", withoutCrc, expected, Bytes.Layout.BATCHES,
                 "One bit of the attributes is set, and the others stay: three of them name the codec. maxTimestamp becomes the "
-                    + "broker's time, 5000, also if it was later before.");
+                    + "broker's time, 5000, even if it was later before.");
         }
     }
 
@@ -59,7 +59,7 @@ class StampCheck {
         var before = crcIn(batch);
         BatchStamp.logAppendTime(batch, 0, batch.limit(), NOW);
         expect("the CRC in the header", crcIn(batch))
-            .ifGot(before, "this is the CRC of the old bytes. Compute it again after the last change.")
+            .ifGot(before, "this is the CRC of the old bytes. Recompute it after the last change.")
             .toBe(crcIn(expected), "Consumers reject a batch with a wrong CRC.");
     }
 

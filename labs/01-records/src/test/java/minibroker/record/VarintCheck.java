@@ -51,9 +51,9 @@ class VarintCheck {
             expect("the bytes of " + example.number, written(example.number))
                 .ifSo(example.number == 1 && written(1).equals("01"), "the number is written as it is, without zig-zag.")
                 .ifSo(example.number == Long.MAX_VALUE && written(Long.MAX_VALUE).length() == 2, "the bits are compared with "
-                    + "127. Their highest one is 1, so Java takes it for a negative number. Test the other bits with `&`.")
+                    + "127. Their highest one is 1, so Java treats it as a negative number. Test the other bits with `&`.")
                 .ifSo(example.hex.startsWith("f") && written(example.number).equals(ENDLESS),
-                    "`>>` fills up with ones if the highest bit is 1, so the bits never become 0. `>>>` fills up with zeros.")
+                    "`>>` fills with ones if the highest bit is 1, so the bits never become 0. `>>>` fills with zeros.")
                 .toBe(example.hex, example.facts);
         }
     }
