@@ -22,7 +22,7 @@ steps:
       - level: idea
         text: |
           Three fields describe where you are: the current header, its position, and the position after its batch. In next(), first
-          ask two questions: are 61 bytes left? Does the whole batch fit? If one answer is no, return false. Change the fields
+          ask two questions: are 61 bytes left? Does the whole batch fit? If either answer is no, return false. Change the fields
           only after that.
       - level: code
         text: |
@@ -41,7 +41,7 @@ steps:
     hints:
       - level: question
         text: |
-          The index has entries for the offsets 39 and 69. You look for 45. Why can the scan not start at the entry for 69?
+          The index has entries for the offsets 39 and 69. You are looking for 45. Why can the scan not start at the entry for 69?
       - level: idea
         text: |
           Binary search with two bounds. The keys of all entries up to `low` are not greater than the wanted key; the keys of all
@@ -67,10 +67,10 @@ steps:
     hints:
       - level: question
         text: |
-          Your loop of step 1 stops at an incomplete batch. Which batches does it visit although they are damaged?
+          Your loop from step 1 stops at an incomplete batch. Which batches does it visit although they are damaged?
       - level: idea
         text: |
-          forEachSound is the loop of step 1 with a second condition: continue only while isSound returns true for the batch.
+          forEachSound is the loop from step 1 with a second condition: continue only while isSound returns true for the batch.
           recover calls it. For each batch: takeIn, then the visitor. After the loop: remove the tail, set needsRecovery to false,
           and return the number of removed bytes.
       - level: code
@@ -106,7 +106,7 @@ steps:
     hints:
       - level: question
         text: |
-          Two things happen in add. One of them happens for every batch, the other one for few. Which is which?
+          Two things happen in add. One of them happens for every batch, the other for only a few. Which is which?
       - level: idea
         text: |
           Always: if the batch's largest timestamp is greater than maxTimestamp, remember it, and the batch's last offset. Only if the

@@ -5,5 +5,5 @@ replace: "if (key(middle) <= key) {"
 with: "if (offset(middle) <= key) {"
 caughtBy: FindCheck.timestamps
 message: "and not with key(entry)"
-breaks: "The index only says where to start. It never points after the batch that you are looking for."
+breaks: "The index only says where to start. It never points past the batch that you are looking for."
 evidence: null

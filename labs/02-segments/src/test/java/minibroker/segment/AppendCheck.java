@@ -81,7 +81,7 @@ class AppendCheck {
         expect("the length of the file", batches.file().size())
             .ifGot(first.limit() + 25L, "these bytes are not removed after the write has failed.")
             .toBe((long) first.limit(),
-                "The disk has written 25 bytes of the batch before it was full. The file must end with a complete batch.");
+                "The disk wrote 25 bytes of the batch before it was full. The file must end with a complete batch.");
         expect("size()", batches.size()).toBe(first.limit(), "Nothing was appended, so the size stays the same.");
     }
 
@@ -99,7 +99,7 @@ class AppendCheck {
             .ifSo(thrown != null && String.valueOf(thrown.getMessage()).contains("truncate"),
                 "the exception of cutTail() takes the place of the first one. addSuppressed keeps both.")
             .toBe(watched.firstFailure(), "The disk was full, and then it could not remove the 25 bytes that it had written. The "
-                + "caller gets the same exception that file.append has thrown.");
+                + "caller gets the same exception that file.append threw.");
         disk.capacityBytes(Integer.MAX_VALUE);
         var again = WatchedReads.thrownBy(() -> batches.append(second.duplicate()));
         expect("the next append, while these bytes still cannot be removed", again == null ? "no exception" : "IOException")

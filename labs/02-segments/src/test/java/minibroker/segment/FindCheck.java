@@ -164,7 +164,7 @@ class FindCheck {
         var position = segment.sizeBytes();
         append(segment, 50, 1);
         segment = openedAgain(segment);
-        expect("positionOf(10), if the offsets 3 to 49 no longer exist", positionOrError(segment, 10)).toBe("" + position,
+        expect("positionOf(10), if offsets 3 to 49 no longer exist", positionOrError(segment, 10)).toBe("" + position,
             "Compaction (lab 11) removes records. The first batch whose last offset is at least 10 is the right one, even if 10 is"
                 + " not in it.");
     }

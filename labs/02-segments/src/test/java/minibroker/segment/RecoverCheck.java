@@ -115,7 +115,7 @@ class RecoverCheck {
     void nothingAfterAGap() throws IOException {
         var log = together(five);
         List.of(1, 3, 4).forEach(batch -> damage(log, batch));
-        var facts = "The batches at the offsets 0 and 4 are sound, and those at 2, 6 and 8 are damaged. A consumer that "
+        var facts = "The batches at offsets 0 and 4 are sound, and those at 2, 6 and 8 are damaged. A consumer that "
             + "continues after a damaged one would not notice that readings are missing.";
         expectSoundEnd(log).ifGot(6L, "the loop skips a bad batch, and continues with the next one.").toBe(2L, facts);
         recover(log);
