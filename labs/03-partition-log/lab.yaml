@@ -5,7 +5,7 @@ packageName: minibroker.log
 minutes: 110
 edition: 2
 changes: "You write three classes instead of parts of six: find the file with an offset, decide which files may be deleted, and decide when a new one begins. Beginning a new segment, moving the log start and opening a folder after a crash are given."
-learn: make one log of many files, find any offset in it, and delete the oldest files
+learn: join many files into one log, find any offset in it, and delete the oldest files
 moment: The oldest files of your log are deleted, and an unmodified consumer continues where it was.
 
 steps:
@@ -21,7 +21,7 @@ steps:
           The segments begin at 0, 120 and 260. Which of them contains offset 200? And which one contains 260?
       - level: idea
         text: |
-          indexOf: begin with the last segment and go back. The first one that you meet and that does not begin after the offset contains it. If there is
+          indexOf: begin with the last segment and go back. The first one that begins at or before the offset contains it. If there is
           none, the answer is 0. add: compare the base offset of the new segment with the end of the active one, before you change the list.
       - level: code
         text: |
@@ -43,8 +43,8 @@ steps:
           The first and the third segment are too old, and the second one is not. How many files can you delete without a hole in the log?
       - level: idea
         text: |
-          Go through the segments, the oldest one first, and return the index of the first one that must stay. It must stay if it has a record that is not
-          committed. It also must stay if it is not too old, and the segments after it have less than retention.bytes. For that, count how many bytes are left
+          Go through the segments, oldest first, and return the index of the first one that must stay. It must stay if it has an uncommitted
+          record. It must also stay if it is not too old, and the segments after it have less than retention.bytes. For that, count how many bytes are left
           after each segment.
       - level: code
         text: |
@@ -63,7 +63,7 @@ steps:
     hints:
       - level: question
         text: |
-          A ship had no connection for a year. Today, it sends all readings of that year. Which clock tells you how old a segment with these readings is?
+          A ship had no connection for a year. Today, it sends that whole year's readings. Which clock tells you how old a segment with these readings is?
       - level: idea
         text: |
           First, return false if the segment is empty. Then there are three reasons for a new one: the sum of both sizes is larger than segment.bytes, hasRoomFor returns

@@ -5,5 +5,5 @@ replace: "if (segment.baseOffset() != active().nextOffset()) {"
 with: "if (segment.baseOffset() < active().nextOffset()) {"
 caughtBy: SegmentListCheck.rejects
 message: "would be in no file"
-breaks: "One log. Each segment begins where the one before it ends, so a consumer that reads on misses nothing."
+breaks: "One log. Each segment begins where the one before it ends, so a consumer that keeps reading misses nothing."
 evidence: null

@@ -5,5 +5,5 @@ replace: "if (!isCommitted || !(isTooOld"
 with: "if (!(isTooOld"
 caughtBy: RetentionCheck.uncommitted
 message: "a follower has not copied it yet"
-breaks: "Kept as promised. What the settings keep is not deleted, and neither is a record that is not committed."
+breaks: "Kept as promised. What the settings keep is not deleted, and neither is an uncommitted record."
 evidence: null

@@ -5,6 +5,6 @@ replace: "isEnough(restBytes, settings)))"
 with: "isEnough(restBytes + segment.sizeBytes() - 1, settings)))"
 caughtBy: RetentionCheck.size
 message: "The setting says how much stays"
-breaks: "Kept as promised. What the settings keep is not deleted, and neither is a record that is not committed."
+breaks: "Kept as promised. What the settings keep is not deleted, and neither is an uncommitted record."
 evidence: |
   A moment after history was written, its log files had fewer bytes than its retention.bytes. With one more segment, there would have been enough, and that one was deleted.

@@ -5,5 +5,5 @@ replace: "var restBytes = segments.sizeBytes();"
 with: "var restBytes = (int) segments.sizeBytes();"
 caughtBy: RetentionCheck.randomCalls
 message: "Retention.expired(segments: segmentList"
-breaks: "Kept as promised. What the settings keep is not deleted, and neither is a record that is not committed."
+breaks: "Kept as promised. What the settings keep is not deleted, and neither is an uncommitted record."
 evidence: null

@@ -44,20 +44,20 @@ class RetentionCheck {
     }
 
     @Test
-    @DisplayName("a segment is too old when its youngest record is older than retention.ms")
+    @DisplayName("a segment is too old when its newest record is older than retention.ms")
     @Must("time")
     void time() throws IOException {
         var segments = log(1, 2, 3, 4.5, 6, 5, 8, 9);
-        expect("how many segments expire on day 10. Their youngest records are of days 2, 4.5, 6 and 9, and retention.ms is 7 days",
-            expired(segments, A_WEEK, 10)).toBe(1, "The youngest record of the first segment is 8 days old.");
-        expect("the same on day 11", expired(segments, A_WEEK, 11)).toBe(1, "The second segment has a record of day 4.5, which is not "
-            + "7 days old yet. So all of this segment stays, also the older record in it.");
+        expect("how many segments expire on day 10. Their newest records are from days 2, 4.5, 6 and 9; retention.ms is 7 days",
+            expired(segments, A_WEEK, 10)).toBe(1, "The newest record of the first segment is 8 days old.");
+        expect("the same on day 11", expired(segments, A_WEEK, 11)).toBe(1, "The second segment has a record from day 4.5, "
+            + "which is not 7 days old yet. So all of this segment stays, including its older record.");
         var onDay13 = expired(segments, A_WEEK, 13);
         expect("the same on day 13", onDay13)
             .ifSo(onDay13 == 3 && expired(segments, settings("retention.ms", 7 * DAY + 1), 13) == 2, "`>=` stands where `>` belongs.")
-            .toBe(2, "The youngest record of the third segment is exactly 7 days old, and not older.");
+            .toBe(2, "The newest record of the third segment is exactly 7 days old, and not older.");
         expect("the same on day 17", expired(segments, A_WEEK, 17)).toBe(4,
-            "All are too old, also the active one. Our code begins a new segment before it deletes this one.");
+            "All are too old, even the active one. Our code begins a new segment before it deletes this one.");
     }
 
     @Test
@@ -108,9 +108,10 @@ class RetentionCheck {
     @DisplayName("nothing is deleted after a segment that stays")
     @Must("front")
     void onlyFromTheFront() throws IOException {
-        expect("how many segments expire. Their youngest records are 8, 1, 8 and 8 days old, and retention.ms is 7 days",
+        expect("how many segments expire. Their newest records are 8, 1, 8 and 8 days old, and retention.ms is 7 days",
             expired(log(1, 2, 8, 9, 1, 2, 2, 2), A_WEEK, 10))
-            .ifGot(3, "all old segments are counted. The caller deletes the oldest files, as many as you return: also the second one.")
+            .ifGot(3, "all old segments are counted. The caller deletes the oldest files, as many as you return: "
+                + "the second one, too.")
             .toBe(1, "The second segment stays, so the ones after it stay, too.");
     }
 

@@ -57,7 +57,7 @@ class RollRuleCheck {
     void size() throws IOException {
         var both = FIRST.limit() + NEXT.limit();
         given(settings(), FIRST);
-        expect("isDue for a small and young segment", isDue(NEXT, 0)).toBe(false, "No limit is near.");
+        expect("isDue for a small, new segment", isDue(NEXT, 0)).toBe(false, "No limit is near.");
         given(settings("internal.segment.bytes", both), FIRST);
         expect("isDue if the segment has exactly segment.bytes after the append", isDue(NEXT, 0)).toBe(false,
             "It may be as large as that.");
@@ -87,25 +87,25 @@ class RollRuleCheck {
     void age() throws IOException {
         var today = env.clock().wallMs();
         given(settings("segment.ms", 7 * DAY), batch(START, today));
-        expect("isDue for a reading of today, in a segment of today", isDue(batch(START + 1, today), 0))
+        expect("isDue for a reading from today, in today's segment", isDue(batch(START + 1, today), 0))
             .toBe(false, "segment.ms is 7 days.");
         expect("isDue for the same reading, if it arrives a year later", isDue(batch(START + 1, today), 365 * DAY))
             .ifGot(true, "the broker's clock decides. Compare the timestamps of the records.")
-            .toBe(false, "A ship sends the readings of last year. Each batch must not get a file of its own.");
+            .toBe(false, "A ship sends last year's readings. They must not get one file per batch.");
         given(settings("segment.ms", 7 * DAY), FIRST, batch(START + 2, 3 * DAY));
-        expect("isDue for a reading that is 7 days younger than the first batch", isDue(batch(START + 3, 8 * DAY + 5), 0))
+        expect("isDue for a reading that is 7 days newer than the first batch", isDue(batch(START + 3, 8 * DAY + 5), 0))
             .toBe(false, "The segment is exactly as old as maxAgeMs(), and not older.");
-        expect("isDue for a reading that is one ms younger", isDue(batch(START + 3, 8 * DAY + 6), 0))
+        expect("isDue for a reading that is one ms newer", isDue(batch(START + 3, 8 * DAY + 6), 0))
             .toBe(true, "That is more than maxAgeMs() after firstBatchTimestamp(). The segment also has a batch that is two days "
-                + "younger.");
+                + "newer.");
         expect("isDue for a reading that is 8 days older than the first batch", isDueAfter(9 * DAY, DAY, "segment.ms", 7 * DAY))
-            .toBe(false, "segment.ms is 7 days, but a late reading makes no segment older.");
-        expect("isDue for a younger reading, if segment.ms is the largest long",
+            .toBe(false, "segment.ms is 7 days, but a late reading does not age a segment.");
+        expect("isDue for a newer reading, if segment.ms is the largest long",
             isDueAfter(DAY, 2 * DAY, "segment.ms", Long.MAX_VALUE))
             .ifGot(true,
                 "maxAgeMs() is added to a time. The sum is too large for a long, and becomes negative. Subtract instead.")
             .toBe(false, "No segment is that old.");
-        expect("isDue for a reading that is 7 days younger, if segment.ms and segment.jitter.ms are 7 days",
+        expect("isDue for a reading that is 7 days newer, if segment.ms and segment.jitter.ms are 7 days",
             isDueAfter(DAY, 8 * DAY, "segment.ms", 7 * DAY, "segment.jitter.ms", 7 * DAY))
             .ifGot(false, "the age is compared with segmentMs(), and not with maxAgeMs().")
             .toBe(true, "With this setting, maxAgeMs() is less than segment.ms.");

@@ -114,7 +114,7 @@ class SegmentListCheck {
             }
             expect("add of a segment that begins at %d, where the log ends at %d".formatted(baseOffset, START + 10), found)
                 .ifSo(baseOffset > START + 10 && found.equals("no exception"),
-                    "a segment that begins too early is rejected, but not each one that leaves a gap.")
+                    "a segment that begins too early is rejected, but not every one that leaves a gap.")
                 .toBe("IllegalStateException", "Offsets between two segments would be in no file, or in two.");
             expect("the base offsets after that", baseOffsets())
                 .ifSo(baseOffsets().contains(baseOffset), "the segment is added before the exception is thrown.")
