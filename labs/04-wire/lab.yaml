@@ -23,7 +23,7 @@ steps:
           right moment for both?
       - level: idea
         text: |
-          Two fields are enough: the connection, and whether there was an answer. Three methods begin in the same way: if there was an answer, throw an exception;
+          Two fields are enough: the connection, and whether there was an answer. Three methods begin the same way: if there was an answer, throw an exception;
           if not, remember that there is one. In send, first say what happens when the last byte is sent, and then send the response.
       - level: code
         text: |
@@ -41,7 +41,7 @@ steps:
     hints:
       - level: question
         text: |
-          You do not know what is in a tagged field. What must you know to find the first byte after it? And who has written this number?
+          You do not know what is in a tagged field. What must you know to find the first byte after it? And who wrote this number?
       - level: idea
         text: |
           In readFields, read the fields in the order of the drawing, and call skipTaggedFields only if hasTaggedFields is true. In skipTaggedFields, read the
@@ -64,15 +64,15 @@ steps:
     hints:
       - level: question
         text: |
-          There are two reasons to reject a request. Which of them is also valid for ApiVersions?
+          There are two reasons to reject a request. Which of them also applies to ApiVersions?
       - level: idea
         text: |
-          handlerFor looks into the map, and then compares the version with both ends of supportedVersions. Only for ApiVersions, the version does not matter.
+          handlerFor looks in the map, and then compares the version with both ends of supportedVersions. For ApiVersions alone, the version does not matter.
           advertised makes one line for each key of the same map.
       - level: code
         text: |
           handlerFor:  var handler = handlers.get(head.api()); var versions = supportedVersions(head.api());
-                       if there is no handler, or the version is outside of the range and this is not ApiVersions:  throw notEnabled(head);
+                       if there is no handler, or the version is outside the range and this is not ApiVersions:  throw notEnabled(head);
           advertised:  return handlers.keySet().stream().map(RequestTable::line).toList();
 
   - number: 4

@@ -9,6 +9,6 @@ replace: |-
 with: |-
   answered = true;
 caughtBy: ExchangeCheck.once
-message: "from then on each response for the wrong one"
+message: "mismatch every response from then on"
 breaks: "One response. Each request gets exactly one response, which can be an error. Only Produce with acks=0 gets none."
 evidence: null

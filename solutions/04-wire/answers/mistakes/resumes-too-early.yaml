@@ -9,5 +9,5 @@ with: |-
           connection.resume();
 caughtBy: ExchangeCheck.slowClient
 message: "resume() is called in send"
-breaks: "One at a time. As soon as a request is finished, and not earlier, the broker handles the next one of this connection."
+breaks: "One at a time. As soon as a request is finished, and not earlier, the broker handles the connection's next one."
 evidence: null

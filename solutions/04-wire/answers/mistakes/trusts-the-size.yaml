@@ -8,5 +8,5 @@ with: |-
   frame.position(
 caughtBy: HeadCheck.sizes
 message: "you read the same bytes again"
-breaks: "No length is trusted. A length is used only if so many bytes are there."
+breaks: "No length is trusted. A length is used only if that many bytes are available."
 evidence: null

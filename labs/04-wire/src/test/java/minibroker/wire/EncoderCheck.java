@@ -61,7 +61,7 @@ class EncoderCheck {
     @Must("old-layout")
     void oldLayout() {
         expectFrame(0, 2, "The count has four bytes, and version 0 has no throttle time.");
-        expectFrame(1, 3, "From version 1 on, the throttle time follows after the list.");
+        expectFrame(1, 3, "From version 1 on, the throttle time follows the list.");
     }
 
     @Test

@@ -44,7 +44,7 @@ class ExchangeCheck {
         new Exchange(other).send(response(1));
         exchange.send(response);
         expectResumed("while the response waits for a slow client")
-            .ifGot(1, "resume() is called in send, and not when all bytes were sent.")
+            .ifGot(1, "resume() is called in send, and not once all bytes are sent.")
             .toBe(0, "A client that sends requests and reads no response would fill the broker's memory with responses.");
         connection.read();
         expect("the responses that were sent", connection.sent).toBe(List.of(response),
@@ -85,8 +85,8 @@ class ExchangeCheck {
         expect("the connection after close()", connection.state()).toBe("0 responses, 0 times resume, 1 times close",
             "A closed connection has no next request.");
         var reason = String.valueOf(connection.closedBecause);
-        expect("the reason that the connection has got", reason)
-            .toSatisfy(reason.contains("no such topic"), "one with \"no such topic\"", "The handler has given this reason.");
+        expect("the reason that the connection received", reason)
+            .toSatisfy(reason.contains("no such topic"), "one with \"no such topic\"", "The handler gave this reason.");
     }
 
     @Test
@@ -99,7 +99,7 @@ class ExchangeCheck {
             expect("isAnswered() of a new exchange", answered.isAnswered()).toBe(false, "The handler has not answered yet.");
             one.accept(answered);
             expect("isAnswered() after " + first, answered.isAnswered()).toBe(true,
-                "This is an answer, also before its bytes were sent.");
+                "This is an answer, even before its bytes are sent.");
             var next = new Exchange(shared);
             var before = shared.state();
             expectRejected(second + "() after " + first + "()", () -> another.accept(answered));
@@ -133,8 +133,8 @@ class ExchangeCheck {
             return;
         }
         throw new CheckFailure(what, "IllegalStateException", "no exception",
-            "The client would take a second response for the answer to its next request, and from then on each response for the "
-                + "wrong one.");
+            "The client would take a second response as the answer to its next request, and mismatch every response from then "
+                + "on.");
     }
 
     @RandomCheck

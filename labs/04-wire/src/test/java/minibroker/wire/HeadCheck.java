@@ -26,7 +26,7 @@ class HeadCheck {
     private static final String BODY = "77 66 55 44 33 22 11";
     private static final String FLEXIBLE = "A flexible version has tagged fields, and even if there are none, their count is "
         + "there: 00. Other versions do not have this byte.";
-    private static final String LAYOUT = "First comes their count, and then for each field its tag, its size, and as many bytes. "
+    private static final String LAYOUT = "First comes their count, then for each field its tag, its size, and that many bytes. "
         + "The three numbers are unsigned varints.";
 
     private static RequestHead read(String what, ByteBuffer frame, String facts) {
