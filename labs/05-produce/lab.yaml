@@ -19,12 +19,12 @@ steps:
     hints:
       - level: question
         text: |
-          A request has four partitions. Two have stored their batches, one has rejected it, and one has no result yet. How does your object know that it must
-          still wait? And with acks=0, where do you see at the end that one of them has failed?
+          A request has four partitions. Two have stored their batches, one has rejected it, and one has no result yet. How does your object know that it
+          must keep waiting? And with acks=0, where do you see at the end that one of them has failed?
       - level: idea
         text: |
           Keep all results in a map, good and bad ones, by partition. If the map has fewer entries than the request has partitions, return. Otherwise all results
-          are there, and you call exactly one of the three methods of the responder.
+          are there, and you call exactly one of the responder's three methods.
       - level: code
         text: |
           fields:  private final Map<TopicIdPartition, AppendOutcome> results = new HashMap<>();   and the three arguments
@@ -41,10 +41,10 @@ steps:
     hints:
       - level: question
         text: |
-          Which int has only its highest bit set to 0, and all others to 1? What does & do with it and a negative number?
+          Which int has its highest bit 0, and all others 1? What do you get if you & it with a negative number?
       - level: idea
         text: |
-          First look for a key. Then clear the highest bit of its hash: Integer.MAX_VALUE has all other bits. The remainder is then a partition.
+          First check for a null key. Then clear the highest bit of its hash: Integer.MAX_VALUE has all other bits. The remainder is then a partition.
       - level: code
         text: |
           if (key == null) return ANY;
@@ -59,8 +59,8 @@ steps:
     hints:
       - level: question
         text: |
-          A batch has three records, and the partition's next offset is 10. Which offsets do the records get? Which lastOffsetDelta belongs to that, and which one
-          belongs to a batch without records?
+          A batch has three records, and the partition's next offset is 10. Which offsets do the records get? What is its lastOffsetDelta, and what would
+          it be for a batch without records?
       - level: idea
         text: |
           Each rule is an if that returns Optional.of("..."), and the end returns Optional.empty(). The offsets need three comparisons: the base offset is 0, there

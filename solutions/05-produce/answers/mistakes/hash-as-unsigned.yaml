@@ -4,6 +4,6 @@ file: KeyPartitioner.java
 replace: "(murmur2(key) & Integer.MAX_VALUE) % partitions"
 with: "Integer.remainderUnsigned(murmur2(key), partitions)"
 caughtBy: KeyCheck.containers
-message: "another one than Kafka's producer chooses"
+message: "not the one that Kafka's producer chooses"
 breaks: "Same key, same partition. All producers choose the same partition for a key, as long as the number of partitions stays the same."
 evidence: null

@@ -28,9 +28,9 @@ class KeyCheck {
                 .ifSo(computes((hash, count) -> Math.abs(hash) % count),
                     "`Math.abs` changes almost all bits of a negative number, and Integer.MIN_VALUE stays negative.")
                 .ifSo(computes(Math::floorMod),
-                    "`Math.floorMod` gives a valid partition, but another one than Kafka's producer chooses.")
-                .ifSo(computes(Integer::remainderUnsigned), "the hash is taken for an unsigned number. That gives a valid "
-                    + "partition, but another one than Kafka's producer chooses.")
+                    "`Math.floorMod` gives a valid partition, but not the one that Kafka's producer chooses.")
+                .ifSo(computes(Integer::remainderUnsigned), "the hash is treated as an unsigned number. That gives a valid "
+                    + "partition, but not the one that Kafka's producer chooses.")
                 .toBe(kafkas, "The hash is " + KeyPartitioner.murmur2(key) + ". Kafka's producer clears its highest bit, and "
                     + "takes the remainder.");
         }
@@ -75,7 +75,7 @@ class KeyCheck {
             "If all records without a key had the same partition, it would get most of the work. So the producer chooses: ANY is "
                 + "-1.");
         expect("the partition of an empty key, of 3 partitions", KeyPartitioner.partitionOf(new byte[0], 3))
-            .ifGot(KeyPartitioner.ANY, "an empty key is taken for no key.")
+            .ifGot(KeyPartitioner.ANY, "an empty key is treated as no key.")
             .toBe(BuiltInPartitioner.partitionForKey(new byte[0], 3),
                 "Kafka's producer computes its hash like that of any other key.");
     }

@@ -128,7 +128,7 @@ class ResultsCheck {
         results.add(ALARMS_0, stored(40));
         expectReceived("2 of 2 results")
             .ifSo(!received.toString().contains(","),
-                "the name of the topic is not a part of the key, so the two count as one. Use the whole TopicIdPartition.")
+                "the topic's name is not part of the key, so the two count as one. Use the whole TopicIdPartition.")
             .toBe(List.of("a response: alarms-0 offset 40, readings-0 offset 17"),
                 "readings-0 and alarms-0 are different partitions with the same number.");
     }
@@ -165,7 +165,7 @@ class ResultsCheck {
         results.add(READINGS_0, AppendOutcome.appended(17, 5_000, 3));
         results.add(READINGS_1, AppendOutcome.of(Errors.INVALID_RECORD, "no key").withLogStart(4));
         expect("logAppendTimeMs, logStartOffset and message of the two results", producer.details().stream().sorted().toList())
-            .toBe(List.of("0: 5000, 3, null", "1: -1, 4, no key"), "add has got these for the partitions 0 and 1.");
+            .toBe(List.of("0: 5000, 3, null", "1: -1, 4, no key"), "add received these for the partitions 0 and 1.");
     }
 
     @Test

@@ -81,7 +81,7 @@ class RulesCheck {
     @Must("control")
     void control() {
         expectRejected("a control batch", header(0, 1, 0, CONTROL, -1, -1, -1),
-            "Consumers take it for the end of a transaction. Only a broker may decide that.");
+            "Consumers treat it as the end of a transaction. Only a broker may decide that.");
         expectRejected("a control batch in a transaction", header(0, 1, 0, CONTROL | TRANSACTIONAL, 7, 0, 0),
             "This is what a broker writes at the end of a transaction.");
         expectAccepted("a batch in a transaction", header(0, 3, 2, TRANSACTIONAL, 7, 0, 0),
