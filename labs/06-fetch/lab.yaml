@@ -19,7 +19,7 @@ steps:
     hints:
       - level: question
         text: |
-          Three events can end the wait of a request: a key is woken, its time is over, or its client is gone. What must your purgatory remove each time? And how does wake find
+          Three events can end a request's wait: a key is woken, it times out, or its client is gone. What must your purgatory remove each time? And how does wake find
           the requests of one key, without looking at all others?
       - level: idea
         text: |
@@ -48,7 +48,7 @@ steps:
       - level: idea
         text: |
           `this` is one of three roles, and each of them has one of the four offsets. The log start is never the answer. A record becomes committed because a follower has read it, so
-          the follower must be able to read it before.
+          the follower must be able to read it before it is committed.
       - level: code
         text: |
           return switch (this) {
@@ -88,7 +88,7 @@ steps:
     hints:
       - level: question
         text: |
-          The first partition has no records, and the second one has a batch that is larger than the limit. Which batch is the first one of the response?
+          The first partition has no records, and the second one has a batch that is larger than the limit. Which batch comes first in the response?
       - level: idea
         text: |
           Count the bytes of the readings that you have. This one number is enough: it says how much is left, and as long as it is 0, the response has no batch.

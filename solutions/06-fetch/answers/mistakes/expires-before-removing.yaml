@@ -9,5 +9,5 @@ with: |-
               forget(parked);
 caughtBy: PurgatoryCheck.wakesWhileExpiring
 message: "Remove it first"
-breaks: "Nothing is left. Each request is answered once, or its client is gone. Then it has no key, no timer and no open file any more."
+breaks: "Nothing is left. Each request is answered once, or its client is gone. Then it no longer has a key, a timer or an open file."
 evidence: null

@@ -5,5 +5,5 @@ replace: "waiting.parked(() -> forget(parked));"
 with: ""
 caughtBy: PurgatoryCheck.waits
 message: "so that it can be forgotten when its client has gone"
-breaks: "Nothing is left. Each request is answered once, or its client is gone. Then it has no key, no timer and no open file any more."
+breaks: "Nothing is left. Each request is answered once, or its client is gone. Then it no longer has a key, a timer or an open file."
 evidence: null

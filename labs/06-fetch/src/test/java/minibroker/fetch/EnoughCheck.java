@@ -125,7 +125,7 @@ class EnoughCheck {
         answer.accept(two.fetch(new Wanted(minBytes, MAX_BYTES, MAX_BYTES, maxWaitMs, List.of(0, 1)), reply));
         expect("whether there is a response after " + call, reply.isThere()).toBe(true, "Two partitions have records.");
         expect("the files that are open for the response of " + call, two.filesHeld())
-            .ifGot(0, "the readings of the response are released too early. `answer` releases them by itself.")
+            .ifGot(0, "the readings of the response are released too early. `answer` releases them itself.")
             .toBe(2, "The bytes of two partitions are read from their files when they are sent, which is later.");
         reply.sent();
         expect("the files that are still open after the response of " + call + " was sent", two.filesHeld())

@@ -23,7 +23,7 @@ class LimitsCheck {
     private List<Reading> readAll(int maxBytes, int partitionMaxBytes, Integer... from) {
         var readings = partitions.reader(new Wanted(1, maxBytes, partitionMaxBytes, 0, List.of(from))).readAll();
         expect("the number of readings for " + from.length + " partitions", readings.size()).toBe(from.length,
-            "Each partition has a reading, also if it has no records, an error, or no room.");
+            "Each partition has a reading, even if it has no records, an error, or no room.");
         return readings;
     }
 
@@ -55,7 +55,7 @@ class LimitsCheck {
             bytes(2 * size + 9, NO_LIMIT, 0, 1, 2))
             .ifGot(List.of(size, size, size), "each partition gets the complete limit, or may always return its first batch.")
             .toBe(List.of(size, size, 0),
-                "The limit is for the response. What one partition has used is not there for the next one.");
+                "The limit is for the response. What one partition has used is not available to the next one.");
     }
 
     @Test

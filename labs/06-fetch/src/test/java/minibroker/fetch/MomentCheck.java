@@ -50,7 +50,7 @@ class MomentCheck {
         System.out.println("Then a reading was sent. " + tookMs + " ms later, the consumer had it: "
             + read.key() + " " + read.value() + ".");
         System.out.println("Its request could have waited for " + MAX_WAIT_MS / 1_000 + " seconds,"
-            + " but the new reading has woken it.");
+            + " but the new reading woke it.");
         assertThat(tookMs).as("milliseconds until the consumer had the reading").isLessThan(MAX_WAIT_MS / 2);
     }
 

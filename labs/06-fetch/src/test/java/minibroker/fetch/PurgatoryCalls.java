@@ -47,7 +47,7 @@ public final class PurgatoryCalls {
     /** The client of a request closes its connection, if the request still waits. */
     public void forget(@UpTo(5) int request) {
         if (request < requests.size()) {
-            tell("the client of request %d leaves: the Runnable that parked() has got is run, if the request waits", request);
+            tell("the client of request %d leaves: the Runnable passed to parked() is run, if the request waits", request);
             requests.get(request).forget.run();
             requests.get(request).forget = () -> {};
         }

@@ -143,7 +143,7 @@ class PurgatoryCheck {
         expect("the calls of wake(w), for which no request waits", wake("w")).toBe(List.of(),
             "This is normal: most records are written while nobody waits for them.");
         expect("the calls of wake(z) and another wake(x)", wake("z", "x")).toBe(join(List.of("other tried"), tried),
-            "A request that could not be answered waits on, under all its keys, and keeps its place.");
+            "A request that could not be answered keeps waiting under all its keys, and keeps its place.");
     }
 
     private static List<String> join(List<String> some, List<String> more) {
@@ -236,7 +236,7 @@ class PurgatoryCheck {
         expect("what still refers to a request that " + how, hasTimer ? "a timer" : isKept ? "the purgatory" : "nothing")
             .ifGot("a timer", "its timer is not cancelled.")
             .toBe("nothing", "Java cannot free an object while another one refers to it. A busy broker gets thousands of "
-                + "requests in a second.");
+                + "requests a second.");
     }
 
     @Test
@@ -255,7 +255,7 @@ class PurgatoryCheck {
         add("a", 0, "x");
         var all = join(calls(), pass(1));
         expect("how often expire is called within 1 ms", all.stream().filter("a expired"::equals).count()).toBe(1L,
-            "The request cannot be answered, and `maxWaitMs` is 0. So its time is over, and its client waits for a response.");
+            "The request cannot be answered, and `maxWaitMs` is 0. So it has timed out, and its client waits for a response.");
         expect("size()", purgatory.size()).toBe(0, "An expired request does not wait.");
     }
 
@@ -283,7 +283,7 @@ class PurgatoryCheck {
             .ifSo(woken.equals(List.of("a answered", "new tried", "new parked")) && purgatory.size() == 2,
                 "the loop ends after the first answer.")
             .ifSo(woken.equals(List.of("a answered", "new tried", "new parked", "b tried", "c tried")) && purgatory.size() == 2,
-                "wake goes through a copy, and does not look whether each request still waits.")
+                "wake goes through a copy, and does not check that each request still waits.")
             .toBe(List.of("a answered", "new tried", "new parked", "c tried"),
                 "b was removed before its turn, and the new request was tried when it was added. c still waits for x.");
         expect("size()", purgatory.size()).toBe(2, "c and the new request wait.");
@@ -325,7 +325,7 @@ class PurgatoryCheck {
             .ifSo(later.indexOf("b expired") == 0 && later.contains("b tried"),
                 "`expire` is called before the request is removed. Remove it first.")
             .toBe(List.of("b expired", "c tried", "new tried", "new parked"),
-                "b and c wait for x, and the time of b is over. `expire` answers b, and it must not get a second response.");
+                "b and c wait for x, and b has timed out. `expire` answers b, and it must not get a second response.");
         expect("the calls of the next wake(x)", wake("x")).toBe(List.of("c tried", "new tried"), "These two still wait for x.");
     }
 
