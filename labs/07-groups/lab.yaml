@@ -30,7 +30,7 @@ steps:
         text: |
           join:   members.put(id, member); make everybody join again; waiting.add(id); begin the generation if all are there.
           remove: members.remove(id); waiting.remove(id); then the same as above.
-          make everybody join again:  if the state is PREPARING_REBALANCE already, nothing. Otherwise set it, and answer those
+          make everybody join again:  if the state is already PREPARING_REBALANCE, nothing. Otherwise set it, and answer those
                   that wait (for their partitions) with REBALANCE_IN_PROGRESS.
           all are there:  waiting.size() == members.size(), but not if the group was empty: leader == null.
           sync:   waiting.add(id); if it is the leader: store the assignments, and the state is STABLE. If STABLE, answer all.
@@ -48,7 +48,7 @@ steps:
           all later questions about it?
       - level: idea
         text: |
-          Store when each session ends. A heartbeat replaces that time by a later one. A suspended session has no end, so it has no
+          Store when each session ends. A heartbeat replaces that time with a later one. A suspended session has no end, so it has no
           entry in the map.
       - level: code
         text: |
@@ -66,8 +66,8 @@ steps:
     hints:
       - level: question
         text: |
-          A member was removed, the others have shared its partitions, and now it wakes up. Which two things that it sends along
-          tell you that it is late?
+          A member was removed, the others have taken over its partitions, and now it wakes up. Which two things in its
+          request tell you that it is late?
       - level: idea
         text: |
           Both methods ask the same two questions first: is this a member, and is this the current generation? Only then does the
@@ -92,8 +92,8 @@ steps:
           The member has a new id after its restart. In which fields of the record does its old id appear?
       - level: idea
         text: |
-          The old id is a key of the map, and it may be the leader. Make a list of members in which returning stands where former stood, and
-          give it the assignment of former. The constructor that takes a list makes the map from it.
+          The old id is a key of the map, and it may be the leader. Make a list of members in which returning takes former's place,
+          and give it former's assignment. The constructor that takes a list makes the map from it.
       - level: code
         text: |
           members.values().stream().map(member -> member == former ? returning.withAssignment(former.assignment()) : member).toList()

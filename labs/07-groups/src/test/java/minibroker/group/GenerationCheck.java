@@ -81,7 +81,7 @@ class GenerationCheck {
                 "the generation begins without a and b. If c gets some of their partitions now, two members read the same ones.")
             .toBe(Map.of(), "a and b have not joined again, so they still read their old partitions.");
         expect("the state", group.metadata().state()).toBe(State.PREPARING_REBALANCE,
-            "By this state, a and b are told with their next heartbeat that they must join again.");
+            "In this state, the next heartbeat tells a and b that they must join again.");
         expect("the answers after a has joined again", group.join(member("a"))).toBe(Map.of(), "b is still missing.");
         expect("the answers after b has joined again", group.join(member("b"))).toBe(answered("a", "b", "c"),
             "All members have joined: now all of them are answered, together.");
@@ -122,7 +122,7 @@ class GenerationCheck {
         var answers = remove(group, "c");
         expect("the answers after c was removed, too", answers)
             .ifSo(answers.isEmpty() && group.metadata().members().size() == 1 && group.join(member("a")).equals(answered("a")),
-                "only join looks whether all members have joined. remove must look, too, or a waits for ever.")
+                "only join checks whether all members have joined. remove must check, too, or a waits for ever.")
             .toBe(answered("a"), "a waited for c only, so all members that are left have joined.");
         group.remove("a");
         expect("the state after the last member was removed", group.metadata().state()).toBe(State.EMPTY,
@@ -145,7 +145,7 @@ class GenerationCheck {
         group.sync(follower, Map.of());
         expect("the answers after c has joined, while " + follower + " waits for partitions", group.join(member("c")))
             .toBe(answered(Errors.REBALANCE_IN_PROGRESS, follower),
-            "All members must join again, also those that wait for partitions. They cannot do so before they are answered.");
+            "All members must join again, even those that wait for partitions. They cannot do so before they are answered.");
     }
 
     @Test
@@ -181,7 +181,7 @@ class GenerationCheck {
         group.join(member("a"));
         group.sync("a", Map.of("a", bytes("")));
         expect("the partitions of a", partitions(group, "a")).toBe("",
-            "The leader decides for each generation anew, and may give a member nothing.");
+            "The leader decides afresh for each generation, and may give a member nothing.");
     }
 
     @Test
@@ -195,7 +195,7 @@ class GenerationCheck {
             .toBe(answered("a"), "It has lost the first answer, and needs another one.");
         expect("the partitions of a", partitions(group, "a"))
             .ifSo(List.of("", "null").contains(partitions(group, "a")),
-                "each sync of the leader replaces the assignments, also in a stable group.")
+                "each sync of the leader replaces the assignments, even in a stable group.")
             .toBe("0-5", "Partitions are assigned once in each generation. The map of the second sync was empty.");
     }
 

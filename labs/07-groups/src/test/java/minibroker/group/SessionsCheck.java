@@ -26,14 +26,14 @@ class SessionsCheck {
         sessions.restart(1_000, "b", TIMEOUT_MS);
         sessions.restart(6_000, "b", TIMEOUT_MS);                              // a heartbeat
         expect("the ended sessions at 10,999 ms", sessions.ended(10_999)).toBe(List.of(),
-            "a was last heard at 1,000 ms and may be silent for 10,000.");
+            "a last sent a heartbeat at 1,000 ms and may be silent for 10,000.");
         var onlyB = new Sessions();
         onlyB.restart(1_000, "b", TIMEOUT_MS);
         onlyB.restart(6_000, "b", TIMEOUT_MS);
         var ended = sessions.ended(11_000);
         expect("the ended sessions at 11,000 ms", ended)
             .ifSo(onlyB.ended(11_000).contains("b"),
-                "restart does not change a session that is running. Each heartbeat starts the time again.")
+                "restart does not change a session that is running. Each heartbeat renews the session.")
             .ifSo(ended.isEmpty() && sessions.ended(11_001).equals(List.of("a")), "a session ends one millisecond too late.")
             .toBe(List.of("a"), "a has been silent for exactly its timeout, 10,000 ms. b has sent a heartbeat at 6,000 ms.");
     }
