@@ -66,7 +66,7 @@ steps:
     hints:
       - level: question
         text: |
-          Partition 2 is for m3, but m1 still reads it. In whose list is it after the first rebalance? And if m1 has left the group?
+          Partition 2 is meant for m3, but m1 is still reading it. Whose list is it in after the first rebalance? And if m1 has left the group?
       - level: idea
         text: |
           Go over the wanted lists, and keep a partition if this member owns it, or if nobody does. All others are in no list this time.

@@ -4,6 +4,6 @@ file: RangeAssignment.java
 replace: "members.stream().filter(member -> member.subscribesTo(topic)).map(Member::id)"
 with: "members.stream().map(Member::id)"
 caughtBy: RangeCheck.subscribers
-message: "also those that do not subscribe to it"
+message: "even those that do not subscribe to it"
 breaks: "Nothing is forgotten. After the last rebalance, each partition has a reader."
 evidence: null

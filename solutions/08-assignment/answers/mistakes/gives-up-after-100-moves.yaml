@@ -7,5 +7,5 @@ with: |-
           for (var next = mostUnfair(readers); next != null && moves++ < 100; next = mostUnfair(readers)) {
 caughtBy: StickyCheck.manyMoves
 message: "m1 owns all 400 partitions"
-breaks: "Fair. If a group reads only one topic, no member has two partitions more than another one after the last rebalance."
+breaks: "Fair. If a group reads only one topic, no member has two more partitions than another after the last rebalance."
 evidence: null

@@ -10,5 +10,5 @@ with: |-
               partitions.forEach(partition -> safe.get(owners.getOrDefault(partition, id)).add(partition)));
 caughtBy: HandoverCheck.givesUp
 message: "m1 keeps it, and m3 waits for ever"
-breaks: "Fair. If a group reads only one topic, no member has two partitions more than another one after the last rebalance."
+breaks: "Fair. If a group reads only one topic, no member has two more partitions than another after the last rebalance."
 evidence: null

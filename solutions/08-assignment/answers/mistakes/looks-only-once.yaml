@@ -14,5 +14,5 @@ with: |-
           }
 caughtBy: StickyCheck.looksAgain
 message: "Look at all partitions again after a move"
-breaks: "Fair. If a group reads only one topic, no member has two partitions more than another one after the last rebalance."
+breaks: "Fair. If a group reads only one topic, no member has two more partitions than another after the last rebalance."
 evidence: null

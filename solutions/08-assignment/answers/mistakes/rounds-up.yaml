@@ -5,5 +5,5 @@ replace: "partition + count / readers.size() + (i < count % readers.size() ? 1 :
 with: "Math.min(count, partition + (count + readers.size() - 1) / readers.size())"
 caughtBy: RangeCheck.sixForFive
 message: "If you round 6 / 5 up"
-breaks: "Fair. If a group reads only one topic, no member has two partitions more than another one after the last rebalance."
+breaks: "Fair. If a group reads only one topic, no member has two more partitions than another after the last rebalance."
 evidence: null

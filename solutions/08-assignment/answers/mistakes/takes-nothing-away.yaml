@@ -9,5 +9,5 @@ replace: |-
 with: ""
 caughtBy: StickyCheck.takesAway
 message: "Take partitions away from the members that have the most"
-breaks: "Fair. If a group reads only one topic, no member has two partitions more than another one after the last rebalance."
+breaks: "Fair. If a group reads only one topic, no member has two more partitions than another after the last rebalance."
 evidence: null

@@ -138,7 +138,7 @@ final class Monitors {
         var deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
         while (!done.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
-                throw new TimeoutException("the group has not come to rest within " + TIMEOUT_S + " s");
+                throw new TimeoutException("the group did not settle within " + TIMEOUT_S + " s");
             }
         }
     }

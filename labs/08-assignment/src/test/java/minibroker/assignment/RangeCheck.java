@@ -46,7 +46,7 @@ class RangeCheck {
         var readers = Table.readers(assignment, "positions", 4);
         expect("the readers of positions", readers)
             .ifGot(List.of("m1", "m1", "m2", "m3"),
-                "a topic is divided among all members, also those that do not subscribe to it.")
+                "a topic is divided among all members, even those that do not subscribe to it.")
             .ifGot(List.of("m1", "m1", Table.NOBODY, "m3"),
                 "the partitions are divided by the number of all members, and not of the subscribers.")
             .toSatisfy(readers.stream().allMatch(List.of("m1", "m3")::contains), "m1 or m3 for each partition",
@@ -83,7 +83,7 @@ class RangeCheck {
             .ifGot(List.of("m3", "m3", "m1", "m1", "m2", "m2"),
                 "the pieces follow the order of the list, and not that of the ids.")
             .toBe(List.of("m1", "m1", "m2", "m2", "m3", "m3"),
-            "The smallest id comes first. The list has another order in each rebalance, and that is no reason to move "
+            "The smallest id comes first. The list's order differs in each rebalance, and that is no reason to move "
                 + "partitions.");
     }
 
@@ -99,7 +99,7 @@ class RangeCheck {
             var readers = Table.readers(assignment, topic, 5);
             expect("the readers of " + topic + ", one of two such topics", readers)
                 .ifSo(List.of("m2", "m3").contains(readers.get(0)),
-                    "the second topic continues with another member. Begin with the first member for each topic.")
+                    "the second topic starts with a different member. Begin with the first member for each topic.")
                 .toBe(expected, "Both topics are divided in the same way, so that one monitor reads the temperatures of a "
                     + "container and its positions.");
         }

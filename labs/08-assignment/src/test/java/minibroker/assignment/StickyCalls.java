@@ -62,7 +62,7 @@ public final class StickyCalls {
             after.stream().filter(member -> member.subscribesTo(topic)).map(Member::id).toList()
                 .containsAll(Table.readers(assignment, topic, count)),
             "one reader for each partition of " + topic + ", which subscribes to it", ""));
-        result.toSatisfy(isFair(after), "no member has two partitions more than another one that could take one of them", "");
+        result.toSatisfy(isFair(after), "no member has two more partitions than another one that could take one of them", "");
         for (var member : mustKeepAll(before, size(after))) {
             result.toSatisfy(assignment.get(member.id()).containsAll(member.owned()), member.id() + " keeps what it owns",
                 "The division can be fair without taking a partition from " + member.id() + ".");
