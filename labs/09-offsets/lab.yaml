@@ -17,10 +17,10 @@ steps:
     hints:
       - level: question
         text: |
-          The log calls replay for each record, now and after each takeover. If replay changes your offsets, what is left to do for commit?
+          The log calls replay for each record, now and after each takeover. If replay changes your offsets, what is left for commit to do?
       - level: idea
         text: |
-          Two fields are enough: the log, and a map from the group's id to a map from partition to offset. commit and delete only make records and pass
+          Two fields are enough: the log, and a map from group id to a map from partition to offset. commit and delete only make records and pass
           them to log.append. It knows when the records are stored, so it can call `then`. Only replay and drop change the map.
       - level: code
         text: |
@@ -58,7 +58,7 @@ steps:
     hints:
       - level: question
         text: |
-          For one partition there are three cases: another broker leads it, this broker reads it, this broker has read it. How can the map show which one it is?
+          For one partition there are three cases: another broker leads it, this broker is reading it, this broker has read it. How can the map show which one it is?
       - level: idea
         text: |
           A partition that this broker does not lead has no entry in the map. The value says whether it was read completely.
@@ -78,10 +78,10 @@ steps:
     hints:
       - level: question
         text: |
-          When did somebody need this offset for the last time?
+          When did somebody last need this offset?
       - level: idea
         text: |
-          state(groupId) has the members of the group, and the time at which they last changed. Of this time and the time of the commit, the later one counts.
+          state(groupId) has the members of the group, and the time at which they last changed. Use the later of that time and the commit time.
       - level: code
         text: |
           members: state(groupId).value().members()

@@ -4,5 +4,5 @@ file: Availability.java
 replace: "isLoaded.remove(partition);"
 with: "isLoaded.clear();"
 caughtBy: AvailabilityCheck.loaded
-message: "forgets other partitions"
+message: "forgets partitions other than p"
 breaks: "Read first. A new coordinator answers only after it has read all records of its partition."

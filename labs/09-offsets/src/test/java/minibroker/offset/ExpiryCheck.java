@@ -41,7 +41,7 @@ class ExpiryCheck {
             "Perhaps there were no new records, so there was nothing to commit. The member still needs its offset.");
         groups.replay(new GroupState("monitors", new GroupMetadata("consumer", 2, null, null, List.of()), 90_000_000));
         expect("whether it is expired 999 ms after the last member has left", isExpired(90_000_999)).toBe(false,
-            "The time began again when the last member left.");
+            "The clock restarted when the last member left.");
         expect("whether it is expired 1,000 ms after the last member has left", isExpired(90_001_000)).toBe(true,
             "Nobody has needed it for 1,000 ms.");
     }

@@ -28,7 +28,7 @@ class RecordBytesCheck {
         var later = CoordinatorRecordCodec.key(commit(new OffsetAndMetadata(999, 8, "", 2_000_000)));
         expect("whether the next commit of the same partition has the same key", Arrays.equals(key, later))
             .ifSo(Arrays.equals(later, CoordinatorRecordCodec.key(commit(new OffsetAndMetadata(999, 8, "", 2_000_000)))),
-                "the key has a part of the value, but nothing that changes with each commit may be in the key.")
+                "the key has part of the value, but nothing that changes with each commit may be in the key.")
             .toBe(true, "Compaction removes a record only when a newer one has the same key.");
         Bytes.expect("the key", key, bytes("0001 0008 6d6f6e69746f7273 0008 72656164696e6773 00000003"), Layout.PLAIN,
             "In this order: 1 as an int16, the text `monitors`, the text `readings`, and partition 3 as an int32. "
