@@ -22,8 +22,8 @@ steps:
       - level: idea
         text: |
           Keep the readings in a list. In upload, one loop sends them and collects the futures. A second loop calls get on each
-          future, and collects the readings that have failed. Only then replace your list. If you leave the first loop early,
-          do not do so for a reading that is too large: it fails each time, and the others would never get their turn. In the
+          future, and collects the readings that failed. Only then replace your list. If you leave the first loop early,
+          do not do so for a reading that is too large: it fails every time, and the others would never get their turn. In the
           settings, one request must take less time than the whole delivery.
       - level: code
         text: |
@@ -54,8 +54,8 @@ steps:
           same consumer return?
       - level: idea
         text: |
-          atMostOnce: poll, commit, work. atLeastOnce: poll, work, commit. The positions are already after all records of the
-          poll. So if the work throws, move back the position of each partition in the poll, and throw again.
+          atMostOnce: poll, commit, work. atLeastOnce: poll, work, commit. The positions are already past the
+          whole poll. So if the work throws, rewind each partition in the poll, and rethrow.
       - level: code
         text: |
           } catch (RuntimeException e) {
@@ -79,7 +79,7 @@ steps:
       - level: idea
         text: |
           For each partition of the poll: lock its offset, count the records from this offset on, and write the offset after the
-          last one that you have counted. Commit at the end. In a catch block around all of it, roll back and throw again.
+          last one that you have counted. Commit at the end. In a catch block around all of it, roll back and rethrow.
       - level: code
         text: |
           long next = database.lockOffset(partition);
@@ -102,8 +102,8 @@ steps:
           An old record has a battery, and no humidity. Which two lines of a schema could reject it?
       - level: idea
         text: |
-          A reader rejects a record for three reasons: it requires a field that the writer can leave out, it expects another
-          type, or it does not know a field and allows no others. Version 2 avoids all three, and canRead looks for them.
+          A reader rejects a record for three reasons: it requires a field that the writer can leave out, it expects a
+          different type, or it does not know a field and allows no others. Version 2 avoids all three, and canRead looks for them.
       - level: code
         text: |
           The first reason is !writer.required().containsAll(reader.required()).

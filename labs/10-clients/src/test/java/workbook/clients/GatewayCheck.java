@@ -147,11 +147,11 @@ class GatewayCheck {
     void keepsMany() throws Exception {
         var gateway = new Gateway();
         IntStream.rangeClosed(1, 12_000).forEach(time -> gateway.add(SmallTopic.reading("a" + time)));
-        expect("the number of pending readings", gateway.pending().size()).toBe(12_000, "So many were added, and none was sent.");
+        expect("the number of pending readings", gateway.pending().size()).toBe(12_000, "All were added, and none was sent.");
         var producer = new ScriptedProducer();
         gateway.upload(producer);
         expect("the number of readings at the broker", producer.stored().size()).toBe(12_000,
-            "So many were pending before the upload, and the buffer has room for all.");
+            "This many were pending before the upload, and the buffer has room for all.");
     }
 
     @Test
@@ -264,10 +264,10 @@ class GatewayCheck {
     void keepsUnauthorized() throws Exception {
         var afterTimeout = uploadAfter(new TimeoutException("no metadata within max.block.ms"));
         expect("the next upload, after one in which each send has timed out", afterTimeout).toBe(SIX,
-            "In the first upload, send has returned futures that had failed already. Now the broker acknowledges all.");
+            "In the first upload, send returned futures that had already failed. Now the broker acknowledges all.");
         expect("the next upload, after somebody has given the permission",
             uploadAfter(new TopicAuthorizationException(Set.of(Reading.TOPIC))))
-            .ifGot(List.of(), "each error that is not retriable counts as the fault of the reading.")
+            .ifGot(List.of(), "each error that is not retriable counts as the reading's fault.")
             .toBe(SIX, "A TopicAuthorizationException is not retriable, but nothing is wrong with the readings.");
     }
 

@@ -44,7 +44,7 @@ public final class MonitorCalls {
                 }
                 note(reading);
             }));
-            expect("whether the exception of the work is passed on", isPassedOn || atMostOnce || attempts.get() == 0).toBe(true);
+            expect("whether the work's exception is rethrown", isPassedOn || atMostOnce || attempts.get() == 0).toBe(true);
         } catch (Crash planned) {
             consumer = topic.consumer();
         }

@@ -98,7 +98,7 @@ class MonitorCheck {
             processed.addAll(topic.run(Monitor::atLeastOnce));
             expect("the readings that nobody has finished, with a crash during " + last, missingIn(processed))
                 .ifSo(last.equals("a2") && missingIn(processed).equals(List.of("a2", "b1", "b2", "c1", "c2")),
-                    "you commit after a1. Without offsets, commitSync() commits all records of the poll, also inside of a loop.")
+                    "you commit after a1. Without offsets, commitSync() commits all records of the poll, even inside a loop.")
                 .toBe(List.of(), "A poll returns two readings of each container. The next monitor begins at the offsets that "
                     + "were committed before the crash.");
         }

@@ -62,7 +62,7 @@ class StatusSchemasCheck {
                     .map(problem -> "The writer can send %s, and the reader rejects it: %s".formatted(record, problem))).toList();
                 expect("canRead with the reader %s and the writer %s".formatted(reader.schema(), writer.schema()),
                     StatusSchemas.canRead(reader.schema(), writer.schema())).toBe(rejected.isEmpty(),
-                    rejected.isEmpty() ? "The reader accepts all that the writer sends: " + writer.records() : rejected.get(0));
+                    rejected.isEmpty() ? "The reader accepts everything the writer sends: " + writer.records() : rejected.get(0));
             }
         }
     }

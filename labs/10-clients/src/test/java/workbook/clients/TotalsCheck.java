@@ -42,7 +42,7 @@ class TotalsCheck {
 
     private static void expectFirst(SmallDatabase database) throws SQLException {
         expect("the totals that another connection sees", database.totals().toString()).toBe("{a=1, b=2, c=1}",
-            "An empty database has got a poll with a1, b1, b2 and c1. Other connections see only what is committed.");
+            "An empty database received a poll with a1, b1, b2 and c1. Other connections see only what is committed.");
     }
 
     private static void expectNoLocks(SmallDatabase database, String call) throws SQLException {
