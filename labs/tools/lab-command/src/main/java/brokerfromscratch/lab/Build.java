@@ -78,7 +78,7 @@ final class Build {
             }
             new Build(root, arguments).run();
         } catch (IOException e) {
-            fail("the build cannot use a file: " + e, "Is the disk full, or may you not write into this folder?");
+            fail("the build cannot use a file: " + e, "Is the disk full, or is this folder not writable?");
         }
     }
 
@@ -243,7 +243,7 @@ final class Build {
             say("The disk is full. The build needs about 200 MB.");
         } else if (hasAny(output, "Could not create local repository", "Permission denied", "Access is denied",
             "Read-only file system")) {
-            say("Maven cannot write into a folder. If it is the one for its downloads, you can choose another:");
+            say("Maven cannot write to a folder. If it is the one for its downloads, you can choose another:");
             say("    " + (WINDOWS ? "set" : "export") + " MAVEN_OPTS=-Dmaven.repo.local=FOLDER");
         } else if (hasAny(output, "Could not transfer", "Unknown host")) {
             say("A download failed. Check your network, and the proxy in ~/.m2/settings.xml if you need one.");

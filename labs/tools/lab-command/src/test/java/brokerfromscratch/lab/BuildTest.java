@@ -22,7 +22,7 @@ class BuildTest {
     @DisplayName("shows the reason of a failure, and blames the network for nothing else")
     void failedBuild() throws Exception {
         assertThat(build("Could not create local repository at /home/me/.m2/repository -> [Help 1]"))
-            .contains("[ERROR] Could not create local repository at /home/me/.m2/repository\n", "cannot write into a folder");
+            .contains("[ERROR] Could not create local repository at /home/me/.m2/repository\n", "cannot write to a folder");
         assertThat(build("Could not transfer artifact x from central: No space left on device -> [Help 1]"))
             .contains("The disk is full").doesNotContain("Check your network");
         assertThat(build("\tCould not transfer artifact x from central: Unknown host"))

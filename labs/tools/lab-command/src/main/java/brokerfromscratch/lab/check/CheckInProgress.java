@@ -23,7 +23,7 @@ final class CheckInProgress {
     private static final int MOMENT_LIMITS = 3;
     /** Kafka's clients have time limits of their own. */
     static final String BUSY = "The computer is busy, so this may not be the fault of your code. Try again when other "
-        + "programs use less of the CPU.";
+        + "programs use less CPU.";
     private static final String TODO = "minibroker.runtime.TodoError: ";
 
     private final Consumer<RunnerMessage> send;
@@ -235,7 +235,7 @@ final class CheckInProgress {
         if (running != null) {
             var where = learner.in(failure);
             tell(running, (failure instanceof OutOfMemoryError
-                ? running.check.ended(Status.FAILED, "the memory was used up (256 MB)" + inFirst(where))
+                ? running.check.ended(Status.FAILED, "memory ran out (256 MB)" + inFirst(where))
                     .suspecting("Is something never released, or is a length from outside used without a check?")
                 : running.check.ended(Status.FAILED, failure.toString())).in(where));
         }

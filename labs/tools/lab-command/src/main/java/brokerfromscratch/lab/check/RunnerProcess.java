@@ -147,7 +147,7 @@ final class RunnerProcess implements AutoCloseable {
     String lastWords() {
         try {
             if (!process.waitFor(2, TimeUnit.SECONDS)) {
-                return "it does not respond any more";
+                return "it no longer responds";
             }
             var said = output.lines().stream().filter(line -> !line.isBlank()).findFirst();
             return "exit code " + process.exitValue() + said.map(line -> ": " + line).orElse("");

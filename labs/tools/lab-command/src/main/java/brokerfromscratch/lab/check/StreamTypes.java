@@ -14,7 +14,7 @@ final class StreamTypes {
         Map.entry("method (count|aggregate|reduce|windowedBy)\\(.*location:.*\\bKStream<",
             "A KStream must be grouped before that. Call groupByKey(), or groupBy(...) for another key."),
         Map.entry("method (toStream|suppress)\\(.*location:.*\\bKStream<",
-            "This is a KStream already. Only a KTable has suppress(...) and toStream(), in this order."),
+            "This is already a KStream. Only a KTable has suppress(...) and toStream(), in this order."),
         Map.entry("method (to|toStream|suppress|mapValues|filter)\\(.*location:.*\\b(KGroupedStream|TimeWindowedKStream)<",
             "The records are grouped, but not combined yet. Call count(...) or aggregate(...), which return a KTable."),
         Map.entry("void cannot be converted to \\S*\\bK(Stream|Table)<",

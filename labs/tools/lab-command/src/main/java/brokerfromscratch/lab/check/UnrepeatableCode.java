@@ -98,7 +98,7 @@ final class UnrepeatableCode extends TreePathScanner<Void, Void> {
         if (method != null) {
             var name = method.getEnclosingElement() + "." + method;
             if (CLOCK.matcher(name).matches()) {
-                add(call, "the system clock shows another time in each run");
+                add(call, "the system clock shows a different time on every run");
             } else if (RANDOM.matcher(name).matches()) {
                 add(call, "these random numbers have no seed, so they are different in each run");
             }

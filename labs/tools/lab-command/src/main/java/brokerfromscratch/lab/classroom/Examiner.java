@@ -121,7 +121,7 @@ final class Examiner {
 
     private static Outcome outcomeOf(LabReport report, CheckJob job) {
         if (report.problem() == null && report.checks().isEmpty()) {
-            return Outcome.stopped("Its process has ended before the first check. Is a source too large for the compiler?");
+            return Outcome.stopped("Its process ended before the first check. Is a source too large for the compiler?");
         }
         if (report.problem() == null) {
             return job.hiddenClassOfChecks().map(name -> Outcome.stopped("It replaces a class of the checks: " + name))

@@ -77,7 +77,7 @@ final class Feedback {
         var labs = Stream.concat(term.labs().stream(), rows.stream().map(row -> row.grade().lab())).distinct().toList();
         var total = rows.stream().anyMatch(Term.Row::isUncertain) ? ""
             : "You have <b>%d of %d</b> points. ".formatted(term.points(person), term.maxPoints());
-        return Cells.page("Feedback for " + person, "<p>" + total + "Each check that passes earns one point, also in stretch "
+        return Cells.page("Feedback for " + person, "<p>" + total + "Each check that passes earns one point, even in stretch "
             + "steps. The moment counts when all core steps are green.</p>\n" + each(labs, lab -> heading(lab)
             + term.counted(person, lab).filter(row -> row.grade().state() != Grade.State.MISSING)
                 .map(row -> !row.isUncertain() ? section(row)

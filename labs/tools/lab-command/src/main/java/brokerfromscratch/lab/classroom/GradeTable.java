@@ -67,7 +67,7 @@ record GradeTable(Term term, Feedback feedback) {
         var byLab = term.rows().stream()
             .collect(Collectors.groupingBy(row -> row.grade().lab(), LinkedHashMap::new, Collectors.toList()));
         return Cells.page("Grades", """
-            <p>Each check that passes earns one point, also in stretch steps. The moment runs when all core steps are green.
+            <p>Each check that passes earns one point, even in stretch steps. The moment runs when all core steps are green.
             For a spreadsheet: <a href="%s">%1$s</a> and <a href="%s">%2$s</a>.
             This page is only for you. A name in the totals leads to the page that you can hand back.</p>
             """.formatted(CSV, TOTALS) + totals() + each(byLab.values(), GradeTable::table));

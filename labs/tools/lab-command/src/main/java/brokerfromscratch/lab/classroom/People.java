@@ -90,7 +90,7 @@ final class People {
     private Match other(Grade grade) {
         var origin = grade.origin();
         if (isAmbiguous(origin)) {
-            return new Match(List.of(origin.sender().label()), false, "The name does not tell who this is. In a roster, write "
+            return new Match(List.of(origin.sender().label()), false, "The name does not identify anyone. In a roster, write "
                 + origin.sender().label() + " into the column Alias of this person.");
         }
         var name = isCanvas(origin) ? firstNameInCanvas(grade) : origin.name();

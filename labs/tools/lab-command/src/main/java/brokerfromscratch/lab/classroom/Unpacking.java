@@ -34,7 +34,7 @@ final class Unpacking {
     private static final Pattern ZIP = Pattern.compile("(?is).+\\.zip" + COPY_NUMBER);
     private static final Pattern OTHER_ARCHIVE = Pattern.compile("(?is).+\\.(tar(\\.\\w+)?|tgz|7z|rar)");
     private static final String NO_SOURCES = "it contains no sources of a lab";
-    private static final String NO_ZIP = "it is an archive, but no zip file. It has to be unpacked, or sent again as a zip file";
+    private static final String NO_ZIP = "it is an archive, but not a zip file. It must be unpacked, or sent again as a zip file";
     private static final String OF_CLONE = "(?<clone>|.*?/)(?<path>hand-in\\.json|\\.lab/progress\\.json"
         + "|(labs/|solutions/)?(%s)/(lab\\.yaml|src/main/java/.+\\.(java|yaml)))";
 

@@ -33,7 +33,7 @@ public record DemoReport(Repository repository, BrokerCluster cluster, boolean m
         if (!outcome.isGood()) {
             terminal.say("The broker lost data: see BROKEN above.");
         } else if (!mine) {
-            terminal.say("Next, write a part of this broker yourself:%n  %s.%n", Course.afterTheDemo());
+            terminal.say("Next, write part of this broker yourself:%n  %s.%n", Course.afterTheDemo());
         }
         terminal.say(totals(outcome));
     }

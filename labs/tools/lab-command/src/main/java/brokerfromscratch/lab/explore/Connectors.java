@@ -49,7 +49,7 @@ final class Connectors {
         var response = requestBetweenRebalances("PUT", path + "/config", JSON.writeValueAsString(settings));
         if (response.statusCode() >= FIRST_ERROR) {
             var reason = JSON.readTree(response.body()).path("message").asText(response.body());
-            throw new LabException("the worker has rejected the connector %s: %s"
+            throw new LabException("the worker rejected the connector %s: %s"
                 .formatted(name, reason.replaceFirst("(?s), available connectors are.*|\\RYou can also find.*", "")));
         }
     }

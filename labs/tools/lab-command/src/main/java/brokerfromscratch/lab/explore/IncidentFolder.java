@@ -25,7 +25,7 @@ public record IncidentFolder(Path path) {
         var channel = FileChannel.open(lockFile(), CREATE, WRITE);
         if (channel.tryLock() == null) {
             channel.close();
-            throw new LabException("another incident is running. End it with Ctrl-C in its terminal");
+            throw new LabException("another incident is running. Stop it with Ctrl-C in its terminal");
         }
         Files.deleteIfExists(addressFile());
         return channel;

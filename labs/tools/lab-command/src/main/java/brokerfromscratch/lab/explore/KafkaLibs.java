@@ -68,7 +68,7 @@ public record KafkaLibs(Repository repository, Path folder) {
             throw new LabException("nothing was downloaded. With --yes, the jars are downloaded without asking, "
                 + "and --libs DIR uses jars that you already have");
         }
-        terminal.say("This can take some minutes ...");
+        terminal.say("This can take a few minutes ...");
         // So the folder never has only some of the jars, even if another terminal downloads them at the same time.
         var fresh = folder.resolveSibling(folder.getFileName() + ".new-" + ProcessHandle.current().pid());
         Folders.delete(fresh);

@@ -37,7 +37,7 @@ final class AllLabs {
     /** Returns true if all labs are green so far, and their code works together. */
     boolean check() throws IOException, InterruptedException {
         if (started.isEmpty()) {
-            throw new LabException("you have not started a lab yet that is a part of our broker. To begin: "
+            throw new LabException("you have not yet started a lab that is part of our broker. To begin: "
                 + OperatingSystem.labCommand() + " start 02");
         }
         var allGreen = true;
@@ -93,7 +93,7 @@ final class AllLabs {
             others.remove(suspect);
             var isUsed = LearnerCode.of(repository, List.of(suspect)).hasAny();
             if (isUsed && whole.problemsWith(LearnerCode.of(repository, others).classPath()).isEmpty()) {
-                return "The likely cause is your code of lab %s: with the finished code in its place, everything works."
+                return "The likely cause is your code from lab %s: with the finished code in its place, everything works."
                     .formatted(suspect.folder());
             }
         }

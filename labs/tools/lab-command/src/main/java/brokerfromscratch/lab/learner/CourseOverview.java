@@ -34,7 +34,7 @@ public final class CourseOverview {
         other("--all", "the whole course, with each lab and its minutes", context);
         if (context.progress().isNew()) {
             other("demo", "see the result: a broker is killed, and loses nothing", context);
-            other("import DIR", "take over your work from an older clone", context);
+            other("import DIR", "import your work from an older clone", context);
         }
         other("console", "watch three brokers in your browser, and break them", context);
         other("incident", "repair a cluster that has a problem", context);

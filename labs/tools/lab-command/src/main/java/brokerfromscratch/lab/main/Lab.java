@@ -93,7 +93,7 @@ final class Lab implements Callable<Integer> {
     /** Commands that earlier versions had, and what to use instead. */
     private static final Map<String, String> REPLACED = Map.of(
         "predict", "the questions about a lab are in its chapter, with their answers: %s book NN",
-        "skip", "no lab must be done before another one, so start the one that you want: %s start NN",
+        "skip", "you can do the labs in any order, so start the one that you want: %s start NN",
         "replay", "to repeat a run with the seed that a failing check has printed: %s check NN --seed N");
 
     @Spec

@@ -113,7 +113,7 @@ final class Gateway implements AutoCloseable {
     }
 
     private static LabException tooBusy() {
-        return new LabException("a write has failed although all sites are running. Is this machine too busy to measure?");
+        return new LabException("a write failed although all sites are running. Is this machine too busy to measure?");
     }
 
     /** Returns whether a record was acknowledged that was sent after this time. */

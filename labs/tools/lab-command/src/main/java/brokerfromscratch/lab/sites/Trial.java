@@ -49,7 +49,7 @@ interface Trial {
         var began = System.nanoTime();
         while (!hasHappened.getAsBoolean()) {
             if (System.nanoTime() - began > TIMEOUT.toNanos()) {
-                throw new LabException("the measurement has waited %d s for %s".formatted(TIMEOUT.toSeconds(), what));
+                throw new LabException("the measurement waited %d s for %s".formatted(TIMEOUT.toSeconds(), what));
             }
             TimeUnit.MILLISECONDS.sleep(100);
         }

@@ -114,7 +114,7 @@ class CheckEngineTest {
             """);
 
         assertThat(engine.check(lab.job()).check("CountCheck.zero").orElseThrow().causes()).containsExactly(
-            "A likely cause: the system clock shows another time in each run (Tally.java:8)",
+            "A likely cause: the system clock shows a different time on every run (Tally.java:8)",
             "A likely cause: these random numbers have no seed, so they are different in each run (Tally.java:8)");
     }
 

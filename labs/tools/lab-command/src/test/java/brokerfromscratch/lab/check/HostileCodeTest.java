@@ -97,7 +97,7 @@ class HostileCodeTest {
     @Test
     @DisplayName("memory that runs out costs its check")
     void outOfMemory() throws IOException {
-        assertThat(during("return new byte[1_000_000_000].length;").message()).isEqualTo("the memory was used up (256 MB): in Tally.count, Tally.java:5");
+        assertThat(during("return new byte[1_000_000_000].length;").message()).isEqualTo("memory ran out (256 MB): in Tally.count, Tally.java:5");
     }
 
     @Test

@@ -32,7 +32,7 @@ class StreamTypesTest {
     @CsvSource(delimiter = '|', textBlock = """
         table.to("out")                                                           | Call toStream() first
         stream.count()                                                            | must be grouped
-        table.toStream().suppress(null)                                           | a KStream already
+        table.toStream().suppress(null)                                           | already a KStream
         stream.groupByKey().toStream()                                            | not combined yet
         table = table.toStream().to("out")                                        | returns nothing
         stream = table.mapValues(value -> value)                                  | a KStream is needed

@@ -50,7 +50,7 @@ class DownloadTest {
                 tuple("Default group", "02-segments"), tuple("Student A", "02-segments"), tuple("Student B", "02-segments"),
                 tuple("Student C", "02-segments"), tuple("Student C", "02-segments"));
             assertThat(found.get(1).written()).isEqualTo(BOTH);
-            assertThat(found.get(2).rejection()).contains("lab.tar.gz", "no zip file");
+            assertThat(found.get(2).rejection()).contains("lab.tar.gz", "not a zip file");
             assertThat(found.get(3).rejection()).contains("no sources", "onlinetext.html");
             assertThat(found.get(4).rejection()).contains("lab.zip", "damaged");
         }
