@@ -108,8 +108,11 @@ public final class Scene implements AutoCloseable {
         var assignment = IntStream.range(0, Names.PARTITIONS).boxed()
             .collect(Collectors.toMap(partition -> partition, partition -> replicas.get(partition % replicas.size())));
         await("three brokers have registered", () -> admin().describeCluster().nodes().get().size() == brokers.size());
-        admin().createTopics(List.of(new NewTopic(names.topic(), assignment)
-            .configs(Map.of("min.insync.replicas", "" + Math.min(2, replicationFactor))))).all().get();
+        var topic = new NewTopic(names.topic(), assignment)
+            .configs(Map.of("min.insync.replicas", "" + Math.min(2, replicationFactor)));
+        // On a busy machine, the request can time out, and may have worked nevertheless.
+        await("the topic exists", () -> admin().listTopics().names().get().contains(names.topic())
+            || admin().createTopics(List.of(topic)).numPartitions(names.topic()).get() > 0);
     }
 
     /** Starts the applications, and records them at work with 20 readings a second. The ships go on sailing. */
