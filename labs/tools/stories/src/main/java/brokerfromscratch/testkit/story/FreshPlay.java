@@ -54,7 +54,8 @@ final class FreshPlay {
             return false;
         }
         var all = story.steps(wanted.get(0));
-        var some = wanted.stream().skip(1).map(Long::intValue).map(i -> i >= 0 ? all.get(i) : story.simpler(all.get(~i))).toList();
+        var some = wanted.stream().skip(1).map(Long::intValue)
+            .map(i -> i >= 0 ? all.get(i) : story.simpler(all.get(~i))).toList();
         hasPassed = Stories.Playing.of(story, some, wanted.get(0), false).cause() == null;
         return true;
     }
