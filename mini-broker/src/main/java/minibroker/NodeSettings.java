@@ -18,7 +18,8 @@ final class NodeSettings {
             "The roles of this process. Each broker is also a controller.");
 
     static final Setting<List<String>> LISTENERS = Setting.of("listeners", Type.LIST, List.of("PLAINTEXT://127.0.0.1:9092"), null,
-            "The addresses to listen on: NAME://host:port, separated by commas. No host means 127.0.0.1, port 0 any free port.");
+            "The addresses to listen on: NAME://host:port, separated by commas. No host means 127.0.0.1, or all interfaces in a "
+                    + "container. Port 0 means any free port.");
 
     static final Setting<List<String>> ADVERTISED_LISTENERS = Setting.of("advertised.listeners", Type.LIST, null, null,
             "The addresses that clients use, if they differ from those in listeners.");

@@ -108,7 +108,8 @@ public final class TopicSettings {
     public static final Setting<String> COMPRESSION_TYPE = declare(Setting.of(
             "compression.type", Type.STRING, "producer",
             ConfigDef.ValidString.in("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer"),
-            "The codec with which batches are stored. With producer, they are stored as producers compressed them.")
+            "The codec of stored batches: uncompressed, gzip, snappy, lz4 or zstd. With producer, they are stored as producers "
+                    + "compressed them.")
             .inheriting("compression.type"));
 
     // Used by layers 13 and 15.
@@ -172,7 +173,7 @@ public final class TopicSettings {
         unused("local.retention.ms", Type.LONG, -2L, "there is no tiered storage");
         unused("local.retention.bytes", Type.LONG, -2L, "there is no tiered storage");
         unused("max.decompressed.message.bytes", Type.INT, Integer.MAX_VALUE - 8, "the broker has a limit of its own");
-        unused("errors.deadletterqueue.group.enable", Type.BOOLEAN, false, "there are no share groups");
+        unused("errors.deadletterqueue.group.enable", Type.BOOLEAN, false, "there are no dead-letter topics");
         unused("remote.copy.lag.ms", Type.LONG, 0L, "there is no tiered storage");
         unused("remote.copy.lag.bytes", Type.LONG, -1L, "there is no tiered storage");
         unused("remote.log.copy.disable", Type.BOOLEAN, false, "there is no tiered storage");
@@ -190,7 +191,8 @@ public final class TopicSettings {
     }
 
     private static <T> void unused(String name, Type type, T defaultValue, String why) {
-        declare(Setting.of(name, type, defaultValue, onlyValue(defaultValue, null, why), "Without effect: " + why + "."));
+        declare(Setting.of(name, type, defaultValue, onlyValue(defaultValue, null, why),
+                "Only the default is accepted: " + why + "."));
     }
 
     /** Checks Kafka's range first, so that a value which Kafka rejects gets Kafka's error message. */

@@ -16,7 +16,7 @@ public final class WireSettings {
                     + "64 MiB, or the size of the largest request if that is more. At most half of the maximum heap size.");
 
     public static final Setting<Long> CONNECTIONS_MAX_IDLE_MS = Setting.of("connections.max.idle.ms", Type.LONG, 600_000L, null,
-            "A connection that is idle for this long is closed.");
+            "A connection that is idle for this long is closed; 0 or less means never.");
 
     public static final List<Setting<?>> ALL =
             List.of(SOCKET_REQUEST_MAX_BYTES, QUEUED_MAX_REQUEST_BYTES, CONNECTIONS_MAX_IDLE_MS);

@@ -13,15 +13,15 @@ public final class GroupSettings {
 
     public static final Setting<Integer> GROUP_MIN_SESSION_TIMEOUT_MS = Setting.of(
             "group.min.session.timeout.ms", Type.INT, 6_000, Range.atLeast(0),
-            "The shortest session timeout that a member may ask for.");
+            "The shortest session timeout that a member of a classic group may ask for.");
 
     public static final Setting<Integer> GROUP_MAX_SESSION_TIMEOUT_MS = Setting.of(
             "group.max.session.timeout.ms", Type.INT, 1_800_000, Range.atLeast(0),
-            "The longest session timeout that a member may ask for.");
+            "The longest session timeout that a member of a classic group may ask for.");
 
     public static final Setting<Integer> GROUP_MAX_SIZE = Setting.of(
             "group.max.size", Type.INT, Integer.MAX_VALUE, Range.atLeast(1),
-            "How many members a group may have.");
+            "How many members a classic group may have.");
 
     public static final List<Setting<?>> ALL = List.of(GROUP_INITIAL_REBALANCE_DELAY_MS, GROUP_MIN_SESSION_TIMEOUT_MS,
             GROUP_MAX_SESSION_TIMEOUT_MS, GROUP_MAX_SIZE);

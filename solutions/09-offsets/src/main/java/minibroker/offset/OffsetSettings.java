@@ -18,7 +18,7 @@ public final class OffsetSettings {
 
     public static final Setting<Integer> OFFSETS_TOPIC_REPLICATION_FACTOR = Setting.of(
             "offsets.topic.replication.factor", Type.INT, 3, Range.between(1, Short.MAX_VALUE),
-            "How many replicas __consumer_offsets gets; fewer if there are fewer brokers when it is created.");
+            "How many replicas __consumer_offsets gets; fewer if the cluster has fewer nodes, except with ZooKeeper.");
 
     public static final Setting<Integer> OFFSETS_TOPIC_SEGMENT_BYTES = Setting.of(
             "offsets.topic.segment.bytes", Type.INT, 100 << 20, Range.atLeast(1 << 20),
@@ -26,7 +26,7 @@ public final class OffsetSettings {
 
     public static final Setting<Integer> OFFSETS_COMMIT_TIMEOUT_MS = Setting.of(
             "offsets.commit.timeout.ms", Type.INT, 5_000, Range.atLeast(1),
-            "How long a commit may take until all replicas have it.");
+            "How long a commit may wait for all in-sync replicas to store it.");
 
     public static final Setting<Integer> OFFSET_METADATA_MAX_BYTES = Setting.of(
             "offset.metadata.max.bytes", Type.INT, 4096, null,
@@ -38,7 +38,7 @@ public final class OffsetSettings {
 
     public static final Setting<Long> OFFSETS_RETENTION_CHECK_INTERVAL_MS = Setting.of(
             "offsets.retention.check.interval.ms", Type.LONG, 600_000L, Range.atLeast(1),
-            "How often offsets are searched for those that have been kept long enough.");
+            "How often the coordinator looks for offsets that have expired.");
 
     public static final List<Setting<?>> ALL = List.of(OFFSETS_TOPIC_NUM_PARTITIONS, OFFSETS_TOPIC_REPLICATION_FACTOR,
             OFFSETS_TOPIC_SEGMENT_BYTES, OFFSETS_COMMIT_TIMEOUT_MS, OFFSET_METADATA_MAX_BYTES, OFFSETS_RETENTION_MINUTES,

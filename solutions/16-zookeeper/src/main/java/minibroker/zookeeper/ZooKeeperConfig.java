@@ -18,9 +18,11 @@ import org.apache.kafka.common.config.ConfigException;
  */
 public record ZooKeeperConfig(String connect, List<InetSocketAddress> servers, String root, int sessionTimeoutMs) {
     public static final Setting<String> CONNECT = Setting.of("zookeeper.connect", Type.STRING, "", null,
-            "The servers of ZooKeeper: host:port, separated by commas. A path may follow the last one, such as /kafka.");
+            "The servers of ZooKeeper: host:port, separated by commas. A path may follow the last one, such as /kafka. "
+                    + "All addresses of a host name are tried.");
     public static final Setting<Integer> SESSION_TIMEOUT_MS = Setting.of("zookeeper.session.timeout.ms", Type.INT, 18_000,
-            Range.atLeast(100), "A broker that ZooKeeper has not heard from for this time no longer leads partitions.");
+            Range.atLeast(100), "A broker that ZooKeeper has not heard from for this time no longer leads partitions. "
+                    + "Replaces broker.session.timeout.ms.");
     public static final List<Setting<?>> ALL = List.of(CONNECT, SESSION_TIMEOUT_MS);
 
     private static final Pattern SERVER = Pattern.compile("([\\w.-]+|\\[[\\w:.%]+])(?::(\\d{1,5}))?");

@@ -19,7 +19,7 @@ public final class QuorumSettings {
                     + "setting, or with one node, a broker works alone.");
 
     public static final Setting<Integer> ELECTION_TIMEOUT_MS = Setting.of("controller.quorum.election.timeout.ms", Type.INT,
-            1_000, Range.atLeast(1), "A node asks for votes again after one to two times this long without a result.");
+            1_000, Range.atLeast(1), "If an election has no result, a node asks for votes again after one to two timeouts.");
 
     public static final Setting<Integer> FETCH_TIMEOUT_MS = Setting.of("controller.quorum.fetch.timeout.ms", Type.INT, 2_000,
             Range.atLeast(4), "A node looks for another leader after this long without a response from its leader.");

@@ -22,7 +22,7 @@ public final class TransactionSettings {
 
     public static final Setting<Integer> REPLICATION_FACTOR = Setting.of(
             "transaction.state.log.replication.factor", Type.INT, 3, Range.between(1, Short.MAX_VALUE),
-            "How many replicas __transaction_state gets; fewer if the cluster has fewer nodes.");
+            "How many replicas __transaction_state gets; fewer if the cluster has fewer nodes, except with ZooKeeper.");
 
     public static final Setting<Integer> MIN_ISR = Setting.of(
             "transaction.state.log.min.isr", Type.INT, 2, Range.atLeast(1),

@@ -19,7 +19,7 @@ public final class ThrottleSettings {
             Range.atLeast(0), "Bytes per second that throttled followers on this broker copy while they are not in sync.");
 
     public static final Setting<Long> LOG_DIRS_RATE = Setting.of("replica.alter.log.dirs.io.max.bytes.per.second", Type.LONG,
-            UNLIMITED, Range.atLeast(0), "Without effect: replicas do not move between the directories of one broker.");
+            UNLIMITED, Range.atLeast(0), "Has no effect: replicas do not move between the directories of one broker.");
 
     public static final List<Setting<?>> ALL = List.of(LEADER_RATE, FOLLOWER_RATE, LOG_DIRS_RATE);
 

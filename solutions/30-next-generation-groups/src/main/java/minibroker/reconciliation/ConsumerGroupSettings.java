@@ -26,7 +26,8 @@ public final class ConsumerGroupSettings {
     public static final Setting<String> MIGRATION_POLICY = Setting.of(
             "group.consumer.migration.policy", Type.STRING, "bidirectional",
             CaseInsensitiveValidString.in("bidirectional", "upgrade", "downgrade", "disabled"),
-            "In which directions a group with members may change its protocol; upgrade is from classic to consumer.");
+            "In which directions a group with members may change its protocol: upgrade (from classic to consumer), downgrade, "
+                    + "bidirectional or disabled.");
 
     /** The settings that only the broker has. */
     public static final List<Setting<?>> ALL = List.of(MAX_SIZE, MIGRATION_POLICY);

@@ -18,23 +18,23 @@ import org.apache.kafka.common.config.ConfigException;
  */
 public final class ShareGroupSettings {
     public static final Limited SESSION_TIMEOUT_MS = Limited.of("share.session.timeout.ms", 45_000, 1, 45_000, 60_000,
-            "How long a member of a share group may be silent before it is removed.");
+            "How long a member of a share group may be silent before it is removed. Its locks do not depend on this.");
 
     public static final Limited HEARTBEAT_INTERVAL_MS = Limited.of("share.heartbeat.interval.ms", 5_000, 1, 5_000, 15_000,
             "How often a member of a share group sends a heartbeat.");
 
     public static final Limited RECORD_LOCK_DURATION_MS = Limited.of("share.record.lock.duration.ms", 30_000, 1_000, 15_000,
-            60_000, "How long a member may work on a record before it is delivered again.");
+            60_000, "How long a member may work on a record before it is delivered again, unless the member renews its lock.");
 
     public static final Limited DELIVERY_COUNT_LIMIT = Limited.of("share.delivery.count.limit", 5, 2, 2, 10,
-            "How often a record is delivered at most.");
+            "After this many deliveries, a record is archived.");
 
     public static final Limited PARTITION_MAX_RECORD_LOCKS = Limited.of("share.partition.max.record.locks", 2_000, 100, 100,
-            4_000, "How many records of a partition can be in flight.");
+            4_000, "How many records of a partition can be in flight, counted from the group's oldest unfinished record.");
 
     public static final Setting<String> AUTO_OFFSET_RESET = Setting.of(
             "share.auto.offset.reset", Type.STRING, "latest", ShareGroupSettings::checkReset,
-            "Where the group begins in a partition that is new to it: earliest, latest, or for example by_duration:PT2H.");
+            "Where the group begins in a partition at its first fetch: earliest, latest, or for example by_duration:PT2H.");
 
     public static final Setting<String> ISOLATION_LEVEL = Setting.of(
             "share.isolation.level", Type.STRING, "read_uncommitted", ValidString.in("read_committed", "read_uncommitted"),
