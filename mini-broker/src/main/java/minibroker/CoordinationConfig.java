@@ -1,5 +1,6 @@
 package minibroker;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,11 +27,19 @@ import org.apache.kafka.common.config.ConfigException;
 record CoordinationConfig(Optional<ZooKeeperConfig> zooKeeper, String replacementDirectoryId, List<String> lostDirectoryIds,
         Map<String, String> others, List<String> notes) {
     private static final Setting<String> COORDINATION = Setting.of("coordination", Type.STRING, "raft",
-            ValidString.in("raft", "zookeeper"), "Where the metadata is. Kafka does not have this setting.");
+            ValidString.in("raft", "zookeeper"), "Where the metadata is: raft, or zookeeper in place of "
+                    + "controller.quorum.voters. Kafka does not have this setting.");
     private static final Setting<String> REPLACEMENT = Setting.of(IdOwnership.REPLACEMENT, Type.STRING, "", null,
             "The directory.id of a new disk that replaces the lost one of this broker. Kafka does not have this setting.");
 
     private static final Setting<List<String>> LOST = DirectorySurvey.LOST;
+
+    /** The settings that are read here, and so are not in the {@link SettingsCatalogue}. */
+    static List<Setting<?>> settings() {
+        var all = new ArrayList<>(ZooKeeperConfig.ALL);
+        all.addAll(List.of(COORDINATION, REPLACEMENT, LOST));
+        return all;
+    }
 
     static CoordinationConfig of(Map<String, String> properties) {
         var others = new TreeMap<>(properties);

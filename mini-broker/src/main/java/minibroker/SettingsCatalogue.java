@@ -30,7 +30,7 @@ import org.apache.kafka.common.config.ConfigDef.Type;
 
 /**
  * The settings of all layers. A new layer adds its own here, in one line. Any other setting is rejected if it comes through
- * Admin, and listed in a warning if it is in a properties file.
+ * Admin, and listed in a warning if it is in a properties file. The tables of SETTINGS.md are generated from these lists.
  */
 final class SettingsCatalogue {
     static final List<Setting<?>> OF_TOPICS = TopicSettings.ALL;

@@ -94,12 +94,12 @@ public final class Configuration {
         return brokerSettings;
     }
 
-    List<Setting<?>> groupSettings() {
+    public List<Setting<?>> groupSettings() {
         return groupSettings;
     }
 
     /** Returns true if a broker's setting can change while the broker runs. All defaults for topics can. */
-    boolean isDynamic(String brokerSetting) {
+    public boolean isDynamic(String brokerSetting) {
         return topicSettings.stream().anyMatch(setting -> brokerSetting.equals(setting.brokerName()))
                 || dynamicSettings.stream().anyMatch(setting -> brokerSetting.equals(setting.name()));
     }
