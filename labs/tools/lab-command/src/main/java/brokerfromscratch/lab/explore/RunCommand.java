@@ -68,6 +68,9 @@ public final class RunCommand implements Callable<Integer> {
     private MetricsOption metrics = new MetricsOption();
 
     @Mixin
+    private OverrideOption overrides = new OverrideOption();
+
+    @Mixin
     private RegistryOption registry = new RegistryOption();
 
     @Mixin
@@ -88,6 +91,7 @@ public final class RunCommand implements Callable<Integer> {
         var repository = Repository.ofThisCommand();
         repository.requireBrokerJar();
         sites.check(coordination);
+        overrides.check(repository, sites.haveApache());
         if (secure.isOn() && (sites.areTwo() || coordination.isZooKeeper())) {
             throw new ParameterException(spec.commandLine(), "--secure is for one site, without ZooKeeper");
         }
@@ -104,11 +108,11 @@ public final class RunCommand implements Callable<Integer> {
         var learnersClasses = classPath.stream().limit(1).toList();
         var command = mine ? BrokerJar.of(classPath) : BrokerJar.of(repository.brokerJar());
         command = metrics.addedTo(command, repository, sites.areTwo() ? 2 * brokers : brokers);
-        command = secure.addedTo(command, repository);
+        command = secure.addedTo(overrides.addedTo(command), repository);       // the overrides are written last
         if (sites.areTwo()) {
             var run = new SitesRun(repository, directory(data != null ? data : SitesRun.usualFolder(repository)),
                 Terminal.ofThisProcess());
-            return sites.run(run, port, brokers, command);
+            return sites.run(run, port, brokers, command, overrides);
         }
         if (coordination.isZooKeeper()) {
             return coordination.run(repository, directory(data != null ? data : repository.zooKeeperData()), port, command);

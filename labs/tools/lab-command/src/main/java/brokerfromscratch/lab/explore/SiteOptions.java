@@ -29,6 +29,10 @@ final class SiteOptions {
         return sites == 2;
     }
 
+    boolean haveApache() {
+        return apache;
+    }
+
     void check(Coordination coordination) {
         if (sites != 1 && sites != 2) {
             throw new WrongUse("--sites must be 1 or 2, but was " + sites);
@@ -41,11 +45,11 @@ final class SiteOptions {
         }
     }
 
-    /** Runs two sites until they are stopped. {@code ours} starts a broker of ours. */
-    int run(SitesRun run, int port, int brokersPerSite, Function<Path, List<String>> ours)
+    /** Runs two sites until they are stopped. {@code ours} starts a broker of ours, and has the overrides already. */
+    int run(SitesRun run, int port, int brokersPerSite, Function<Path, List<String>> ours, OverrideOption overrides)
             throws IOException, InterruptedException {
         run.requireSameBrokers(brokersPerSite, apache);
-        var west = apache ? ApacheKafka.of(kafka.libs(run.repository(), run.terminal()).classPath()) : ours;
+        var west = apache ? overrides.addedTo(ApacheKafka.of(kafka.libs(run.repository(), run.terminal()).classPath())) : ours;
         return run.run(TwoSites.ports(port, brokersPerSite), ours, west);
     }
 }
