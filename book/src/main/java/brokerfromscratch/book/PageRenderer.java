@@ -37,7 +37,7 @@ final class PageRenderer implements AutoCloseable {
         asciidoctor = Asciidoctor.Factory.create();
         asciidoctor.registerLogHandler(this::log);
         asciidoctor.requireLibrary("asciidoctor-diagram");
-        asciidoctor.javaExtensionRegistry().treeprocessor(new WithoutLessonMarks());
+        asciidoctor.javaExtensionRegistry().treeprocessor(new WithoutLessonMarks()).treeprocessor(new FileNames(root));
         asciidoctor.javaExtensionRegistry().blockMacro(new TypicalMistakes(root));
         asciidoctor.javaExtensionRegistry().blockMacro(new Recordings(work,
             (line, problem) -> problems.add(Sources.where(root, root.relativize(current), line), problem)));
@@ -99,7 +99,7 @@ final class PageRenderer implements AutoCloseable {
             .attribute("idseparator", "-")
             .attribute("sectanchors", "");
         more.forEach(attributes::attribute);
-        return Options.builder().backend(backend).safe(SafeMode.UNSAFE).standalone(standalone).mkDirs(true)
+        return Options.builder().backend(backend).safe(SafeMode.UNSAFE).standalone(standalone).mkDirs(true).sourcemap(true)
             .attributes(attributes.build()).build();
     }
 

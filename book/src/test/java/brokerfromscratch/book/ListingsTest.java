@@ -2,21 +2,31 @@ package brokerfromscratch.book;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The width of a listing")
+@DisplayName("A listing")
 class ListingsTest {
     @Test
-    @DisplayName("is its longest line as the reader sees it")
+    @DisplayName("is as wide as its longest line as the reader sees it")
     void longest() {
         assertThat(Listings.withColumns("<pre class=\"rouge\">ab\n<span>a</span> &lt; $1</pre>"))
             .isEqualTo("<pre class=\"rouge\" style=\"--columns:6\">ab\n<span>a</span> &lt; $1</pre>");
     }
 
     @Test
-    @DisplayName("leaves out a line that has to be broken anyway")
+    @DisplayName("is not widened by a line that has to be broken anyway")
     void tooLong() {
         assertThat(Listings.withColumns("<pre>abc\n" + "x".repeat(131) + "</pre>")).contains("--columns:3");
+    }
+
+    @Test
+    @DisplayName("names its file with the module, or with the folder if the file is in no module")
+    void file() {
+        assertThat(FileNames.title(Path.of("labs/work/src/main/java/shipping/Main.java")))
+            .isEqualTo("`+Main.java+` in labs/work");
+        assertThat(FileNames.title(Path.of("deploy/chart/values.yaml"))).isEqualTo("`+values.yaml+` in deploy/chart");
+        assertThat(FileNames.title(Path.of("pom.xml"))).isEqualTo("`+pom.xml+`");
     }
 }
