@@ -37,10 +37,33 @@
     const places = terms.map(term => lower.indexOf(term)).filter(place => place >= 0);
     const first = places.length ? Math.min(...places) : 0;
     const from = first < 60 ? 0 : text.indexOf(' ', first - 50) + 1;
-    const piece = (from > 0 ? '… ' : '') + text.slice(from, from + 170).replace(/\s\S*$/, '') + ' …';
+    const rest = text.slice(from);
+    const piece = (from > 0 ? '… ' : '') + (rest.length > 170 ? rest.slice(0, 170).replace(/\s\S*$/, '') + ' …' : rest);
     const pattern = terms.map(term => term.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')).sort((a, b) => b.length - a.length).join('|');
     return pattern ? piece.split(new RegExp('(' + pattern + ')', 'i'))
       .map((part, i) => i % 2 ? '<mark>' + escaped(part) + '</mark>' : escaped(part)).join('') : escaped(piece);
+  };
+
+  /**
+   * Returns a term without what varies in its spelling: case, blanks, hyphens and the plural.
+   * @param {string} term
+   */
+  const plain = term => term.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '').replace(/s$/, '');
+
+  /**
+   * Returns the hits, best first. For a term of the glossary, its entry comes first, and then the sections that teach it.
+   * @param {{search: (words: string) => {id: string, terms: string[]}[]}} search
+   * @param {string} wanted
+   */
+  const hitsFor = (search, wanted) => {
+    const all = [...sections.values()];
+    const term = all.find(section => section.id.startsWith('glossary.html#') && plain(section.title) === plain(wanted));
+    if (!term) return search.search(wanted);
+    const first = [term, ...all.filter(section => section.teaches.includes(term.id))].map(section => section.id);
+    const terms = [term.title.toLowerCase()];
+    const others = [...search.search(wanted), ...search.search(term.title)];
+    return [...first.map(id => ({ id, terms })), ...others]
+      .filter((hit, i, hits) => hits.findIndex(other => other.id === hit.id) === i);
   };
 
   const entry = hit => {
@@ -55,7 +78,7 @@
     await prepare();
     const search = await index;
     if (field.value.trim() !== wanted) return;                 // typed on in the meantime
-    const hits = wanted.length < 2 ? [] : search.search(wanted).slice(0, 12);
+    const hits = wanted.length < 2 ? [] : hitsFor(search, wanted).slice(0, 12);
     found.innerHTML = hits.length ? hits.map(entry).join('') : '<li class="nothing">Nothing found.</li>';
     found.hidden = wanted.length < 2;
   };

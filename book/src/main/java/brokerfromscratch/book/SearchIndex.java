@@ -1,20 +1,32 @@
 package brokerfromscratch.book;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * Writes the text of all sections into a JavaScript file for the search. A page that was opened from the disk can load scripts,
- * but no other files. The browser builds the index at the first search.
+ * but no other files. The browser builds the index at the first search. Each term of the glossary is an entry of its own, and a
+ * section lists the terms that it links, because a chapter links a term where it teaches it.
  */
 final class SearchIndex {
+    private static final Pattern TERM = Pattern.compile("(?s)<dt[^>]*><a id=\"([^\"]+)\"></a>(.*?)</dt>\\s*<dd>(.*?)</dd>");
+    private static final Pattern LINKED_TERM = Pattern.compile("href=\"[./]*(glossary\\.html#[^\"]+)\"");
+
     private SearchIndex() {}
 
     static String script(List<Page> pages) {
-        return pages.stream().map(SearchIndex::entries).collect(Collectors.joining("", "window.sectionsOfTheBook = [\n", "];\n"));
+        return pages.stream().map(page -> page.source().equals(Glossary.PAGE) ? terms(page) : sections(page))
+            .collect(Collectors.joining("", "window.sectionsOfTheBook = [\n", "];\n"));
     }
 
-    private static String entries(Page page) {
+    private static String terms(Page glossary) {
+        return sections(glossary.withHtml(TERM.matcher(glossary.html()).replaceAll(""))) + TERM.matcher(glossary.html()).results()
+            .map(term -> entry(glossary, "#" + term.group(1), Html.text(term.group(2)), term.group(3)))
+            .collect(Collectors.joining());
+    }
+
+    private static String sections(Page page) {
         var entries = new StringBuilder();
         var sections = page.sections();
         var first = sections.isEmpty() ? page.html().length() : sections.get(0).start();
@@ -28,7 +40,9 @@ final class SearchIndex {
     }
 
     private static String entry(Page page, String anchor, String title, String html) {
-        return "{id:%s,page:%s,title:%s,text:%s},\n".formatted(Html.quoted(page.target() + anchor), Html.quoted(page.title()),
-            Html.quoted(title), Html.quoted(Html.text(html)));
+        var teaches = LINKED_TERM.matcher(html).results().map(link -> Html.quoted(link.group(1)))
+            .collect(Collectors.joining(","));
+        return "{id:%s,page:%s,title:%s,teaches:[%s],text:%s},\n".formatted(Html.quoted(page.target() + anchor),
+            Html.quoted(page.title()), Html.quoted(title), teaches, Html.quoted(Html.text(html)));
     }
 }
