@@ -316,6 +316,7 @@
         <player.scripts>labs/tools/stories/src/main/resources/brokerfromscratch/recording/player.js
           labs/tools/web-console/src/main/resources/page/queues.js
           labs/tools/web-console/src/main/resources/page/graphs.js
+          book/theme/reading.js
           slides/theme/recordings.js</player.scripts>
       </properties>
       <build>

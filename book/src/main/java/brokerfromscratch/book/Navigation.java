@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * Creates the navigation of each page: the course on the left, the sections on the right, and links to the next and previous
- * page.
+ * Creates the navigation of each page: the course in the sidebar, with the page's sections below its own entry, and links to the
+ * next and previous page.
  */
 final class Navigation {
     private final Sources sources;
@@ -25,11 +25,15 @@ final class Navigation {
 
     String course(Page here) {
         var html = new StringBuilder();
-        var front = inOrder.stream().filter(page -> !belongsToAPart(page) && !isAppendix(page)).toList();
+        var front = inOrder.stream().filter(this::isAtTheFront).toList();
         html.append(list(front, here));
         sources.course().parts().forEach(part -> html.append(part(part, here)));
         var appendices = inOrder.stream().filter(this::isAppendix).toList();
         return html.append(appendices.isEmpty() ? "" : "<h2>At the back</h2>\n" + list(appendices, here)).toString();
+    }
+
+    private boolean isAtTheFront(Page page) {
+        return !belongsToAPart(page) && !isAppendix(page);
     }
 
     private boolean belongsToAPart(Page page) {
@@ -41,22 +45,23 @@ final class Navigation {
     }
 
     private String list(List<Page> some, Page here) {
-        return some.stream().map(page -> "<li>" + link(page, page.title(), here) + "</li>\n")
+        return some.stream().map(page -> "<li>" + link(page, page.title(), here) + sections(page, here) + "</li>\n")
             .collect(Collectors.joining("", "<ul>\n", "</ul>\n"));
     }
 
-    /** A part without any written chapter is collapsed. */
+    /** Only the current part is open, which keeps the sidebar short. The pages at the front show all parts. */
     private String part(Course.Part part, Page here) {
-        var written = part.chapters().stream().flatMap(Sources::chapterAndLab).anyMatch(pages::containsKey);
-        return "<details%s><summary>%s</summary>\n<ol>\n%s%s%s</ol></details>\n".formatted(written ? " open" : "",
+        var open = Sources.pagesOf(part).anyMatch(here.source()::equals) || isAtTheFront(here);
+        return "<details%s><summary>%s</summary>\n<ol>\n%s%s%s</ol></details>\n".formatted(open ? " open" : "",
             Html.escaped(part.title()), unnumbered(part.opening(), "Where we are", here),
             part.chapters().stream().map(chapter -> chapter(chapter, here)).collect(Collectors.joining()),
             unnumbered(part.questions(), "Questions", here));
     }
 
     private String unnumbered(Path source, String text, Page here) {
-        return !pages.containsKey(source) ? ""
-            : "<li class=\"of-part\"><span class=\"number\"></span>%s</li>\n".formatted(link(pages.get(source), text, here));
+        var page = pages.get(source);
+        return page == null ? "" : "<li class=\"of-part\"><span class=\"number\"></span>%s%s</li>\n"
+            .formatted(link(page, text, here), sections(page, here));
     }
 
     private String chapter(Course.Chapter chapter, Page here) {
@@ -65,8 +70,8 @@ final class Navigation {
         var lab = written.get(1);
         var minutes = sources.minutesOfLab(chapter).map("<span class=\"lab\">lab, %s min</span>"::formatted).orElse("");
         var entry = page == null ? outline(chapter, here) : link(page, page.title().replaceFirst("^\\d\\d ", ""), here);
-        return "<li><span class=\"number\">%s</span>%s%s</li>\n".formatted(chapter.number(), entry,
-            lab == null ? minutes : link(lab, "lab", here));
+        return "<li><span class=\"number\">%s</span>%s%s%s</li>\n".formatted(chapter.number(), entry,
+            lab == null ? minutes : link(lab, "lab", here), sections(page, here) + sections(lab, here));
     }
 
     /** Adds links to the written chapters in the outline. */
@@ -109,11 +114,15 @@ final class Navigation {
             .formatted(relation, here.toRoot() + to.target(), word, Html.escaped(to.title()));
     }
 
-    String onThisPage(Page here) {
+    /** Returns the list of sections if {@code page}, which may be null, is the current one. */
+    private static String sections(Page page, Page here) {
+        if (page == null || !page.source().equals(here.source())) {
+            return "";
+        }
         var sections = here.sections().stream().filter(section -> section.level() == 2).toList();
         return sections.size() < 2 ? "" : sections.stream()
             .map(section -> "<li><a href=\"#%s\">%s</a></li>\n".formatted(section.id(), withoutLinks(section.titleHtml())))
-            .collect(Collectors.joining("", "<h2>On this page</h2>\n<ul>\n", "</ul>"));
+            .collect(Collectors.joining("", "\n<ul class=\"sections\" aria-label=\"On this page\">\n", "</ul>"));
     }
 
     private static String withoutLinks(String html) {

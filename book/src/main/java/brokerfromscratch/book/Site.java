@@ -61,7 +61,6 @@ final class Site {
                 .replace("{{title}}", Html.escaped(page.title()))
                 .replace("{{root}}", page.toRoot())
                 .replace("{{course}}", navigation.course(page))
-                .replace("{{on-this-page}}", navigation.onThisPage(page))
                 .replace("{{way-on}}", navigation.wayOn(page))
                 .replace("{{text}}", Listings.withColumns(Listings.withPrompts(text))));
         }

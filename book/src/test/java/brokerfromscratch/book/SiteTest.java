@@ -47,6 +47,23 @@ class SiteTest {
         assertThat(Files.readString(SITE.resolve("theme/search-index.js"))).contains("id:\"index.html\"", "id:\"outline.html\"");
     }
 
+    @Test
+    @DisplayName("opens only the current part in the sidebar, and lists the sections of the current chapter there")
+    void currentChapter() throws IOException {
+        var html = Files.readString(SITE.resolve("chapters/18-raft-log.html"));
+        var course = html.substring(html.indexOf("<nav class=\"course\""), html.indexOf("</nav>"));
+
+        assertThat(course).containsOnlyOnce("<details open>")
+            .containsSubsequence("<details open>", ">17<", "aria-current=\"page\"", "href=\"#step-1\"", ">19<");
+    }
+
+    @Test
+    @DisplayName("names the file above a listing")
+    void fileOfAListing() throws IOException {
+        assertThat(Files.readString(SITE.resolve("chapters/02-segments.html")))
+            .contains("<div class=\"title\"><code>HeaderScan.java</code> in solutions/02-segments</div>");
+    }
+
     private static List<Path> pages() throws IOException {
         try (var files = Files.walk(SITE)) {
             return files.filter(file -> file.toString().endsWith(".html") && !file.startsWith(SITE.resolve("theme"))).toList();

@@ -1,0 +1,105 @@
+package brokerfromscratch.book;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+
+@DisplayName("On a phone, the site")
+@EnabledIf(value = "brokerfromscratch.book.Browser#isInstalled",
+    disabledReason = "pages are tested in a browser only if chromium and chromedriver are on the PATH")
+class ReadingTest {
+    private static final Path SITE = Path.of(System.getProperty("book.root"), "book/target/site").toAbsolutePath().normalize();
+    private static final Path CHAPTER_02 = SITE.resolve("chapters/02-segments.html");
+    private static final Path CHAPTER_38 = SITE.resolve("chapters/38-own-failures.html");
+
+    @TempDir
+    private static Path profile;
+    private static Browser browser;
+
+    @BeforeAll
+    static void start() throws IOException {
+        browser = new Browser(profile);
+    }
+
+    @AfterEach
+    void noErrors() {
+        browser.run("localStorage.clear()");
+        assertThat(browser.errors()).isEmpty();
+    }
+
+    @AfterAll
+    static void end() {
+        browser.close();
+    }
+
+    @Test
+    @DisplayName("keeps the steps folded in the next chapter, and opens one for a key or a link")
+    void folding() {
+        browser.open(CHAPTER_38, ".fold-steps").get(0).sendKeys(Keys.ENTER);
+        var steps = browser.open(CHAPTER_02, ".fold-step");
+        assertThat(steps).isNotEmpty().allMatch(WebElement::isDisplayed);
+        assertThat(visibleRequirements()).isEmpty();
+
+        steps.get(0).sendKeys(Keys.SPACE);
+        assertThat(visibleRequirements()).containsExactly("must-scan-all");
+
+        browser.run("location.hash = 'must-index-time'");
+        eventually(() -> assertThat(visibleRequirements()).contains("must-index-time").doesNotContain("must-cut-crc"));
+    }
+
+    @Test
+    @DisplayName("scrolls a transcript instead of the page")
+    void transcript() {
+        var transcript = browser.open(CHAPTER_02, "pre:has([data-lang=console])").get(0);
+
+        assertThat(browser.run("return arguments[0].scrollWidth > arguments[0].clientWidth", transcript)).isEqualTo(true);
+        assertThat(browser.run("return document.documentElement.scrollWidth")).isEqualTo(390L);
+    }
+
+    @Test
+    @DisplayName("opens its menu at the current chapter and its sections")
+    void menu() {
+        browser.open(CHAPTER_38, ".open-course").get(0).click();
+
+        eventually(() -> assertThat(browser.run("""
+            const {top, bottom} = document.querySelector('#course li:has(.sections)').getBoundingClientRect();
+            return top > 0 && bottom <= innerHeight;""")).isEqualTo(true));
+    }
+
+    @Test
+    @DisplayName("finds a term however it is spelled: first in the glossary, then where it is taught")
+    void search() {
+        browser.open(CHAPTER_38, "#search").get(0).sendKeys("Zero copy");
+
+        eventually(() -> assertThat(strings("return [...document.querySelectorAll('#found a')].map(a => a.href)"))
+            .hasSizeGreaterThan(1).satisfies(found -> {
+                assertThat(found.get(0)).endsWith("glossary.html#zero-copy");
+                assertThat(found.get(1)).contains("06-fetch.html#");
+            }));
+    }
+
+    private static List<String> visibleRequirements() {
+        return strings("return [...document.querySelectorAll('[id^=must-]')].filter(a => a.offsetParent).map(a => a.id)");
+    }
+
+    private static List<String> strings(String script) {
+        return ((List<?>) browser.run(script)).stream().map(String::valueOf).toList();
+    }
+
+    private static void eventually(Runnable assertion) {
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(assertion::run);
+    }
+}

@@ -1,0 +1,111 @@
+// Shows readers where they are in the sidebar, and lets them fold the steps of a lab. Pages are complete without this script.
+'use strict';
+
+/** Scrolls the sidebar to the current page, with as many of its sections as fit. */
+function showCurrentPage() {
+  const sidebar = /** @type {HTMLElement} */ (document.getElementById('course'));
+  const entry = sidebar.querySelector('[aria-current=page]')?.closest('li');
+  if (!entry) return;
+  const margin = 80;
+  const {top, bottom} = entry.getBoundingClientRect();
+  const visible = sidebar.getBoundingClientRect();
+  if (bottom > visible.bottom) sidebar.scrollTop += Math.min(top - visible.top - margin, bottom - visible.bottom + margin);
+}
+
+/** Marks the last section whose heading has reached the upper third of the window. */
+function markCurrentSection() {
+  const links = [...document.querySelectorAll('#course .sections a')];
+  const current = links.filter(link => {
+    const heading = targetOf(/** @type {HTMLAnchorElement} */ (link).hash);
+    return heading && heading.getBoundingClientRect().top < innerHeight / 3;
+  }).at(-1);
+  for (const link of links) link.setAttribute('aria-current', link === current ? 'location' : 'false');
+}
+
+/** @param {string} hash the end of a URL, with its `#` */
+function targetOf(hash) {
+  try {
+    return document.getElementById(decodeURIComponent(hash.slice(1)));
+  } catch {
+    return null;                                    // a stray % in the address
+  }
+}
+
+/** The reader's choice for all chapters. If the browser denies access to its storage, the steps start unfolded. */
+const foldingChoice = {
+  key: 'broker-from-scratch.steps',
+
+  isFolded() {
+    try {
+      return localStorage.getItem(this.key) === 'folded';
+    } catch {
+      return false;
+    }
+  },
+
+  /** @param {boolean} folded */
+  remember(folded) {
+    try {
+      localStorage.setItem(this.key, folded ? 'folded' : 'unfolded');
+    } catch {
+      // the choice then applies to this page only
+    }
+  }
+};
+
+/** Turns the heading of each step into a button, and adds one button for all steps. */
+function makeStepsFoldable() {
+  const headings = [...document.querySelectorAll('article :is(h2, h3)[id^=step-]')];
+  if (headings.length === 0) return;
+  const steps = headings.map(heading => /** @type {HTMLElement} */ (heading.parentElement));
+  const all = document.createElement('button');
+  const anyFolded = () => steps.some(step => step.classList.contains('folded'));
+
+  /**
+   * @param {Element} step
+   * @param {boolean} folded
+   */
+  const fold = (step, folded) => {
+    step.classList.toggle('folded', folded);
+    step.querySelector('.fold-step')?.setAttribute('aria-expanded', String(!folded));
+    all.textContent = anyFolded() ? 'Unfold all steps' : 'Only reading? Fold the steps';
+  };
+
+  /** @param {string} hash */
+  const reveal = hash => {
+    const target = targetOf(hash);
+    const step = target?.closest('.folded');
+    if (!target || !step) return;
+    fold(step, false);
+    target.scrollIntoView();
+  };
+
+  headings.forEach((heading, i) => {
+    const button = document.createElement('button');
+    button.className = 'fold-step';
+    button.append(...[...heading.childNodes].filter(node => node !== heading.querySelector('.anchor')));
+    button.addEventListener('click', () => fold(steps[i], !steps[i].classList.contains('folded')));
+    heading.append(button);
+    fold(steps[i], foldingChoice.isFolded() && !steps[i].contains(targetOf(location.hash)));
+  });
+
+  all.className = 'fold-steps';
+  all.addEventListener('click', () => {
+    const folded = !anyFolded();
+    foldingChoice.remember(folded);
+    for (const step of steps) fold(step, folded);
+  });
+  (document.querySelector('article .sidebarblock.lab') ?? document.querySelector('article h1'))?.after(all);
+
+  addEventListener('hashchange', () => reveal(location.hash));
+  // A link to the address that the browser already shows causes no hashchange.
+  addEventListener('click', event => {
+    if (event.target instanceof Element && event.target.closest('a')?.href === location.href) reveal(location.hash);
+  });
+}
+
+makeStepsFoldable();
+showCurrentPage();
+markCurrentSection();
+addEventListener('scroll', markCurrentSection, {passive: true});
+addEventListener('hashchange', () => location.hash === '#course' && showCurrentPage());     // the menu on a phone
