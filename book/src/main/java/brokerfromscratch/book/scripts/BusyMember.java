@@ -10,7 +10,7 @@ import minibroker.assignment.RangeStrategy;
 
 /** Chapters 08 and 30: m3 joins while m2 is busy, with each kind of rebalance. */
 final class BusyMember {
-    private static final String TITLE = "Who stands still while m2 is busy?";
+    private static final String TITLE = "Who has to stop while m2 is busy?";
     private static final String QUESTION = "`m1` learns about the change from its next heartbeat. What does it stop reading?";
     private static final List<String> CHOICES = List.of("Nothing", "Partition 2", "All three");
 
@@ -51,7 +51,7 @@ final class BusyMember {
         group.join(1);
         recorder.step("`m1` joins again, and waits.", "m1 sends JoinGroup; m1 gets nothing; m1 is waiting");
         group.heartbeat(2);
-        recorder.still("`m2` is told, too, but it must finish its batch first. Nobody reads, although `m1` and `m3` have time.",
+        recorder.still("`m2` is told, too, but it must finish its batch first. Nobody reads, although `m1` and `m3` are idle.",
             "m1 is waiting; m2 gets join again; m2 is busy; m3 is waiting; no reader: 0 1 2");
         group.set(2, Activity.RUNNING);
         group.heartbeat(2);
@@ -59,7 +59,7 @@ final class BusyMember {
         group.join(2);
         recorder.step("All have joined, so generation 2 begins.", "m1 knows generation 2; m3 gets generation 2");
         group.sync(2, 3, 1);
-        recorder.still("The leader cuts new ranges. All six partitions have stood still, even the three that did not move.",
+        recorder.still("The leader assigns new ranges. All six partitions were paused, even the three that did not move.",
             "m1 owns 0 1; m2 owns 2 3; m3 owns 4 5");
         return recorder.run("Eager");
     }
@@ -71,7 +71,7 @@ final class BusyMember {
         group.join(1);
         recorder.step("Its request tells the leader which partitions it still owns.", "m1 sends JoinGroup I own 0 1 2");
         group.heartbeat(2);
-        recorder.still("`m2` is told, too, but it must finish its batch first. `m3` waits for it, while `m1` reads on.",
+        recorder.still("`m2` is told, too, but it must finish its batch first. `m3` waits, while `m1` keeps reading.",
             "m1 is reading; m2 gets join again; m2 is busy; m3 is waiting");
         group.set(2, Activity.RUNNING);
         group.join(2);

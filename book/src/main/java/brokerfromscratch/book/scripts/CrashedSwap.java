@@ -26,24 +26,24 @@ final class CrashedSwap {
         recorder.still("The broker is killed while the new file is in `cleaned`. It has not touched the old files yet.",
             "limits-0/: the broker is killed; cleaned/ has 0.log; limits-0/ has 0.log 3.log 6.log");
         folder.restart();
-        recorder.still("The next start finds `cleaned`, and deletes it. The log is the old one, and only some work is lost.",
+        recorder.still("On restart, the broker deletes `cleaned`. The old log is intact, and only some work is lost.",
             "no other folder has nothing; limits-0/ has 0.log 3.log 6.log; limits-0/: 0.log (a=1 b=1 c=1) is final");
         var oneIsRemoved = "removed has 0.log.deleted";
         folder.killWhen(oneIsRemoved);
         folder.startCleaner();
-        recorder.step("The compaction runs again. The empty file `3.retired` notes that `3.log` has no successor of its name.",
+        recorder.step("The compaction runs again. The empty file `3.retired` records that no new file is named `3.log`.",
             written + "; cleaned/: 3.retired (empty) is open");
         recorder.step("The broker forces the new files, and renames `cleaned` to `swap`.",
             "swap/ has 0.log 3.retired; limits-0/ has 0.log 3.log 6.log");
         recorder.still("The broker removes the first old file, and is killed again. This time, the new file is in `swap`.",
             "limits-0/: the broker is killed; limits-0/ has 3.log 6.log; swap/ has 0.log 3.retired; " + oneIsRemoved);
-        recorder.ask("The log is neither the old one nor the new one. What does the next start do?",
+        recorder.ask("The log is neither the old one nor the new one. What does the broker do on restart?",
             List.of("It undoes the swap", "It finishes the swap"), 1);
         folder.restart();
-        recorder.step("It finds `swap`, so it goes on with the swap. It removes the other old file, which `3.retired` names.",
+        recorder.step("It finds `swap`, so it resumes the swap. It removes the other old file, which `3.retired` names.",
             "limits-0/ has 6.log; removed has 0.log.deleted 3.log.deleted");
         recorder.step("Then it moves the new file into the log.", "limits-0/: 0.log (c=1 b=2 a=3) is final; swap/ has 3.retired");
-        recorder.still("The start has finished the swap, and deletes the folder. The log is the new one.",
+        recorder.still("The broker has finished the swap, and deletes the folder. The new log is in place.",
             "no other folder has nothing; limits-0/ has 0.log 6.log; limits-0/: 0.log (c=1 b=2 a=3) is final");
         return recorder.run("");
     }

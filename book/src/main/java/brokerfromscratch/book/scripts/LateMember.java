@@ -19,14 +19,14 @@ final class LateMember {
             "m1 owns 0 1 2; m2 owns 3 4 5; m1 gets OK; m2 gets OK");
         group.set(1, Activity.PAUSED);
         group.seconds(42);
-        recorder.step("The laptop of `m1` is closed. For 42 seconds, only `m2` sends heartbeats, and nothing changes.",
+        recorder.step("`m1`'s laptop is closed. For 42 seconds, only `m2` sends heartbeats, and nothing changes.",
             "m1 is paused; m2 gets OK; coordinator has generation 1, members m1 m2");
         group.seconds(3);
         recorder.step("After 45 seconds, the coordinator removes `m1`, and tells `m2` to join again.",
             "coordinator has generation 1, members m2; m2 gets join again");
         group.join(2);
         group.sync(2);
-        recorder.still("In generation 2, `m2` reads all partitions. The paused `m1` knows nothing of that.",
+        recorder.still("In generation 2, `m2` reads all partitions. `m1` is still paused, and does not know.",
             "m2 knows generation 2; m2 owns 0 1 2 3 4 5; m1 is paused; m1 knows generation 1; m1 owns 0 1 2");
         group.set(1, Activity.RUNNING);
         recorder.still("`m1` wakes up, and goes on with the readings that it had fetched. Three partitions have two readers.",

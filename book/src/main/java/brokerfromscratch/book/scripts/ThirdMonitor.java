@@ -36,7 +36,7 @@ final class ThirdMonitor {
         recorder.step("At last, `m2` reads the list, too. Each partition has one reader again.",
             "m2 knows m1 m2 m3; no reader: nothing; two owners: nothing");
         group.readList(1, 2, 3);
-        recorder.step("That stays so, as long as nobody comes or goes.", "no reader: nothing; two owners: nothing");
+        recorder.step("It stays that way as long as nobody comes or goes.", "no reader: nothing; two owners: nothing");
         group.set(1, Activity.KILLED);
         recorder.step("`m1` is killed.", "m1 is killed; no reader: 0 3");
         group.readList(2, 3);
@@ -75,7 +75,7 @@ final class ThirdMonitor {
         group.seconds(45);
         group.join(2, 3);
         group.sync(3, 2);
-        recorder.still("The heartbeats of the dead `m1` are missing. After another rebalance, the others have its partitions.",
+        recorder.still("No more heartbeats come from `m1`. After another rebalance, the others have its partitions.",
             "m1 is killed; coordinator has generation 3, members m2 m3; m2 owns 0 1 2; m3 owns 3 4 5");
         return recorder.run("With a coordinator");
     }
