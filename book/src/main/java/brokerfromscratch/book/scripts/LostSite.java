@@ -28,11 +28,11 @@ final class LostSite {
             "the ship keeps a5 a6; east does not answer");
         fleet.gateway.upload(40_000);
         fleet.gateway.upload(45_000);
-        recorder.step("After 30 seconds, the ship changes to west. It sends `a5` again, because west does not have it.",
+        recorder.step("After 30 seconds, the ship switches to west. It sends `a5` again, because west does not have it.",
             "west answers; readings at west has a5@3 a6@4");
         fleet.read(2);
-        recorder.still(isNaive ? "The ship has sent to west what was missing there. West has all six, but `a3` is never counted."
-            : "The ship has sent to west what was missing there. The monitor has counted each reading once.",
+        recorder.still(isNaive ? "The ship has sent west the missing readings. West has all six, but `a3` is never counted."
+            : "The ship has sent west the missing readings. The monitor has counted each reading once.",
             "readings at west has a5@3 a6@4; counted: a1 a2 " + (isNaive ? "a4 a5 a6; skipped: a3" : "a3 a4 a5 a6"));
         return recorder.run(isNaive ? "The same offset" : "A translated offset");
     }
@@ -41,7 +41,7 @@ final class LostSite {
         var east = fleet.sites.east;
         fleet.measure("a1", "a2", "a3", "a4", "a5");
         fleet.gateway.upload(0);
-        recorder.step("East has acknowledged five readings, at the offsets 1 to 5. The ship keeps them all the same.",
+        recorder.step("East has acknowledged five readings, at offsets 1 to 5. The ship keeps them anyway.",
             "east answers; readings at east has a1@1 a2@2 a3@3 a4@4 a5@5; the ship keeps a1 a2 a3 a4 a5");
         east.mirror(0, 1);
         east.sync(0);
@@ -53,7 +53,7 @@ final class LostSite {
         recorder.step("At east, the monitor counts `a1` and `a2`. Its next offset is 3.",
             "counted: a1 a2; the monitor is at 3 in readings at east");
         fleet.loseEast();
-        recorder.still("East is lost before the mirror has copied `a5`. The small numbers are offsets, and those of west differ.",
+        recorder.still("East is lost before the mirror has copied `a5`. The small numbers are offsets, and west's are different.",
             "east is lost; east.readings at west has a1@0 a2@1 a3@2 a4@3; the monitor is at 3 in readings at east");
     }
 
