@@ -5,5 +5,5 @@ replace: ".withValueSerde(Hour.SERDE)"
 with: ""
 caughtBy: AveragesCheck.averages
 message: "needs a serde for its type"
-breaks: "Its own hour. A reading counts in the hour of its timestamp, unless this hour is closed."
+breaks: "Its own hour. A reading counts in the hour of its timestamp, unless that hour is closed."
 evidence: null

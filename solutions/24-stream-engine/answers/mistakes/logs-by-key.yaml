@@ -5,5 +5,5 @@ replace: "changelog.partition(), "
 with: ""
 caughtBy: StoreCheck.namesPartition
 message: "the producer chooses one by the key"
-breaks: "Logged. Each change of a store is written once, to the changelog partition of its task."
+breaks: "Logged. Every change to a store is written once, to the changelog partition of its task."
 evidence: null

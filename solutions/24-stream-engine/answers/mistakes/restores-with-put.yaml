@@ -5,6 +5,6 @@ replace: "this::apply"
 with: "this::put"
 caughtBy: StoreCheck.restores
 message: "restore calls put"
-breaks: "Logged. Each change of a store is written once, to the changelog partition of its task."
+breaks: "Logged. Every change to a store is written once, to the changelog partition of its task."
 evidence: |
   Instance b sends the three changes of instance a again before it counts. The changelog doubles with each restore.

@@ -8,5 +8,5 @@ replace: |-
 with: 'value: "0"'
 caughtBy: IdentityCheck.id
 message: "All pods are made from one template"
-breaks: "Identity. A pod that replaces another one has its name, its node id and its disk."
+breaks: "Identity. A pod that replaces another keeps its name, its node id and its disk."
 evidence: null

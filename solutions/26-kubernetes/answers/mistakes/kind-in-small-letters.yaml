@@ -5,5 +5,5 @@ replace: "kind: Service"
 with: "kind: service"
 caughtBy: IdentityCheck.valid
 message: "Kubernetes does not know the kind service. Is it Service?"
-breaks: "Identity. A pod that replaces another one has its name, its node id and its disk."
+breaks: "Identity. A pod that replaces another keeps its name, its node id and its disk."
 evidence: null

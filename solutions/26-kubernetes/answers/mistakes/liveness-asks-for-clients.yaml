@@ -5,6 +5,6 @@ replace: 'command: [java, "@probe", "9093"]'
 with: 'command: [java, "@probe", "9092"]'
 caughtBy: ProbesCheck.patient
 message: "this probe asks port 9092"
-breaks: "Patience. A broker that checks its log, or waits for the others, is not killed."
+breaks: "Patience. A broker that is checking its log or waiting for the others is not killed."
 evidence: |
   mini-broker-0 was restarted again and again while it ran alone, although it was healthy: it waited for a second broker.

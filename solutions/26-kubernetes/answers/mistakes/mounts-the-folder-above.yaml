@@ -5,5 +5,5 @@ replace: "mountPath: /var/lib/mini-broker"
 with: "mountPath: /var/lib"
 caughtBy: IdentityCheck.disk
 message: "the image has a volume of its own there"
-breaks: "Identity. A pod that replaces another one has its name, its node id and its disk."
+breaks: "Identity. A pod that replaces another keeps its name, its node id and its disk."
 evidence: null

@@ -7,4 +7,4 @@ replace: |-
 with: "failureThreshold: 6"
 caughtBy: ProbesCheck.timeToLive
 message: "On a busy machine, java needs more to start"
-breaks: "Patience. A broker that checks its log, or waits for the others, is not killed."
+breaks: "Patience. A broker that is checking its log or waiting for the others is not killed."

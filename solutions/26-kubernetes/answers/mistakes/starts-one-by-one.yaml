@@ -5,5 +5,5 @@ replace: "podManagementPolicy: Parallel"
 with: "podManagementPolicy: OrderedReady"
 caughtBy: IdentityCheck.together
 message: "Both wait forever"
-breaks: "Together. No broker waits for another one that Kubernetes has not started yet."
+breaks: "Together. No broker waits for a broker that Kubernetes has not started yet."
 evidence: null

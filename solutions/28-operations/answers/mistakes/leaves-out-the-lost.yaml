@@ -5,4 +5,4 @@ replace: "trips.stream()"
 with: "trips.stream().filter(trip -> trip.receivedMs() != null)"
 caughtBy: LatencyCheck.countsLost
 message: "faster by losing"
-breaks: "Honest. A latency includes all the time for which somebody has waited."
+breaks: "Honest. A latency includes all the time that somebody has spent waiting."

@@ -5,4 +5,4 @@ replace: "trip.receivedMs() - trip.dueMs()"
 with: "trip.receivedMs() - trip.sentMs()"
 caughtBy: LatencyCheck.countsFromDue
 message: "count from dueMs"
-breaks: "Honest. A latency includes all the time for which somebody has waited."
+breaks: "Honest. A latency includes all the time that somebody has spent waiting."

@@ -5,4 +5,4 @@ replace: "(after.count() * after.meanMs() - before.count() * before.meanMs()) / 
 with: "after.meanMs() - before.meanMs()"
 caughtBy: LatencyCheck.meanOfInterval
 message: "sums can be subtracted"
-breaks: "Honest. A latency includes all the time for which somebody has waited."
+breaks: "Honest. A latency includes all the time that somebody has spent waiting."

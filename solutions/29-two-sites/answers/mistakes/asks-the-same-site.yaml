@@ -5,4 +5,4 @@ replace: "other.has(notKnownAt(other))"
 with: "current.has(notKnownAt(other))"
 caughtBy: GatewayCheck.keepsUntilCopied
 message: "Only the other site can tell you"
-breaks: "Kept. The gateway has a reading until both sites have it, and no longer."
+breaks: "Kept. The gateway keeps a reading until both sites have it, and no longer."

@@ -5,4 +5,4 @@ replace: "isCopy ? sync : sync.reversed()"
 with: "sync"
 caughtBy: FailoverCheck.toOriginal
 message: "the offset is on their downstream side"
-breaks: "No gap. A consumer that changes the site skips no reading."
+breaks: "No gap. A consumer that changes sites skips no reading."

@@ -5,4 +5,4 @@ replace: ".filter(sync -> sync.partition() == partition.partition())"
 with: ""
 caughtBy: FailoverCheck.randomHistories
 message: "paste them into"
-breaks: "No gap. A consumer that changes the site skips no reading."
+breaks: "No gap. A consumer that changes sites skips no reading."

@@ -5,4 +5,4 @@ replace: "var missing = notKnownAt(current);"
 with: "var missing = kept();"
 caughtBy: GatewayCheck.sendsOnce
 message: "To keep a reading is not to send it again"
-breaks: "Delivered. The site in use gets each reading that it lacks."
+breaks: "Delivered. The site in use gets every reading that it lacks."

@@ -5,6 +5,6 @@ replace: "var missing = notKnownAt(current);"
 with: "var missing = kept().stream().filter(reading -> kept.get(reading).isEmpty()).toList();"
 caughtBy: GatewayCheck.sendsAgain
 message: "only what no site has acknowledged"
-breaks: "Delivered. The site in use gets each reading that it lacks."
+breaks: "Delivered. The site in use gets every reading that it lacks."
 evidence: |
   East has acknowledged a1 and a2, but west never gets them.

@@ -12,4 +12,4 @@ with: |
   beginnings.forEach(
 caughtBy: FailoverCheck.timeout
 message: "resume has not thrown it"
-breaks: "No gap. A consumer that changes the site skips no reading."
+breaks: "No gap. A consumer that changes sites skips no reading."

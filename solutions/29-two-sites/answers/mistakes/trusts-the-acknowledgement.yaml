@@ -5,4 +5,4 @@ replace: "sites.size() == 2"
 with: "!sites.isEmpty()"
 caughtBy: GatewayCheck.keepsUntilCopied
 message: "a reading is forgotten when one site has it"
-breaks: "Kept. The gateway has a reading until both sites have it, and no longer."
+breaks: "Kept. The gateway keeps a reading until both sites have it, and no longer."

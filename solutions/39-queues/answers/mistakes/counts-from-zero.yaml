@@ -5,4 +5,4 @@ replace: "range.deliveries() - 1"
 with: "0"
 caughtBy: LostDeliveriesCheck.takesBack
 message: "the earlier deliveries are forgotten"
-breaks: "Each job gets its attempts. A job that keeps failing is delivered as often as the limit says, not more and not less."
+breaks: "Every job gets its attempts. A job that keeps failing is delivered exactly as often as the limit says."

@@ -5,4 +5,4 @@ replace: "renewedUntilMs), range.deliveries())"
 with: "renewedUntilMs), range.deliveries() + 1)"
 caughtBy: InFlightRecordsCheck.renews
 message: "a renewal is counted as a delivery"
-breaks: "Each job gets its attempts. A job that keeps failing is delivered as often as the limit says, not more and not less."
+breaks: "Every job gets its attempts. A job that keeps failing is delivered exactly as often as the limit says."

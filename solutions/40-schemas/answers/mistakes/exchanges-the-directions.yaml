@@ -5,6 +5,6 @@ replace: "whenReading(candidate, old);\n                case FORWARD, FORWARD_TR
 with: "whenReading(old, candidate);\n                case FORWARD, FORWARD_TRANSITIVE -> whenReading(candidate, old);"
 caughtBy: EvolutionCheck.direction
 message: "reader and writer are exchanged"
-breaks: "Compatible. A schema joins a subject exactly if the subject's level allows it."
+breaks: "Compatible. A schema joins a subject if and only if the subject's level allows it."
 evidence: |
   BACKWARD accepts a new field without a default.

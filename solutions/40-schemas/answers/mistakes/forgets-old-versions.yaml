@@ -5,6 +5,6 @@ replace: "level.isTransitive() ? 0 : "
 with: ""
 caughtBy: EvolutionCheck.allVersions
 message: "the oldest version is left out"
-breaks: "Compatible. A schema joins a subject exactly if the subject's level allows it."
+breaks: "Compatible. A schema joins a subject if and only if the subject's level allows it."
 evidence: |
   The transitive levels accept b as a number, although version 1 has it as a boolean.
