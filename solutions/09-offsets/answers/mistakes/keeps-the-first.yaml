@@ -7,4 +7,4 @@ caughtBy: CommittedOffsetsCheck.changesOnlyInReplay
 message: "does not replace an offset"
 breaks: "The last one counts. A newer commit of a partition replaces the older one."
 evidence: |
-  Partition 0 has committed 200, and the log has a record for it. But the coordinator still returns 100, also after the restart.
+  Partition 0 has committed 200, and the log has a record for it. But the coordinator still returns 100, even after the restart.

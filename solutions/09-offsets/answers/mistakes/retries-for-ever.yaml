@@ -1,4 +1,4 @@
-seen: "COORDINATOR_LOAD_IN_PROGRESS for every partition that was not read, also for those of other brokers"
+seen: "COORDINATOR_LOAD_IN_PROGRESS for every partition that was not read, even those of other brokers"
 step: 3
 file: Availability.java
 replace: "return Errors.NOT_COORDINATOR;"

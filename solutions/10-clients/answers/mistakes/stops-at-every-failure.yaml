@@ -1,4 +1,4 @@
-seen: "the upload ends at the first failure, also if only this reading is too large"
+seen: "the upload ends at the first failure, even if only this reading is too large"
 step: 1
 file: Gateway.java
 replace: "concernsAllReadings(errorOf(result))"

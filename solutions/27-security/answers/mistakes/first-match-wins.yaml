@@ -7,4 +7,4 @@ caughtBy: AuthorizerCheck.denialWins
 message: "decides alone, by its place in the list"
 breaks: "A denial wins. What an ACL denies to a user is refused, whatever other ACLs allow."
 evidence: |
-  The ships may READ readings, although an ACL denies them that. The ACL for everybody stands before it.
+  The ships may READ readings, although an ACL denies them that. The ACL for everybody comes before it.

@@ -78,7 +78,7 @@ class BatchCheck {
     }
 
     @Test
-    @DisplayName("a valid batch is whole, also with another one after it")
+    @DisplayName("a valid batch is whole, even with another one after it")
     @Must("whole")
     void whole() {
         expect("inspect of a batch", inspect(batch, 0, size)).toBe(WHOLE, "Kafka's producer has made it.");

@@ -87,7 +87,7 @@ class IndexCheck {
     }
 
     @Test
-    @DisplayName("the largest timestamp is remembered for every batch, also for those without an entry")
+    @DisplayName("the largest timestamp is remembered for every batch, even those without an entry")
     @Must("index-time")
     void everyBatchCounts() throws IOException {
         var indexes = indexes(4_096, 800);

@@ -52,7 +52,7 @@ class AveragesCheck {
     }
 
     @Test
-    @DisplayName("an older reading that was not counted before is counted, also with the same temperature")
+    @DisplayName("an older reading that was not counted before is counted, even with the same temperature")
     @Must("average-once")
     void acceptsOutOfOrder() {
         averagesOf(topology(10), "c-1 10:40 -18", "c-1 10:00 -18", "c-1 10:20 -6")

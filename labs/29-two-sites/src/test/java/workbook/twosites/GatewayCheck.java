@@ -134,7 +134,7 @@ class GatewayCheck {
     }
 
     @Test
-    @DisplayName("a reading is forgotten when both sites have it, also before an older one")
+    @DisplayName("a reading is forgotten when both sites have it, even before an older one")
     @Must("keep")
     void forgetsCopied() {
         add("a1", "b1", "a2", "b2");

@@ -54,7 +54,7 @@
   kafka: '-1|2|3|53|76|87|100'
   ours: '21'
   when: '"acks":(-2|2|32767)'
-  reason: We refuse a request with impossible acks at once; Kafka looks for unknown partitions and broken batches before that.
+  reason: We refuse a request with impossible acks immediately; Kafka looks for unknown partitions and broken batches before that.
 - apis: [PRODUCE]
   path: body.responses[*].partitionResponses[*].errorCode
   kafka: '53'
@@ -213,7 +213,7 @@
 - {apis: [DESCRIBE_CONFIGS], path: 'body.results[16*|32*].configs[interval.ms|match|metrics|*.assignment.interval.ms|streams.*|errors.*]', kafka: '\{.*', ours: absent, reason: 'Client metrics have no settings here, and groups have none for features that we lack.'}
 
 - {apis: [INCREMENTAL_ALTER_CONFIGS], path: 'body.responses[*].errorCode', kafka: '42|40', ours: '40|42', when: '"configOperation":(-1|2|3|4)', reason: 'An operation that cannot be, and a setting that does not exist: of two mistakes, each side names one.', rare: true}
-- {apis: [DESCRIBE_LOG_DIRS], path: 'body.results[*].topics[*].partitions[*].partitionSize', kafka: '\d+', ours: '\d+', reason: 'What DeleteRecords has freed is given back at once here; Kafka keeps the segment until it looks at retention the next time.', rare: true}
+- {apis: [DESCRIBE_LOG_DIRS], path: 'body.results[*].topics[*].partitions[*].partitionSize', kafka: '\d+', ours: '\d+', reason: 'What DeleteRecords has freed is given back immediately here; Kafka keeps the segment until it looks at retention the next time.', rare: true}
 
 - {apis: [INCREMENTAL_ALTER_CONFIGS], path: 'body.responses[4 0?1].errorCode', kafka: '40', ours: '0', when: '"name":"min.insync.replicas"', reason: 'Since eligible leader replicas (KIP-966), Kafka takes min.insync.replicas for topics and for the cluster only, not for one broker.', ends: true, rare: true}
 - {apis: [INCREMENTAL_ALTER_CONFIGS], path: 'body.responses[4 0?1].errorMessage', kafka: '".*"', ours: 'null', when: '"name":"min.insync.replicas"', reason: 'Since eligible leader replicas (KIP-966), Kafka takes min.insync.replicas for topics and for the cluster only, not for one broker.', ends: true, rare: true}

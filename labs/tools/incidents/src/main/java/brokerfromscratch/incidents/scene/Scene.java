@@ -169,7 +169,7 @@ public final class Scene implements AutoCloseable {
                 lastFailure = " (" + e + ")";
             }
         }
-        throw new LabException("waited in vain until " + what + lastFailure + ". The logs are in " + folder);
+        throw new LabException("gave up waiting until " + what + lastFailure + ". The logs are in " + folder);
     }
 
     /** Returns the partitions of the topic to which the gateway writes. */

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
     "  lab incident restart NAME     restarts it with its edited settings; there are also stop and start",
     "  lab incident hint [N]         prints the next of three hints",
     "  lab incident check            tells whether it is repaired (exit code 0), and what that has cost",
-    "  lab incident debrief          explains the incident, also if you give up",
+    "  lab incident debrief          explains the incident, even if you give up",
     "",
     "For instructors and authors:",
     "  lab incident debrief NAME     prints all texts of an incident, and starts nothing",

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "jshell", description = {
     "Opens JShell with the broker's classes and short commands: cluster(1), produce(topic, value), consume(topic); "
         + "help() lists all.",
-    "With the number of a lab, it uses your code as soon as it compiles, also while a step is red.",
+    "With the number of a lab, it uses your code as soon as it compiles, even while a step is red.",
     "It can also read from a pipe: lab jshell 02 < labs/02-segments/explore.jsh"})
 public final class JShellCommand implements Callable<Integer> {
     /** Clients log many errors while a broker is down. Of the broker's log, only warnings are shown. */

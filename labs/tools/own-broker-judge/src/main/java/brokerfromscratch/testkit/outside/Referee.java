@@ -92,7 +92,7 @@ final class Referee {
         expect("the number of partitions in the response to Produce",
             response.responses().stream().mapToInt(topic -> topic.partitionResponses().size()).sum())
             .toBe(request.topicData().stream().mapToInt(topic -> topic.partitionData().size()).sum(),
-                "Each partition of the request needs its own result, also if it is an error.");
+                "Each partition of the request needs its own result, even if it is an error.");
     }
 
     private static void fetch(FetchRequestData request, FetchResponseData response) {
@@ -160,7 +160,7 @@ final class Referee {
         if (quorum.errorCode() == 0 && quorum.leaderId() >= 0) {
             expect("the leader of term " + quorum.leaderEpoch(), quorum.leaderId())
                 .toBe(leaderByTerm.computeIfAbsent(quorum.leaderEpoch(), term -> quorum.leaderId()),
-                    "An earlier response has named another leader for this term. A node votes once in a term, also if it "
+                    "An earlier response has named another leader for this term. A node votes once in a term, even if it "
                         + "restarts, and names a leader only for the term in which that one was elected.");
         }
     }
