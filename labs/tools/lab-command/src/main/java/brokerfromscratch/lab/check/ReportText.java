@@ -281,7 +281,7 @@ public sealed class ReportText {
     }
 
     /** Shows which requirements hold already, so that a step has several small wins. */
-    private void requirements(List<CheckResult> ofStep) {
+    void requirements(List<CheckResult> ofStep) {
         var byRequirement = byRequirement(ofStep);
         byRequirement.forEach((name, checks) -> item(checks, musts.words(name).orElseThrow()));
         if (!byRequirement.isEmpty() && holding(byRequirement) == byRequirement.size()) {
@@ -289,7 +289,7 @@ public sealed class ReportText {
         }
     }
 
-    private void item(List<CheckResult> checks, String words) {
+    void item(List<CheckResult> checks, String words) {
         var room = WIDTH - 8;
         lines.add("      " + mark(checks.stream().allMatch(CheckResult::passed), hasFailure(checks)) + " "
             + (words.length() <= room ? words : words.substring(0, words.lastIndexOf(' ', room - 4) + 1) + "..."));
@@ -390,6 +390,12 @@ public sealed class ReportText {
         @Override
         void printed(CheckResult check) {
             check.output().forEach(line -> lines.add("  " + clipped(line)));
+        }
+
+        /** The name of each check is a requirement, as far as it can be seen from outside. */
+        @Override
+        void requirements(List<CheckResult> ofStep) {
+            ofStep.forEach(check -> item(List.of(check), check.title()));
         }
 
         @Override

@@ -99,6 +99,16 @@ class ReportTextTest {
     }
 
     @Test
+    @DisplayName("of a broker that is judged from outside shows which checks of the current step hold")
+    void requirementsFromOutside() {
+        var report = new LabReport(LAB, new OutsideRun(List.of(), "", 1, true), null, List.of(check(1, "one", Status.PASSED, ""),
+            check(1, "two", Status.FAILED, ""), check(1, "three", Status.NOT_RUN, "")), 1);
+
+        assertThat(ReportText.of(report, home, false, true, false))
+            .endsWith("  x Step 1  1 of 3   Count", "      + counts one", "      x counts two", "      - counts three");
+    }
+
+    @Test
     @DisplayName("shows a check that fails before a part that is not written yet, also in an earlier step")
     void failureFirst() {
         assertThat(lines(false, check(1, "one", Status.TODO, ""), check(2, "two", Status.FAILED, "")).get(0))
