@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.CourseLab;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The outline of the book")
 class CourseTest {
     private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
+    private static final Pattern REQUIREMENTS = Pattern.compile("must\n\n(\\. (?:[^/\n].*\n)+)");
 
     @Test
     @DisplayName("has the parts and chapters that `lab` lists, in the same order")
@@ -23,5 +28,19 @@ class CourseTest {
             .isEqualTo(labs.parts().stream().map(part -> part.title()).toList());
         assertThat(outline.chapters()).extracting(Course.Chapter::folder)
             .isEqualTo(labs.labs().stream().map(CourseLab::folder).toList());
+    }
+
+    @Test
+    @DisplayName("leads to chapters whose requirements have at most 30 words each")
+    void shortRequirements() throws IOException {
+        var requirements = new ArrayList<String>();
+        for (var chapter : Course.read(ROOT.resolve("book/outline.adoc")).chapters()) {
+            var text = Files.readString(ROOT.resolve("book/chapters/" + chapter.folder() + ".adoc")).replace("\r", "");
+            REQUIREMENTS.matcher(text).results()
+                .forEach(list -> requirements.addAll(List.of(list.group(1).substring(2).split("\n\\. "))));
+        }
+
+        assertThat(requirements).hasSizeGreaterThan(300)
+            .allSatisfy(requirement -> assertThat(requirement.split("\\s+")).hasSizeLessThanOrEqualTo(30));
     }
 }

@@ -46,9 +46,14 @@ class GlossaryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"consensus", "disaster recovery", "durability", "fsync", "hot partition", "KRaft",
-        "network partition", "page cache", "poison pill", "split brain", "throughput", "two-phase commit", "under-replicated",
-        "zero-copy"})
+    @ValueSource(strings = {"active-active", "authentication", "authorization", "availability", "commit log", "compression",
+        "consensus", "consumer lag", "dead letter queue", "delivery semantics", "disaster recovery", "durability",
+        "event sourcing", "exactly-once semantics", "failover", "fault tolerance", "fsync", "hot partition", "ISR", "JBOD",
+        "JMX", "KRaft", "KTable", "latency", "log compaction", "mTLS", "network partition", "page cache",
+        "partition reassignment", "poison pill", "preferred leader", "rack awareness", "replication factor", "rolling upgrade",
+        "RPO", "RTO", "schema evolution", "split brain", "static membership", "stream-table duality", "throughput",
+        "tiered storage", "tumbling window", "two-phase commit", "under-replicated", "write-ahead log", "zero-copy",
+        "zombie fencing"})
     @DisplayName("exists for each word of the trade, and names a chapter that teaches it")
     void ofTheTrade(String word) {
         assertThat(glossary.terms().values()).anyMatch(term -> term.name().equals(word) && !term.chapters().isEmpty());
