@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import minibroker.group.CoordinatorTopic;
 import minibroker.log.AppendOrigin;
+import minibroker.log.LogOffsets;
 import minibroker.log.LogReader;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.PartitionListener;
@@ -127,6 +129,13 @@ public final class CoordinatorLog implements PartitionListener {
     /** Returns the leader epoch of the partition that stores an available key. A later coordinator has a larger one. */
     public int coordinatorEpoch(String key) {
         return partitions.find(led.get(partitionOf(key)).partition).orElseThrow().leaderEpoch();
+    }
+
+    /** Returns the offsets of the log that stores the key; empty unless the key is available. */
+    Optional<LogOffsets> offsets(String key) {
+        return availability(key) != Errors.NONE ? Optional.empty()
+                : Optional.ofNullable(led.get(partitionOf(key))).flatMap(here -> partitions.find(here.partition))
+                        .map(hosted -> hosted.log().offsets());
     }
 
     /** Returns the number of the partition that stores the key. */

@@ -1,10 +1,13 @@
 package minibroker.offset;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -40,6 +43,7 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     private final CoordinatorLog log;
     private final CommittedOffsets committed = new CommittedOffsets(this::append);
     private final StoredGroups stored = new StoredGroups();
+    private final UnreplicatedOffsets unreplicated;
     private final Set<String> groupIds = new TreeSet<>();               // groups of which something is stored
     private GroupCoordinator groups;
     private Function<String, Set<TopicPartition>> unstable = groupId -> Set.of();
@@ -47,6 +51,7 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     public OffsetCoordinator(Clock clock, CoordinatorLog log) {
         this.clock = clock;
         this.log = log;
+        this.unreplicated = new UnreplicatedOffsets(log);
         log.begin(this);
     }
 
@@ -69,6 +74,25 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     /** Returns the offsets that the group has committed: a live view. */
     public Map<TopicPartition, OffsetAndMetadata> offsets(String groupId) {
         return committed.offsets(groupId);
+    }
+
+    /** Returns the group's offsets without the changes that still wait for replicas. */
+    Map<TopicPartition, OffsetAndMetadata> replicatedOffsets(String groupId) {
+        var before = unreplicated.before(groupId);
+        if (before.isEmpty()) {
+            return offsets(groupId);
+        }
+        var replicated = new TreeMap<TopicPartition, OffsetAndMetadata>(
+                Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition));
+        replicated.putAll(offsets(groupId));
+        replicated.putAll(before);
+        replicated.values().removeIf(Objects::isNull);
+        return replicated;
+    }
+
+    /** Returns the partitions whose newest offset still waits for replicas. */
+    Set<TopicPartition> unreplicated(String groupId) {
+        return unreplicated.before(groupId).keySet();
     }
 
     /** Returns the partitions for which an open transaction has written an offset of the group. */
@@ -192,6 +216,7 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     public void replay(CoordinatorRecord record) {
         var groupId = record.groupId();
         if (record instanceof OffsetCommit commit) {
+            unreplicated.add(groupId, commit.partition(), offsets(groupId).get(commit.partition()));
             committed.replay(commit);
         } else {
             stored.replay((GroupState) record);
@@ -210,6 +235,7 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     @Override
     public void dropped(Predicate<String> keys) {
         committed.drop(keys);
+        unreplicated.drop(keys);
         stored.drop(keys);
         groupIds.removeIf(keys);
         groups.drop(keys);

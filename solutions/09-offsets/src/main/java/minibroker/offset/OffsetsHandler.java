@@ -1,5 +1,6 @@
 package minibroker.offset;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -146,9 +147,13 @@ public final class OffsetsHandler {
         reply.reply(new OffsetFetchResponse.Builder(answers).build(context.apiVersion()));
     }
 
-    /** Lets the client ask again for offsets that an open transaction may change, or it would repeat that work (KIP-447). */
+    /**
+     * Lets the client ask again for offsets that an open transaction may change, or it would repeat that work (KIP-447). The same
+     * goes for a commit that still waits for replicas, where Kafka delays its response.
+     */
     private void withholdUnstable(OffsetFetchResponseGroup group) {
-        var unstable = offsets.unstable(group.groupId());
+        var unstable = new HashSet<>(offsets.unstable(group.groupId()));
+        unstable.addAll(offsets.unreplicated(group.groupId()));
         for (var topic : group.topics()) {
             var name = image.get().topic(topic.topicId()).map(Topic::name).orElse(topic.name());
             topic.setPartitions(topic.partitions().stream().map(each ->
@@ -167,7 +172,7 @@ public final class OffsetsHandler {
         if (error != Errors.NONE) {
             return OffsetFetchResponse.groupError(asked, error, context.apiVersion());
         }
-        var committed = offsets.offsets(asked.groupId());
+        var committed = offsets.replicatedOffsets(asked.groupId());
         var topics = asked.topics() == null ? allTopics(context, committed)
                 : asked.topics().stream().map(topic -> fetch(context, topic, committed)).toList();
         return new OffsetFetchResponseGroup().setGroupId(asked.groupId()).setTopics(topics);

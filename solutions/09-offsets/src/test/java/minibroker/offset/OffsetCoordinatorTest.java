@@ -24,7 +24,6 @@ import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.metadata.MetadataRecord.TopicRecord;
 import minibroker.produce.AppendGate;
-import minibroker.produce.HighWatermarkRule;
 import minibroker.produce.LeaderAppend;
 import minibroker.produce.Partitions;
 import minibroker.record.BatchBuilder;
@@ -60,13 +59,15 @@ class OffsetCoordinatorTest {
     private OffsetCoordinator offsets;
     private GroupCoordinator groups;
     private Errors replicated = Errors.NONE;
+    private boolean followersFetch = true;
 
     @BeforeEach
     void boot() {
         node.boot(here -> {
             try {
                 var logs = LogDirectory.open(here.env(), here.loop(), LogDirectorySettings.defaults(1), DerivedStateFactory.NONE);
-                partitions = new Partitions(logs, topic -> LogSettings.DEFAULT, HighWatermarkRule.ALONE);
+                partitions = new Partitions(logs, topic -> LogSettings.DEFAULT,
+                        each -> each.advanceHighWatermark(followersFetch ? each.offsets().logEndOffset() : 0));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -90,6 +91,27 @@ class OffsetCoordinatorTest {
 
         simulation.runFor(1);
         assertThat(offsets.availability(GROUP)).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    @DisplayName("shows an offset to clients only when it is below the high watermark")
+    void showsWhatIsReplicated() {
+        leadAndLoad();
+        followersFetch = false;
+        commit(40);
+        assertThat(offsets.replicatedOffsets(GROUP)).isEmpty();
+
+        followersFetch = true;
+        commit(41);
+        followersFetch = false;
+        commit(42);
+        commit(43);
+        assertThat(offsets.replicatedOffsets(GROUP).get(READINGS).offset()).isEqualTo(41);
+        assertThat(offsets.unreplicated(GROUP)).containsExactly(READINGS);
+
+        partitions.find(HOME).orElseThrow().log().advanceHighWatermark(Long.MAX_VALUE);
+        assertThat(offsets.replicatedOffsets(GROUP).get(READINGS).offset()).isEqualTo(43);
+        assertThat(offsets.unreplicated(GROUP)).isEmpty();
     }
 
     @Test
