@@ -36,24 +36,32 @@ final class ForgottenThrottle implements Incident {
             "All replicas are in sync.", "Some replicas are not in sync, so the next broker cannot be patched."));
     }
 
-    /** A throttle needs both a rate and a list, so it is enough to remove one of them. */
+    /** A throttle needs both a rate and a list, so removing one of them ends the problem. */
     @Override
     public List<String> costs(Scene scene, List<Stored> readings) throws InterruptedException, ExecutionException {
         var brokers = scene.admin().describeConfigs(runningBrokers(scene)).all().get().values();
+        var isHalfLeft = false;
         for (var side : SIDES) {
             var hasRate = brokers.stream().map(config -> config.get(side + RATE))
                 .anyMatch(rate -> rate != null && rate.source().name().startsWith("DYNAMIC"));
-            if (hasRate && !scene.topicSetting(side + REPLICAS).isEmpty()) {
+            var hasList = !scene.topicSetting(side + REPLICAS).isEmpty();
+            isHalfLeft |= hasRate || hasList;
+            if (hasRate && hasList) {
                 return List.of("Replication is still limited, so this can happen again when the traffic has grown.");
             }
         }
-        return List.of();
+        return isHalfLeft ? List.of("Half of the throttle is left, and applies again if somebody sets the other half.")
+            : List.of();
     }
 
     @Override
     public List<Repair> repairs() {
         return List.of(
-            Repair.free("remove the throttle", scene -> setReplicas(scene, null)),
+            Repair.free("remove the throttle", scene -> {
+                setReplicas(scene, null);
+                setRates(scene, null);
+            }),
+            new Repair("remove only its lists", "Half of the throttle", scene -> setReplicas(scene, null)),
             new Repair("raise the throttle", "still limited", scene -> setRates(scene, 1_000_000)),
             new Repair("do without that broker", "has fallen from 3 to 2",
                 scene -> Repair.moveAllReplicas(scene, List.of(scene.names().brokerAfter(1), scene.names().brokerAfter(2)))));
@@ -65,7 +73,7 @@ final class ForgottenThrottle implements Incident {
         }
     }
 
-    private static void setRates(Scene scene, int bytesPerSecond) throws InterruptedException, ExecutionException {
+    private static void setRates(Scene scene, Integer bytesPerSecond) throws InterruptedException, ExecutionException {
         for (var broker : runningBrokers(scene)) {
             for (var side : SIDES) {
                 Repair.set(scene, broker, side + RATE, bytesPerSecond);

@@ -18,8 +18,10 @@ hints:
       {lab} kafka configs --describe --entity-type brokers
       {lab} kafka configs --describe --entity-type topics --entity-name {topic}
   - |
-    Somebody moved replicas with a throttle, and never removed it. Do that now:
+    Somebody moved replicas with a throttle, and never removed it. Remove its lists, and its rates
+    on each broker N:
       {lab} kafka configs --alter --entity-type topics --entity-name {topic} --delete-config "leader.replication.throttled.replicas,follower.replication.throttled.replicas"
+      {lab} kafka configs --alter --entity-type brokers --entity-name N --delete-config "leader.replication.throttled.rate,follower.replication.throttled.rate"
 metric: {name: kafka_server_replicamanager_underreplicatedpartitions, above: 0}
 debrief: |
   Long ago, somebody moved replicas with a throttle, and left it in place. A throttle does not apply
