@@ -14,6 +14,7 @@ import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 
 /** The clock of one container is a year ahead, so retention stops in the partition that gets its readings. */
 final class FutureTimestamp implements Incident {
@@ -26,6 +27,7 @@ final class FutureTimestamp implements Incident {
     public void stage(Scene scene) throws Exception {
         for (var broker : scene.brokers()) {
             broker.settings().set("log.retention.check.interval.ms", 2_000).set("log.segment.delete.delay.ms", 1_000)
+                .set("log.cleaner.backoff.ms", 2_000)
                 .set("log.message.timestamp.after.max.ms", Long.MAX_VALUE);             // the default before Kafka 4.0
         }
         scene.startBrokers();
@@ -33,6 +35,8 @@ final class FutureTimestamp implements Incident {
         scene.startApplications();
         Repair.setOnTopic(scene, "internal.segment.bytes", 20_000);
         Repair.setOnTopic(scene, "retention.ms", RETENTION_MS);
+        // Otherwise the commits alone would make all three disks grow.
+        Repair.set(scene, new ConfigResource(ConfigResource.Type.TOPIC, "__consumer_offsets"), "internal.segment.bytes", 20_000);
         scene.fleet().attachToEach("compressor=ok;".repeat(70));
         scene.fleet().sail(READINGS_PER_SECOND);
         awaitReadings(scene, READINGS_PER_SECOND * RETENTION_MS / 1_000);               // from then on, the logs are level

@@ -33,9 +33,9 @@ debrief: |
   The Size of that log (kafka.log:type=Log) showed it first, and its LogStartOffset stood still.
   A shorter retention.ms only hurts the healthy partitions. retention.bytes is a good second limit.
 
-  LogAppendTime costs you the time of the measurement, unless that is also in the value.
+  With LogAppendTime, a reading that arrives late gets a late time, so put its own time in the value.
   message.timestamp.after.max.ms rejects such records instead; these brokers had no limit there.
-  Neither helps against the records that are already in the log.
+  Neither helps against the records that are already in the log; kafka-delete-records removes those.
 
   Jiangtao Liu has described how retention by time stopped on a cluster with CreateTime, after two
   years without trouble and without more traffic. Redpanda's support explains the same mechanism.
