@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /** An incident while it is played: it answers the commands of the reader's second terminal. */
@@ -43,6 +44,7 @@ final class Game implements Mailbox.Commands {
     private final Repository repository;
     private final long beganNanos = System.nanoTime();
     private final AtomicInteger hintsSeen = new AtomicInteger();
+    private final AtomicLong repairedAfterMinutes = new AtomicLong();            // 0 while the verdict is red
 
     Game(Incident incident, Scene scene, Story story, Repository repository) {
         this.incident = incident;
@@ -176,10 +178,12 @@ final class Game implements Mailbox.Commands {
         verdict.findings().forEach(finding -> terminal.say("  %-6s %s", finding.holds() ? "ok" : "NOT OK", finding.text()));
         terminal.say("");
         if (!verdict.isRepaired()) {
+            repairedAfterMinutes.set(0);
             terminal.say(story.filled("Not repaired yet. After a change, wait a moment and ask again. Or: {lab} incident hint"));
             return false;
         }
-        terminal.say("Repaired after %d min, with %s. %s", Math.max(1, age().toMinutes()),
+        repairedAfterMinutes.compareAndSet(0, Math.max(1, age().toMinutes()));
+        terminal.say("Repaired after %d min, with %s. %s", repairedAfterMinutes.get(),
             List.of("no hint", "one hint", "two hints", "all hints").get(hintsSeen.get()),
             verdict.costs().isEmpty() ? "Nothing was lost." : "But it had a price:");
         verdict.costs().forEach(cost -> terminal.say("  - " + cost));
