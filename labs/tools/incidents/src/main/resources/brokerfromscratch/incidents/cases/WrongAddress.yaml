@@ -4,7 +4,7 @@ level: hard
 labs: 04, 13, 15
 report: |
   We restarted broker {broker} with a new setting for its network, and since then the gateway has
-  had nothing but timeouts. I do not understand it: the broker is back, each partition has a leader,
+  had many timeouts. I do not understand it: the broker is back, each partition has a leader,
   and all replicas are in sync. It must be that setting, or broker {broker} is overloaded. Shall I take
   the setting out, and restart it once more?
 hints:
@@ -30,7 +30,8 @@ debrief: |
   it stayed in sync, and each health check between the brokers was green.
 
   The producer's record-error-rate showed it first. No broker can count a request that does not
-  arrive, so the evidence there was an absence: a leader without Produce requests.
+  arrive, so the evidence there was an absence: a leader without Produce requests. The clients
+  logged no warning, because something else had that port, and accepted their connections.
 
   Moving the leaders away ends the outage, but the next failover brings it back. Test each broker
   as a client would, through the address that it advertises, and before it has to lead.
