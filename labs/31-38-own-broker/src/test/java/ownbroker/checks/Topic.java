@@ -31,7 +31,7 @@ public record Topic(Brokers brokers, Caller caller, String name) {
     /** Creates a topic, and returns when all nodes that run name its leaders. */
     public static Topic create(Brokers brokers, Caller caller, String name, int partitions) {
         var request = Requests.createTopic(name, partitions);
-        var why = "Nothing is wrong with this request. A replication factor of -1 lets the broker decide.";
+        var why = "Nothing is wrong with this request. With -1 partitions or replicas, the broker decides.";
         if (brokers.othersThan(1).isEmpty()) {
             caller.expectError("the error in the response to CreateTopics", caller.ask(request), Errors.NONE, why);
         } else {

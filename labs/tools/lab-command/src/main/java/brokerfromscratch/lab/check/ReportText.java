@@ -396,6 +396,9 @@ public sealed class ReportText {
         @Override
         void requirements(List<CheckResult> ofStep) {
             ofStep.forEach(check -> item(List.of(check), check.title()));
+            if (ofStep.stream().anyMatch(check -> check.status() == Status.NOT_RUN)) {
+                lines.add("        `check --all` also runs the checks after a failure.");
+            }
         }
 
         @Override

@@ -105,7 +105,8 @@ class ReportTextTest {
             check(1, "two", Status.FAILED, ""), check(1, "three", Status.NOT_RUN, "")), 1);
 
         assertThat(ReportText.of(report, home, false, true, false))
-            .endsWith("  x Step 1  1 of 3   Count", "      + counts one", "      x counts two", "      - counts three");
+            .endsWith("  x Step 1  1 of 3   Count", "      + counts one", "      x counts two", "      - counts three",
+                "        `check --all` also runs the checks after a failure.");
     }
 
     @Test

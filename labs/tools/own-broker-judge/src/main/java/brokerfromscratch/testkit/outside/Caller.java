@@ -194,7 +194,9 @@ public final class Caller {
     public <T extends ApiMessage> T succeed(ApiMessage request, Class<T> response) {
         var answer = ask(request);
         return expectError("the error in the response to " + answer.api().name, answer, Errors.NONE,
-            "Nothing is wrong with this request. The requests before it show what the broker should know.").response(response);
+            "Nothing is wrong with this request. " + (answer.error() == Errors.CORRUPT_MESSAGE
+                ? "A batch's checksum is a CRC-32C, not the CRC-32 of zip files, and covers the bytes after it."
+                : "The requests before it show what the broker should know.")).response(response);
     }
 
     /** Fails if a request that has to wait is answered within this time. */

@@ -127,7 +127,7 @@ final class Wiretap implements Link.Tap {
             response = AbstractResponse.parseResponse(frame, header);
             problem = frame.hasRemaining() ? frame.remaining() + " bytes after its end" : "";
         } catch (RuntimeException e) {
-            problem = "bytes that cannot be read as one: " + e.getMessage();
+            problem = "bytes that cannot be read as one: " + (e.getMessage() == null ? "they end too early" : e.getMessage());
         }
         if (problem.isEmpty()) {
             transcript.answered(exchange, response);
@@ -136,7 +136,8 @@ final class Wiretap implements Link.Tap {
                 exchange.api() == ApiKeys.API_VERSIONS
                     ? "Answer in the version of the request. If you do not know that one, answer in version 0, with the error "
                         + "UNSUPPORTED_VERSION (35). In all versions, the header is only the correlation id."
-                    : "Write the response in the version of its request, and its header in the version that belongs to that.");
+                    : "Write the response in the version of its request, with the header that belongs to that version. "
+                        + "One missing field shifts all later ones; book/protocol.adoc lists them.");
         }
     }
 
