@@ -1,6 +1,5 @@
 package minibroker.offset;
 
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -152,7 +151,7 @@ public final class OffsetsHandler {
      * goes for a commit that still waits for replicas, where Kafka delays its response.
      */
     private void withholdUnstable(OffsetFetchResponseGroup group) {
-        var unstable = new HashSet<>(offsets.unstable(group.groupId()));
+        var unstable = new LinkedHashSet<>(offsets.unstable(group.groupId()));
         unstable.addAll(offsets.unreplicated(group.groupId()));
         for (var topic : group.topics()) {
             var name = image.get().topic(topic.topicId()).map(Topic::name).orElse(topic.name());

@@ -1,7 +1,7 @@
 package minibroker.offset;
 
 import java.util.ArrayDeque;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 import minibroker.log.LogOffsets;
@@ -18,7 +18,7 @@ final class UnreplicatedOffsets {
     private record Change(long requiredOffset, String groupId, TopicPartition partition, OffsetAndMetadata before) {}
 
     private final CoordinatorLog log;
-    private final Map<Integer, ArrayDeque<Change>> byPartitionOfLog = new HashMap<>();            // oldest first
+    private final Map<Integer, ArrayDeque<Change>> byPartitionOfLog = new LinkedHashMap<>();      // oldest first
 
     UnreplicatedOffsets(CoordinatorLog log) {
         this.log = log;
@@ -32,7 +32,7 @@ final class UnreplicatedOffsets {
 
     /** Returns the partitions with such a change, each with its last replicated offset, or with null if it has none. */
     Map<TopicPartition, OffsetAndMetadata> before(String groupId) {
-        var before = new HashMap<TopicPartition, OffsetAndMetadata>();
+        var before = new LinkedHashMap<TopicPartition, OffsetAndMetadata>();
         log.offsets(groupId).ifPresent(now -> waiting(groupId, now).descendingIterator().forEachRemaining(change -> {
             if (change.groupId().equals(groupId)) {
                 before.put(change.partition(), change.before());
