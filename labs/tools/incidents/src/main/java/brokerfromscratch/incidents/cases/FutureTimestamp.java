@@ -96,10 +96,11 @@ final class FutureTimestamp implements Incident {
         return limit >= 0 && limit <= most;
     }
 
+    /** Looks for the first such record. A search for the largest timestamp finds nothing while that record is not committed. */
     private static List<TopicPartition> blocked(Scene scene) throws InterruptedException, ExecutionException {
         var tomorrowMs = System.currentTimeMillis() + Duration.ofDays(1).toMillis();
-        return offsets(scene, OffsetSpec.maxTimestamp()).entrySet().stream()
-            .filter(newest -> newest.getValue().timestamp() > tomorrowMs).map(Map.Entry::getKey).toList();
+        return offsets(scene, OffsetSpec.forTimestamp(tomorrowMs)).entrySet().stream()
+            .filter(first -> first.getValue().offset() >= 0).map(Map.Entry::getKey).toList();
     }
 
     private static Map<TopicPartition, ListOffsetsResultInfo> offsets(Scene scene, OffsetSpec which)
