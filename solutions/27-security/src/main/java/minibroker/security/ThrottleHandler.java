@@ -32,7 +32,7 @@ public final class ThrottleHandler implements ApiHandler {
     private static final int TURNS = 20;
     private static final long TURN_MS = 3;
 
-    /** Another kind of request that reads records, and whose records cannot be dropped once they are in its response. */
+    /** Applies quotas to a request such as ShareFetch, whose records cannot be dropped once they are in its response. */
     public interface OtherFetch {
         /** Changes the request so that it reads about this much at most. With 0, it must read nothing, and must not wait. */
         void limit(AbstractRequest request, int maxBytes);
