@@ -34,7 +34,7 @@ class BrokerFaultsTest {
         cluster.resume(old);
         send("paused", "second");
 
-        assertThat(Orders.storedIn(cluster, "paused")).containsExactly("first", "second");
+        assertThat(storedOn(old, "paused")).containsExactly("first", "second");
     }
 
     @Test
@@ -47,7 +47,7 @@ class BrokerFaultsTest {
         cluster.heal();
         send("cut", "second");
 
-        assertThat(Orders.storedIn(cluster, "cut")).containsExactly("first", "second");
+        assertThat(storedOn(old, "cut")).containsExactly("first", "second");
     }
 
     @Test
@@ -121,6 +121,12 @@ class BrokerFaultsTest {
         cluster.createTopic(topic, 1);
         send(topic, "first");
         return cluster.leader(topic, 0);
+    }
+
+    /** A replaced leader answers with its old end offset until it hears of its successor. To lead again, it must be in sync. */
+    private List<String> storedOn(int brokerId, String topic) {
+        cluster.moveLeader(topic, 0, brokerId);
+        return Orders.storedIn(cluster, topic);
     }
 
     private void send(String topic, String value) throws Exception {
