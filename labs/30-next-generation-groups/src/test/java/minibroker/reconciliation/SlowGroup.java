@@ -82,7 +82,10 @@ final class SlowGroup implements AutoCloseable {
         }
         var groups = Stream.of(ways).map(way -> new SlowGroup(way, cluster.bootstrapServers())).toList();
         try {
-            groups.forEach(group -> List.of("m1", "m2").forEach(group::start));
+            // one by one: a new consumer may report "no partitions" while it takes its first ones; a join would then free them
+            groups.forEach(group -> group.start("m1"));
+            groups.forEach(group -> group.awaitShares(PARTITIONS));
+            groups.forEach(group -> group.start("m2"));
             groups.forEach(group -> group.awaitShares(PARTITIONS / 2));
             groups.forEach(SlowGroup::joinWhileM2IsBusy);
             await().pollDelay(BUSY).atMost(PATIENCE).until(() -> true);

@@ -67,7 +67,10 @@ class NextGenerationGroupCheck {
     @Test
     @DisplayName("shares its partitions again when a member comes or leaves, and when the topic grows")
     void sharesPartitions() throws Exception {
-        var members = new ArrayList<>(List.of(member(Map.of()), member(Map.of())));
+        var members = new ArrayList<>(List.of(member(Map.of())));
+        awaitShares(members, 6);
+
+        members.add(member(Map.of()));
         awaitShares(members, 3, 3);
 
         members.add(member(Map.of()));
@@ -101,6 +104,7 @@ class NextGenerationGroupCheck {
     @DisplayName("keeps the partitions of a static member for its next process, and rejects a second one")
     void keepsStaticMembers() throws Exception {
         var a = member(Map.of("group.instance.id", "a"));
+        awaitShares(List.of(a), 6);
         var b = member(Map.of("group.instance.id", "b"));
         awaitShares(List.of(a, b), 3, 3);
         var partitions = Set.copyOf(a.assignment());
@@ -232,7 +236,12 @@ class NextGenerationGroupCheck {
         return member;
     }
 
-    /** Polls until the members have shares of these sizes. Fails if two of them ever have the same partition. */
+    /**
+     * Polls until the members have shares of these sizes. Fails if two of them ever have the same partition.
+     *
+     * <p>Add one member at a time. A new consumer may report "no partitions" while it takes its first ones. If another joins just
+     * then, the coordinator believes the report, as Kafka's does.
+     */
     private static void awaitShares(List<Consumer<String, String>> members, Integer... sizes) {
         await().pollInSameThread().pollInterval(Duration.ofMillis(1)).atMost(PATIENCE).until(() -> {
             members.forEach(member -> member.poll(Duration.ofMillis(5)));

@@ -121,7 +121,9 @@ class ProtocolChangeCheck {
     @DisplayName("lets Admin remove a stopped static member of either kind, and is classic when only classic members remain")
     void losesStoppedMembers() throws Exception {
         start(EAGER, "a");
+        awaitStable(GroupType.CLASSIC);
         start(NEW, "b");
+        awaitStable(GroupType.CONSUMER);
         start(EAGER, null);
         awaitStable(GroupType.CONSUMER);
 
