@@ -1,13 +1,18 @@
 package brokerfromscratch.book;
 
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Adapts pictures for the PDF and the EPUB. In the site, their colours and fonts are variables of the page's style sheet.
@@ -19,6 +24,10 @@ import java.util.regex.Pattern;
 record PaperPictures(Map<String, String> values, String rules) {
     private static final Pattern VARIABLE = Pattern.compile("(--pic-[a-z-]+): var\\(--[a-z-]+, ([^)]+)\\);");
     private static final Pattern USE = Pattern.compile("var\\((--pic-[a-z-]+)\\)");
+    private static final Pattern STYLE = Pattern.compile("(?s)(?<=<style>).*?(?=</style>)");
+    private static final Pattern RULE = Pattern.compile("([^{}]+)\\{[^{}]*}");
+    private static final Pattern CLASS = Pattern.compile("\\.([\\w-]+)");
+    private static final Pattern CLASSES = Pattern.compile("class=['\"]([^'\"]*)");
 
     static PaperPictures of(Path css, String textFont, String codeFont) throws IOException {
         var text = Files.readString(css);
@@ -38,7 +47,7 @@ record PaperPictures(Map<String, String> values, String rules) {
     void prepare(Path folder) {
         try (var files = Files.list(folder)) {
             for (var file : files.filter(name -> name.toString().endsWith(".svg")).toList()) {
-                Files.writeString(file, forPaper(Files.readString(file)));
+                Files.writeString(file, withoutUnusedRules(forPaper(Files.readString(file))));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -50,6 +59,15 @@ record PaperPictures(Map<String, String> values, String rules) {
             .replaceFirst("(<svg\\b[^>]*>)", "$1\n<style>" + Matcher.quoteReplacement(rules) + "</style>")
             .replaceFirst("viewBox=\"0 0 420 (\\d+)\"", "width=\"420px\" height=\"$1px\" $0")     // or it fills the page
             .replace('–', '-');                                        // a range of numbers; the font of code lacks the dash
+    }
+
+    /** Leaves out the rules for classes that a picture lacks. The PDF's converter searches the whole picture for each rule. */
+    static String withoutUnusedRules(String svg) {
+        var present = CLASSES.matcher(svg).results().flatMap(found -> Stream.of(found.group(1).split(" +"))).collect(toSet());
+        return STYLE.matcher(svg).replaceAll(style -> Matcher.quoteReplacement(RULE.matcher(style.group()).results()
+            .filter(rule -> Stream.of(rule.group(1).split(","))
+                .anyMatch(selector -> CLASS.matcher(selector).results().allMatch(name -> present.contains(name.group(1)))))
+            .map(MatchResult::group).collect(joining())));
     }
 
     private String diagram(String svg) {
