@@ -65,10 +65,13 @@ class ShareGroupCheck {
         var held = take(slow);
 
         assertThat(deliveries(held)).containsExactly("a1", "b1");
-        assertThat(work(queue.worker(10), 3, ACCEPT)).containsExactly("c1", "d1", "e1");
-        queue.awaitLag(2);
+        var ofOther = work(queue.worker(10), 1, ACCEPT);
+        queue.awaitLag(5 - ofOther.size());
 
         assertThat(finish(slow, held, ACCEPT)).isEmpty();
+        var fetchedAhead = work(slow, 3 - ofOther.size(), ACCEPT);      // Kafka's client sometimes fetches ahead
+        assertThat(List.of(fetchedAhead, ofOther))
+                .isIn(List.of(List.of(), List.of("c1", "d1", "e1")), List.of(List.of("c1", "d1"), List.of("e1")));
         queue.awaitLag(0);
     }
 
@@ -95,7 +98,7 @@ class ShareGroupCheck {
         var slow = queue.worker(1);
         var held = take(slow);
 
-        assertThat(deliveries(take(queue.worker(1)))).containsExactly("a2");
+        assertThat(deliveries(take(queue.worker(1)))).singleElement().isIn("a2", "a3");       // a3 if slow has fetched ahead
         assertThat(finish(slow, held, ACCEPT)).singleElement().isInstanceOf(InvalidRecordStateException.class);
     }
 
