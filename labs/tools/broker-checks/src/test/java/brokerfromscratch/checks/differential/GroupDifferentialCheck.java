@@ -79,7 +79,7 @@ class GroupDifferentialCheck {
             listed = kafka.listed(group);
             story.append("\n      %s\n      %s".formatted(expected, listed));
             var differences = Comparison.of(expected, ours.ask(question, group));
-            var isLast = isHasty(before, listed);
+            var isLast = isHasty(question, before, listed);
             if (differences.isEmpty()) {
                 differences = isLast ? Comparison.of(listed.path("groupType"), ours.listed(group).path("groupType"))
                         : Comparison.of(listed, ours.listed(group));
@@ -107,11 +107,12 @@ class GroupDifferentialCheck {
 
     /**
      * Returns whether the group has become classic while partitions were moving. Then our members keep what they own, and Kafka's
-     * get their targets, so the history ends here.
+     * get their targets, so the history ends here. The JoinGroup that converts the group can itself begin such a move.
      */
-    private static boolean isHasty(JsonNode before, JsonNode after) {
+    private static boolean isHasty(GroupQuestion question, JsonNode before, JsonNode after) {
+        var states = question.api() == ApiKeys.JOIN_GROUP ? Stream.of(before, after) : Stream.of(before);
         return hasMigrated(before, after) && before.get("groupType").asText().equals("consumer")
-                && !before.get("groupState").asText().equals("Stable");
+                && states.anyMatch(group -> !group.get("groupState").asText().equals("Stable"));
     }
 
     /** One broker, with the topics and a coordinator. */
