@@ -29,3 +29,6 @@ function fit({currentSlide: slide}) {
 
 Reveal.on('ready', fit);
 Reveal.on('slidechanged', fit);
+if (Reveal.isReady()) {                   // this script may load after that event
+  fit({currentSlide: Reveal.getCurrentSlide()});
+}
