@@ -53,7 +53,7 @@ class GlossaryTest {
         "partition reassignment", "poison pill", "preferred leader", "rack awareness", "replication factor", "rolling upgrade",
         "RPO", "RTO", "schema evolution", "split brain", "static membership", "stream-table duality", "throughput",
         "tiered storage", "tumbling window", "two-phase commit", "under-replicated", "write-ahead log", "zero-copy",
-        "zombie fencing"})
+        "zombie fencing", "least privilege", "log directory", "ordering guarantee", "poll loop", "rebalance listener"})
     @DisplayName("exists for each word of the trade, and names a chapter that teaches it")
     void ofTheTrade(String word) {
         assertThat(glossary.terms().values()).anyMatch(term -> term.name().equals(word) && !term.chapters().isEmpty());
