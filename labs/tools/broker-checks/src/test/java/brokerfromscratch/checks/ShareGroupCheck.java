@@ -98,7 +98,7 @@ class ShareGroupCheck {
         var slow = queue.worker(1);
         var held = take(slow);
 
-        assertThat(deliveries(take(queue.worker(1)))).singleElement().isIn("a2", "a3");       // a3 if slow has fetched ahead
+        assertThat(deliveries(take(queue.worker(1)))).containsExactly("a2");
         assertThat(finish(slow, held, ACCEPT)).singleElement().isInstanceOf(InvalidRecordStateException.class);
     }
 
