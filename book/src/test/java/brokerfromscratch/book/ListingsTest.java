@@ -24,8 +24,8 @@ class ListingsTest {
     @Test
     @DisplayName("names its file with the module, or with the folder if the file is in no module")
     void file() {
-        assertThat(FileNames.title(Path.of("labs/work/src/main/java/shipping/Main.java")))
-            .isEqualTo("`+Main.java+` in labs/work");
+        assertThat(FileNames.title(Path.of("labs/take-it-to-work/src/main/java/shipping/Main.java")))
+            .isEqualTo("`+Main.java+` in labs/take-it-to-work");
         assertThat(FileNames.title(Path.of("deploy/chart/values.yaml"))).isEqualTo("`+values.yaml+` in deploy/chart");
         assertThat(FileNames.title(Path.of("pom.xml"))).isEqualTo("`+pom.xml+`");
     }
