@@ -63,8 +63,10 @@ class IdentityCheck {
         expect("readOnly of the disk", manifest.dataMount().get("readOnly").text()).toSatisfy(
             !"true".equals(manifest.dataMount().get("readOnly").text()), "false", "The broker could not write a single record.");
         try (var pods = Pods.of(manifest, Manifest.finished(), Map.of()).startAll(); var clients = pods.clients()) {
-            clients.createTopic("readings", 1);
-            clients.producer().send(new ProducerRecord<>("readings", "container-7", "-18.2")).get();
+            try (var earlier = pods.clients()) {          // an open client would ask for a lost topic, and so create it again
+                earlier.createTopic("readings", 1);
+                earlier.producer().send(new ProducerRecord<>("readings", "container-7", "-18.2")).get();
+            }
             pods.replaceAll();
             var topics = clients.admin().listTopics().names().get();
             withCauses(expect("the topics after all pods were replaced", topics))
