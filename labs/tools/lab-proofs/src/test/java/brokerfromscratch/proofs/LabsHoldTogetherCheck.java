@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,12 @@ class LabsHoldTogetherCheck {
         var process = builder.start();
         process.getOutputStream().close();
         var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as("lab %s says:%n%s", String.join(" ", words), said).isZero();
+        assertThat(process.waitFor()).as("lab %s says:%n%s", String.join(" ", words), withoutWhatHolds(said)).isZero();
+    }
+
+    /** Hundreds of lines that hold would hide the one that fails. */
+    private static String withoutWhatHolds(String said) {
+        return said.lines().filter(line -> !line.matches("  holds .*|\\S+ holds: .*"))
+            .collect(Collectors.joining(System.lineSeparator()));
     }
 }
