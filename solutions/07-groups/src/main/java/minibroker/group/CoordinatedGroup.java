@@ -39,6 +39,7 @@ public final class CoordinatedGroup {
     private final GroupStore store;
     private final Map<String, Consumer<Answer>> waiting = new LinkedHashMap<>();     // requests, by member id
     private final Map<String, Long> newIds = new LinkedHashMap<>();                  // given to new members, and when they expire
+    private final List<Consumer<Errors>> waitingForSave = new ArrayList<>();
     private List<GroupEffect> afterSave;                                             // null unless the group is being stored
     private TimedGroup group;
     private EventLoop.Timer timer;
@@ -159,6 +160,15 @@ public final class CoordinatedGroup {
         return error;
     }
 
+    /** Calls {@code then} once: with the result of the running save, or immediately if there is none. */
+    void whenSaved(Consumer<Errors> then) {
+        if (afterSave == null) {
+            then.accept(Errors.NONE);
+        } else {
+            waitingForSave.add(then);
+        }
+    }
+
     /**
      * Returns {@code NONE} if offsets may be committed. Members may commit in their generation, also while they give up their
      * partitions in a rebalance. With generation -1 every client may, as long as the group has no members.
@@ -215,6 +225,8 @@ public final class CoordinatedGroup {
     private void stored(Errors error, List<GroupEffect> afterwards) {
         if (afterSave == afterwards) {
             afterSave = null;
+            waitingForSave.forEach(then -> loop.submit(() -> then.accept(error)));
+            waitingForSave.clear();
         }
         if (stopped) {
             return;                             // its id may belong to a group of another kind by now

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import minibroker.group.GroupEffect.Answer;
 import minibroker.group.GroupMetadata.State;
 import minibroker.runtime.Settings;
@@ -182,6 +183,7 @@ public final class MembershipHandler {
 
     // ---- LeaveGroup ----
 
+    /** The last member is answered when the empty group is saved. Otherwise the next coordinator could wait for it. */
     public void leave(ApiContext context, AbstractRequest body, Responder reply) {
         var request = (LeaveGroupRequest) body;
         var groupId = request.data().groupId();
@@ -194,6 +196,8 @@ public final class MembershipHandler {
                         .setErrorCode(group.map(known -> known.leave(member.memberId(), member.groupInstanceId()))
                                 .orElse(Errors.UNKNOWN_MEMBER_ID).code()))
                 .toList();
-        reply.reply(new LeaveGroupResponse(members, error, 0, context.apiVersion()));
+        Consumer<Errors> answer = outcome -> reply.reply(
+                new LeaveGroupResponse(outcome == Errors.NONE ? members : List.of(), outcome, 0, context.apiVersion()));
+        group.filter(known -> error == Errors.NONE).ifPresentOrElse(known -> known.whenSaved(answer), () -> answer.accept(error));
     }
 }

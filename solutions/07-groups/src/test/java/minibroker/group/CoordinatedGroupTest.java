@@ -120,6 +120,24 @@ class CoordinatedGroupTest {
     }
 
     @Test
+    @DisplayName("lets the last member that leaves wait until the empty group is saved, and tells it the result")
+    void savesBeforeALeaveIsAnswered() {
+        var member = join("", "instance").memberId();
+        sync(member);
+        store.unfinished = new ArrayList<>();
+        var answers = new ArrayList<Errors>();
+
+        call(() -> group.leave(member, "instance"));
+        group.whenSaved(answers::add);
+        simulation.runFor(100);
+        assertThat(answers).isEmpty();
+
+        node.loop().submit(() -> store.unfinished.forEach(then -> then.accept(Errors.NOT_COORDINATOR)));
+        simulation.runFor(1);
+        assertThat(answers).containsExactly(Errors.NOT_COORDINATOR);
+    }
+
+    @Test
     @DisplayName("lets members commit in their generation, and others only while the group is empty")
     void decidesWhoMayCommit() {
         assertThat(call(() -> group.commitError("", DYNAMIC, -1))).isEqualTo(Errors.NONE);
