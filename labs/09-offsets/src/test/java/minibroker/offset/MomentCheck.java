@@ -12,6 +12,7 @@ import brokerfromscratch.testkit.check.Moment;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.PreferredLeaderNotAvailableException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +41,8 @@ class MomentCheck {
 
         cluster.restart(YOURS);
         await().until(() -> clients.inSyncReplicas(OffsetSettings.TOPIC, 0).size() == 3);
-        clients.electFirstReplica(OffsetSettings.TOPIC, 0);
+        await().ignoreExceptionsMatching(failure -> failure.getCause() instanceof PreferredLeaderNotAvailableException)
+            .untilAsserted(() -> clients.electFirstReplica(OffsetSettings.TOPIC, 0));     // the asked broker can be behind
         await().until(() -> clients.leader(OffsetSettings.TOPIC, 0) == YOURS);
         System.out.println("Broker 1 has returned with an empty memory, and is the coordinator again.");
         monitor(clients, "none");

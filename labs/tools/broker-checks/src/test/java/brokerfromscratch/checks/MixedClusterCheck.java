@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.PreferredLeaderNotAvailableException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +41,8 @@ class MixedClusterCheck {
 
         cluster.restart(1);
         await().until(() -> clients.inSyncReplicas("readings", 0).equals(List.of(1, 2, 3)));
-        clients.electFirstReplica("readings", 0);
+        await().ignoreExceptionsMatching(failure -> failure.getCause() instanceof PreferredLeaderNotAvailableException)
+            .untilAsserted(() -> clients.electFirstReplica("readings", 0));     // the asked broker can be behind
         await().until(() -> clients.leader("readings", 0) == 1);
         producer.send(new ProducerRecord<>("readings", "after")).get();
         assertThat(clients.read(new TopicPartition("readings", 0), 3)).extracting(record -> record.value())
