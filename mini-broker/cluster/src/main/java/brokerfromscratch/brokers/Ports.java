@@ -38,6 +38,14 @@ final class Ports {
         return ports;
     }
 
+    /** Gives all blocks back. A process that loads this class again for each run of checks calls it by its name. */
+    static synchronized void release() throws IOException {
+        while (!KEPT.isEmpty()) {
+            KEPT.remove(0).close();
+        }
+        next = 0;
+    }
+
     private static int keepBlock() throws IOException {
         var start = ThreadLocalRandom.current().nextInt(BLOCKS);
         for (int i = 0; i < BLOCKS; i++) {

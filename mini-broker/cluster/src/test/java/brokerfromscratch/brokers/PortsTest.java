@@ -25,4 +25,14 @@ class PortsTest {
         assertThat(Ports.isFree(port)).isTrue();
         assertThat(Ports.isFree(port / 100 * 100)).isFalse();
     }
+
+    @Test
+    @DisplayName("after a release, the next port is in a block that is taken again")
+    void release() throws IOException {
+        Ports.take(1);
+
+        Ports.release();
+
+        assertThat(Ports.take(1).get(0)).matches(port -> !Ports.isFree(port / 100 * 100));
+    }
 }

@@ -52,7 +52,19 @@ final class RunLoaders implements AutoCloseable {
     @Override
     public void close() throws IOException {
         for (var loader : Stream.concat(loaders.values().stream(), fresh.stream()).toList()) {
+            releasePorts(loader);
             loader.close();
+        }
+    }
+
+    /** Each loader reserves ports of its own. They would run out after a hundred runs in one process. */
+    private static void releasePorts(ClassLoader loader) throws IOException {
+        try {
+            var release = loader.loadClass("brokerfromscratch.brokers.Ports").getDeclaredMethod("release");
+            release.setAccessible(true);
+            release.invoke(null);
+        } catch (ReflectiveOperationException e) {
+            throw new IOException("the ports of the checks cannot be released: " + e, e);
         }
     }
 }
