@@ -27,12 +27,13 @@ class PortsTest {
     }
 
     @Test
-    @DisplayName("after a release, the next port is in a block that is taken again")
+    @DisplayName("a release frees the block, and the next port reserves one again")
     void release() throws IOException {
-        Ports.take(1);
+        var block = Ports.take(1).get(0) / 100 * 100;
 
         Ports.release();
 
+        assertThat(Ports.isFree(block)).isTrue();
         assertThat(Ports.take(1).get(0)).matches(port -> !Ports.isFree(port / 100 * 100));
     }
 }
