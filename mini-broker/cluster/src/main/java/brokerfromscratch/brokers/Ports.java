@@ -38,7 +38,7 @@ final class Ports {
         return ports;
     }
 
-    /** Gives all blocks back. A process that loads this class again for each run of checks calls it by its name. */
+    /** Frees all blocks. {@code RunLoaders} calls this by reflection after each run of checks. */
     static synchronized void release() throws IOException {
         while (!KEPT.isEmpty()) {
             KEPT.remove(0).close();

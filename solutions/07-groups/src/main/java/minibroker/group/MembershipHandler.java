@@ -183,7 +183,7 @@ public final class MembershipHandler {
 
     // ---- LeaveGroup ----
 
-    /** The last member is answered when the empty group is saved. Otherwise the next coordinator could wait for it. */
+    /** Answers the last member only after the empty group is saved, or the next coordinator could wait for that member. */
     public void leave(ApiContext context, AbstractRequest body, Responder reply) {
         var request = (LeaveGroupRequest) body;
         var groupId = request.data().groupId();

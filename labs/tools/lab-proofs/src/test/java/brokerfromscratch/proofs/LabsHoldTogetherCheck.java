@@ -66,7 +66,7 @@ class LabsHoldTogetherCheck {
         assertThat(process.waitFor()).as("lab %s says:%n%s", String.join(" ", words), withoutWhatHolds(said)).isZero();
     }
 
-    /** Hundreds of lines that hold would hide the one that fails. */
+    /** Drops the proofs that passed, so that a failure is easy to find. */
     private static String withoutWhatHolds(String said) {
         return said.lines().filter(line -> !line.matches("  holds .*|\\S+ holds: .*"))
             .collect(Collectors.joining(System.lineSeparator()));
