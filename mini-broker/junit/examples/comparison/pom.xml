@@ -67,7 +67,7 @@
         <dependency>
           <groupId>brokerfromscratch</groupId>
           <artifactId>mini-broker-junit</artifactId>
-          <version>4-SNAPSHOT</version>
+          <version>5-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>

@@ -64,7 +64,7 @@ record LabClassPath(List<Path> thirdParty, List<Path> ours) {
         var module = artifact.startsWith("solution-") ? "solutions/" + artifact.substring("solution-".length())
             : artifact.equals("brokers") ? "mini-broker/cluster"
             : artifact.equals("mini-broker") ? artifact : "labs/tools/" + TOOL_FOLDERS.getOrDefault(artifact, artifact);
-        return repository.root().resolve(module).resolve("target").resolve(artifact + "-4-SNAPSHOT.jar");
+        return repository.root().resolve(module).resolve("target").resolve(artifact + "-5-SNAPSHOT.jar");
     }
 
     private LabClassPath requireAll() {

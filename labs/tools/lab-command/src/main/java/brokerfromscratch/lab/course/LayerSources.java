@@ -15,7 +15,7 @@ import java.util.zip.ZipOutputStream;
  * can read the classes that are given. Files that contain a lesson are left out.
  */
 final class LayerSources {
-    private static final String VERSION = "4-SNAPSHOT";
+    private static final String VERSION = "5-SNAPSHOT";
 
     private LayerSources() {}
 

@@ -161,11 +161,11 @@ class WayTest {
     @DisplayName("start gives the IDE the sources of the layers, without the files that contain lessons")
     void sources() throws Exception {
         course.write("solutions/02-segments/src/main/java/minibroker/segment/Given.java", "package minibroker.segment; class Given {}");
-        var folder = Files.createDirectories(course.localRepository().resolve("brokerfromscratch/solution-02-segments/4-SNAPSHOT"));
-        Files.createFile(folder.resolve("solution-02-segments-4-SNAPSHOT.jar"));
+        var folder = Files.createDirectories(course.localRepository().resolve("brokerfromscratch/solution-02-segments/5-SNAPSHOT"));
+        Files.createFile(folder.resolve("solution-02-segments-5-SNAPSHOT.jar"));
         course.say(new StartCommand(), "02");
 
-        try (var jar = new ZipFile(folder.resolve("solution-02-segments-4-SNAPSHOT-sources.jar").toFile())) {
+        try (var jar = new ZipFile(folder.resolve("solution-02-segments-5-SNAPSHOT-sources.jar").toFile())) {
             assertThat(jar.stream().map(ZipEntry::getName)).containsExactly("minibroker/segment/Given.java");
         }
     }
