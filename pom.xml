@@ -637,27 +637,13 @@
       <properties>
         <!-- all classes, so that only the tags decide, and neither a name nor the includes of a module -->
         <test>*,!*$*</test>
-        <groups>long,also-long</groups>
+        <groups>long</groups>
         <excludedGroups/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <checkstyle.skip>true</checkstyle.skip>
       </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <systemPropertyVariables>
-                  <long>true</long>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
     </profile>
-    <!-- -Dtest=NAME runs this test, whether it is long or not. Most modules do not have it, so the root looks for its source -->
+    <!-- -Dtest=NAME runs this test, whether it is long or not. Most modules do not have it, so Surefire cannot insist on it;
+         the script fails the build if it was executed nowhere -->
     <profile>
       <id>named-tests</id>
       <activation>
@@ -674,24 +660,16 @@
         <plugins>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
+            <artifactId>build-helper-maven-plugin</artifactId>
             <executions>
               <execution>
                 <id>named-tests</id>
-                <inherited>false</inherited>
                 <phase>validate</phase>
                 <goals>
-                  <goal>exec</goal>
+                  <goal>bsh-property</goal>
                 </goals>
                 <configuration>
-                  <executable>${java.home}/bin/java</executable>
-                  <environmentVariables>
-                    <!-- not an argument, because Java on Windows would expand a star in it -->
-                    <NAMED_TESTS>${test}</NAMED_TESTS>
-                  </environmentVariables>
-                  <arguments>
-                    <argument>.mvn/NamedTests.java</argument>
-                  </arguments>
+                  <source>source(session.getRequest().getMultiModuleProjectDirectory() + "/.mvn/named-tests.bsh");</source>
                 </configuration>
               </execution>
             </executions>
