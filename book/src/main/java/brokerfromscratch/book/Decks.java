@@ -40,7 +40,13 @@ final class Decks {
     }
 
     public static void main(String[] arguments) throws IOException {
-        new Decks(Path.of(arguments[0]).toRealPath(), Path.of(arguments[1])).make();
+        var root = Path.of(arguments[0]).toRealPath();
+        var target = Path.of(arguments[1]);
+        var stamp = new Stamp(root, target.resolve("decks"));
+        if (!stamp.isCurrent()) {
+            new Decks(root, target).make();
+            stamp.save();
+        }
     }
 
     private void make() throws IOException {

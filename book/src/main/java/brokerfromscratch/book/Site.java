@@ -18,7 +18,13 @@ final class Site {
     }
 
     public static void main(String[] arguments) throws IOException {
-        new Site(Path.of(arguments[0]).toRealPath(), Path.of(arguments[1])).make();
+        var root = Path.of(arguments[0]).toRealPath();
+        var target = Path.of(arguments[1]);
+        var stamp = new Stamp(root, target.resolve("site"));
+        if (!stamp.isCurrent()) {
+            new Site(root, target).make();
+            stamp.save();
+        }
     }
 
     private void make() throws IOException {
