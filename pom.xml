@@ -82,9 +82,9 @@
     <!-- the checks of labs that labs/tools/broker-checks runs; each layer runs the other ones of its lab (solutions/pom.xml) -->
     <checks.of.higher.layers>**/MomentCheck.java,minibroker/segment/RecoverCheck.java,minibroker/replication/InSyncReplicasCheck.java,minibroker/replication/LogCopyCheck.java,minibroker/replication/AcksAllCheck.java,kubernetes/*Check.java</checks.of.higher.layers>
     <!-- the tags of tests that run (empty: all), and that do not; see the profile `long`.
-         Random calls would compare the finished classes with themselves here; `lab author verify` runs them with other answers -->
+         Random calls and the moments are left to `lab author verify`, which runs them with the finished classes and other answers -->
     <groups/>
-    <excludedGroups>long,random-calls</excludedGroups>
+    <excludedGroups>long,random-calls,moment</excludedGroups>
     <kafka.version>4.4.0</kafka.version>
     <slf4j.version>1.7.36</slf4j.version>
     <junit.version>6.1.3</junit.version>
@@ -626,8 +626,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- mvn verify -Plong: what the book promises and `mvn verify` has no time for. Tests with the tag `long` run only here.
-         Those with `also-long` run in both builds, and do more if the system property `long` is set -->
+    <!-- mvn verify -Plong: the tests with the tag `long`, which `mvn verify` has no time for, and no others -->
     <profile>
       <id>long</id>
       <modules>

@@ -309,6 +309,19 @@
         </dependency>
       </dependencies>
     </profile>
+    <!-- -Dbook.only=PATTERN runs what these pages print, although that test is long -->
+    <profile>
+      <id>some-pages</id>
+      <activation>
+        <property>
+          <name>book.only</name>
+        </property>
+      </activation>
+      <properties>
+        <test>PrintedTest</test>
+        <excludedGroups/>
+      </properties>
+    </profile>
     <!-- The linter and the type checker for the player. Only they need Node.js; npx keeps them outside of the repository. -->
     <profile>
       <id>long</id>

@@ -37,6 +37,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -189,6 +190,7 @@ class OldDataTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @DisplayName("opens after a kill or a power loss at any step of the first start")
+    @Tag("long")
     void survivesCrashes(boolean powerLoss) throws IOException {
         var crashed = true;
         for (int operation = 1; crashed; operation++) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.openqa.selenium.WebElement;
 @DisplayName("In a browser, the player")
 @EnabledIf(value = "brokerfromscratch.book.Browser#isInstalled",
     disabledReason = "the player is tested only if chromium and chromedriver are on the PATH")
+@Tag("long")
 class PlayerTest {
     private static final Path SITE = Path.of(System.getProperty("book.root"), "book/target/site").toAbsolutePath().normalize();
     private static final String CHAPTER_14 = "chapters/14-leader-epochs.html";

@@ -28,15 +28,12 @@ import org.junit.jupiter.api.TestFactory;
  * commands at the same time. The lab commands share a copy of the repository. All begin when the first test does.
  */
 @DisplayName("What is printed in the book runs")
-@Tag("also-long")
+@Tag("long")
 class PrintedTest {
     private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
     private static final Path WORK = ROOT.resolve("book/target/printed");
     private static final boolean UPDATE = !System.getProperty("book.update", "no").equals("no");
-    /** All pages take many minutes, so the build runs only the README. */
-    private static final String IN_THE_BUILD = "^README";
-    private static final Pattern ONLY =
-        Pattern.compile(System.getProperty("book.only", Boolean.getBoolean("long") ? "." : IN_THE_BUILD));
+    private static final Pattern ONLY = Pattern.compile(System.getProperty("book.only", "."));
 
     private static final Pattern FAILED =
         Pattern.compile("(?m)^\\| {2}(Error:|Exception |State engine terminated|.* cannot be (invoked|instantiated|referenced))");

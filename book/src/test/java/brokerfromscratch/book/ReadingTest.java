@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.openqa.selenium.WebElement;
 @DisplayName("On a phone, the site")
 @EnabledIf(value = "brokerfromscratch.book.Browser#isInstalled",
     disabledReason = "pages are tested in a browser only if chromium and chromedriver are on the PATH")
+@Tag("long")
 class ReadingTest {
     private static final Path SITE = Path.of(System.getProperty("book.root"), "book/target/site").toAbsolutePath().normalize();
     private static final Path CHAPTER_02 = SITE.resolve("chapters/02-segments.html");

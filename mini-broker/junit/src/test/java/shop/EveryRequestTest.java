@@ -58,12 +58,14 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
 @DisplayName("The error of a rule reaches the application")
 @WithCluster(security = "SASL_PLAINTEXT", topics = "orders")
+@Tag("long")
 class EveryRequestTest {
     private static final String TOPIC = "TOPIC_AUTHORIZATION_FAILED";
     private static final String GROUP = "GROUP_AUTHORIZATION_FAILED";

@@ -20,14 +20,12 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Your transactions, on a broker")
 class MomentCheck {
     private static final List<Point> POINTS = List.of(Point.AFTER_COMMIT, Point.AFTER_CHANGELOG, Point.AFTER_OFFSETS);
-    /** Each kill costs a new JVM, so {@code mvn verify} uses only the last point. */
-    private static final int KILLS = Integer.getInteger("moment.kills", POINTS.size());
 
     @Test
     @DisplayName("the program is killed between its steps, again and again, and its totals are exact")
     void staysExact(Cluster cluster, Clients clients) throws Exception {
         try (var meters = new Meters(cluster, clients, 3)) {
-            for (var point : POINTS.subList(POINTS.size() - KILLS, POINTS.size())) {
+            for (var point : POINTS) {
                 meters.send(30);
                 runUntilKilled(cluster, point);
             }

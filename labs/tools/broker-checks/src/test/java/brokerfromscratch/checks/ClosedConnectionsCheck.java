@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("mini-broker-only")
 @DisplayName("The log of a broker")
 @Timeout(120)
+@Tag("long")
 class ClosedConnectionsCheck {
     private static final String LINE = "closed connection";
 

@@ -22,11 +22,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource.Type;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @PublicProtocol
 @ClusterTest(on = {IN_JVM, PROCESS}, settings = "log.cleaner.backoff.ms=100")
 @DisplayName("A compacted topic")
+@Tag("long")
 class CompactionCheck {
     private static final int SHIPS = 5;
     private static final int ROUNDS = 100;

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * {@code java -cp … brokerfromscratch.checks.OneSeed 4711 text}, twice, and {@code diff}.
  */
 @DisplayName("A seed decides everything")
+@Tag("long")
 class DeterminismCheck {
     private static final List<String> NO_OPTIONS = List.of();
     private static final List<String> OTHER_IDENTITY_HASHES = List.of("-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=0");

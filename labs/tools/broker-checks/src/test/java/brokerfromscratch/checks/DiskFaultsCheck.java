@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("mini-broker-only")
 @DisplayName("A broker process whose disk fails")
 @Timeout(180)
+@Tag("long")
 class DiskFaultsCheck {
     private static final int RECORDS = 6;
     /** One attempt for each record: what was refused is told, and not tried again behind the test's back. */

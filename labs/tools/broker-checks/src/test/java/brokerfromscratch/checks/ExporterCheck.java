@@ -21,10 +21,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The alert rules")
+@Tag("long")
 class ExporterCheck {
     private static final Path JAR = Path.of(System.getProperty("mini-broker.jar")).toAbsolutePath();
     private static final Path RULES = JAR.getParent().resolveSibling("deploy/prometheus");

@@ -29,11 +29,13 @@ import org.apache.kafka.common.errors.ReplicaNotAvailableException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real folders and Kafka's clients. {@code SimulatedDirectoriesCheck} has the brokers of a Raft quorum. */
 @DisplayName("A broker with several log.dirs")
+@Tag("long")
 class LogDirsCheck {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final TopicPartition IN_A = new TopicPartition("readings", 0);

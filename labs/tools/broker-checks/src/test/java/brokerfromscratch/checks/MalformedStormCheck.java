@@ -25,6 +25,7 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 @PublicProtocol
 @ClusterTest(on = PROCESS)
 @DisplayName("A broker under a storm of malformed frames")
+@Tag("long")
 class MalformedStormCheck {
     private static final int FRAMES = 4_000;
     private static final int FRAMES_BETWEEN_QUESTIONS = 250;

@@ -24,11 +24,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @MiniBrokerOnly("reads the metrics of brokers in this JVM")
 @ClusterTest(on = ClusterKind.THREE_IN_JVM)
 @DisplayName("The metrics of three brokers")
+@Tag("long")
 class MetricsCheck {
     private static final String TRAFFIC = "kafka.server:type=BrokerTopicMetrics,name=";
     private static final String REPLICAS = "kafka.server:type=ReplicaManager,name=";

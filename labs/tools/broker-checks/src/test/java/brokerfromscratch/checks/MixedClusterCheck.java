@@ -14,12 +14,14 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.PreferredLeaderNotAvailableException;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @ClusterTest(on = ClusterKind.WITH_TWO_FINISHED, settings = {"offsets.topic.num.partitions=1",
     "group.initial.rebalance.delay.ms=0"})
 @MiniBrokerOnly("only mini-broker runs in this JVM")
 @DisplayName("In a cluster whose first broker runs in this JVM")
+@Tag("long")
 class MixedClusterCheck {
     @Test
     @DisplayName("this broker leads, is killed, returns, and leads again, while stock clients continue")

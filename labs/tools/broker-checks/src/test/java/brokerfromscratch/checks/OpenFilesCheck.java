@@ -25,6 +25,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Windows cannot delete a folder in which a file is open. Linux can, but it lists the open files of a process. */
 @EnabledOnOs(OS.LINUX)
 @DisplayName("A broker that ends inside a JVM")
+@Tag("long")
 class OpenFilesCheck {
     @Test
     @DisplayName("has no open file after a kill: none of its logs, its metadata or its snapshots")

@@ -29,6 +29,7 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.TestInfo;
 @ClusterTest(settings = {"group.consumer.heartbeat.interval.ms=50", "group.consumer.min.heartbeat.interval.ms=50",
     "group.consumer.assignment.interval.ms=0", "group.initial.rebalance.delay.ms=0", "offsets.topic.num.partitions=2"})
 @DisplayName("A running group")
+@Tag("long")
 class ProtocolChangeCheck {
     private static final Duration PATIENCE = Duration.ofSeconds(40);          // less than a session, which must not have to end
     private static final int PARTITIONS = 6;

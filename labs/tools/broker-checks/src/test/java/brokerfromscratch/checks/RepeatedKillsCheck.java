@@ -36,6 +36,7 @@ import org.apache.kafka.common.config.ConfigResource.Type;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.Timeout;
 @ClusterTest(on = {PROCESS, THREE_PROCESSES}, settings = {"group.initial.rebalance.delay.ms=100",
     "group.min.session.timeout.ms=100", "offsets.topic.num.partitions=1", "log.cleaner.backoff.ms=10"})
 @DisplayName("A cluster whose brokers are killed again and again")
+@Tag("long")
 class RepeatedKillsCheck {
     private static final long SEED = Long.getLong("seed", System.nanoTime());
     private static final String TOPIC = "positions";                              // and the name of the group

@@ -4,10 +4,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 import minibroker.simulator.SeededRuns;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A whole broker under random crashes in virtual time; a seed that fails prints itself and the command that replays it. */
 @DisplayName("A whole broker in virtual time")
+@Tag("long")
 class SimulatedBrokerCheck {
     private static final int SEEDS = 100;
     private static final int STEPS = 60;

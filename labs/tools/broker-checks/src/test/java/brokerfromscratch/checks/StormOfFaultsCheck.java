@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("mini-broker-only")
 @DisplayName("A broker with 64 MB of heap")
 @Timeout(300)
+@Tag("long")
 class StormOfFaultsCheck {
     private static final int LIARS = 1_000;
     private static final Map<String, Object> PATIENT = Map.of("delivery.timeout.ms", 60_000, "request.timeout.ms", 30_000,

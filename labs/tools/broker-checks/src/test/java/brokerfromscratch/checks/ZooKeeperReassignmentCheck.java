@@ -13,10 +13,12 @@ import minibroker.BrokerConfig;
 import minibroker.EmbeddedBroker;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("Three brokers in two racks, with ZooKeeper,")
+@Tag("long")
 class ZooKeeperReassignmentCheck {
     private final String place = TemporaryZooKeeper.newPlace();
     @TempDir

@@ -15,33 +15,44 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @DisplayName("The labs")
-@Tag("also-long")
 @Timeout(1_200)
 class LabsHoldTogetherCheck {
     private static final Path ROOT = Path.of("../../..").toAbsolutePath().normalize();
 
     @Test
-    @DisplayName("fit their finished layers: starters, checks, mistakes, alternatives and texts")
-    void verify() throws IOException, InterruptedException {
-        if (Boolean.getBoolean("long")) {                          // mvn verify -Plong
-            lab("author", "verify");
-        } else {
-            lab("author", "verify", "--texts");
-            lab("author", "verify", "--build", "02");
-        }
+    @DisplayName("have texts that fit their checks and their finished layers")
+    void texts() throws IOException, InterruptedException {
+        lab("author", "verify", "--texts");
+        lab("author", "stages", "--only", "texts");
     }
 
     @Test
+    @DisplayName("begin with lab 02, which holds from its starter to its moment")
+    void firstLab() throws IOException, InterruptedException {
+        lab("author", "verify", "02");
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("fit their finished layers: starters, checks, moments, mistakes and alternatives")
+    void otherLabs() throws IOException, InterruptedException {
+        lab("author", "verify", "--rest");
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("of Part VIII catch a mistake in each lab")
+    void ownBrokerMistakes() throws IOException, InterruptedException {
+        lab("author", "stages", "--only", "mistake");              // the book runs our broker as it is before each lab
+    }
+
+    @Test
+    @Tag("long")
     @DisplayName("of Part VIII fit our own broker, whose jar runs Kafka Streams and loses nothing when its leaders fail")
     void ownBroker() throws IOException, InterruptedException {
-        if (Boolean.getBoolean("long")) {                          // the book runs our broker as it is before each lab
-            lab("author", "stages", "--only", "mistake");
-        } else {
-            lab("author", "stages", "--only", "texts");
-            lab("author", "stages", "35", "38", "--only", "moment", "--command",
-                "\"%s\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar solutions/31-38-own-broker/target/own-broker.jar"
-                    .formatted(Path.of(System.getProperty("java.home"), "bin", "java")));
-        }
+        lab("author", "stages", "35", "38", "--only", "moment", "--command",
+            "\"%s\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar solutions/31-38-own-broker/target/own-broker.jar"
+                .formatted(Path.of(System.getProperty("java.home"), "bin", "java")));
     }
 
     @Test

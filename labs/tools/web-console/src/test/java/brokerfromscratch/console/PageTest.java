@@ -30,6 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIf(value = "brokerfromscratch.console.Browser#isInstalled",
     disabledReason = "the page of the console is tested only if chromium and chromedriver are on the PATH")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 class PageTest {
     @TempDir
     private static Path folder;

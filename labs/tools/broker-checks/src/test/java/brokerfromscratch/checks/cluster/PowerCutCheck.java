@@ -11,10 +11,12 @@ import minibroker.simulator.SeededRuns;
 import minibroker.simulator.SeededRuns.Run;
 import minibroker.simulator.Simulation;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three replicas and {@code min.insync.replicas=2}. A seed that fails prints how to repeat it. */
 @DisplayName("A cluster in which one broker loses its power")
+@Tag("long")
 class PowerCutCheck {
     private static final int SEEDS = 12;
     private static final int STEPS = 8;

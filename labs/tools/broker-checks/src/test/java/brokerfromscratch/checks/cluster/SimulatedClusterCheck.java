@@ -3,10 +3,12 @@ package brokerfromscratch.checks.cluster;
 import minibroker.simulator.SeededRuns.Run;
 import minibroker.simulator.SeededRuns;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three brokers under load while machines, disks, clocks and lines fail at random. A seed that fails prints how to repeat it. */
 @DisplayName("A cluster of three brokers in virtual time")
+@Tag("long")
 class SimulatedClusterCheck {
     private static final int SEEDS = 20;
     private static final int SEEDS_WITH_MOVES = 8;

@@ -13,10 +13,12 @@ import minibroker.simulator.SeededRuns;
 import minibroker.simulator.Simulation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three brokers with three disks each, under load. A seed that fails prints how to repeat it. */
 @DisplayName("A cluster whose brokers have several data directories")
+@Tag("long")
 class SimulatedDirectoriesCheck {
     private static final int SEEDS = 4;
     private static final int FAULTS = 14;

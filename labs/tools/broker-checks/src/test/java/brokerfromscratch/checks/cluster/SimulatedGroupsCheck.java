@@ -14,10 +14,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.CreateTopicsResponse;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Four {@link SimulatedMember}s share a topic, while coordinators, controllers and the network fail at random. */
 @DisplayName("A group on three brokers in virtual time")
+@Tag("long")
 class SimulatedGroupsCheck {
     static final int PARTITIONS = 8;
     private static final int SEEDS = 2;

@@ -14,10 +14,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.CreateTopicsResponse;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Producers of both transaction versions share three partitions, while coordinators, leaders and controllers fail at random. */
 @DisplayName("A transaction on three brokers in virtual time")
+@Tag("long")
 class SimulatedTransactionsCheck {
     private static final int SEEDS = 5;
     private static final int SEEDS_WITH_MOVES = 2;

@@ -15,6 +15,7 @@ import minibroker.BrokerConfig;
 import minibroker.EmbeddedBroker;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 @DisplayName("The keys of TLS")
 @Timeout(60)                                                    // a node that accepts its keys would wait for the others
+@Tag("long")
 class KeysAtStartCheck {
     @TempDir(deletionStrategy = IfPossible.class)
     private static Path folder;

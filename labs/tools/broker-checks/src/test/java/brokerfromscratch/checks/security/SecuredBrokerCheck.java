@@ -48,6 +48,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,7 @@ import static org.awaitility.Awaitility.await;
 
 @PublicProtocol
 @DisplayName("A broker with TLS, SASL and ACLs")
+@Tag("long")
 public class SecuredBrokerCheck {
     /** The requests that only the checks of this package ask. */
     public static final List<ApiKeys> APIS = List.of(ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE,

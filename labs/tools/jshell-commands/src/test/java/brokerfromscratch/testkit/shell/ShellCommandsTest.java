@@ -13,6 +13,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The verbs of lab jshell")
@@ -60,6 +61,7 @@ class ShellCommandsTest {
 
     @Test
     @DisplayName("start three brokers, of which any two go on without the third")
+    @Tag("long")
     void three() throws Exception {
         ShellCommands.cluster(3);
         assertThat(text().lines()).hasSize(3).last().asString().startsWith("broker 3 serves at 127.0.0.1:");

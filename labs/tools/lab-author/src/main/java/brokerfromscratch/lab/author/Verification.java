@@ -44,7 +44,7 @@ final class Verification {
     /**
      * If the starter cannot be generated, that is the only result.
      *
-     * @param build leave out what other tests of the build prove, and run only one mistake of each step
+     * @param build leave out the finished layer and the moments, and run only one mistake of each step
      */
     void runChecks(boolean build) {
         RunProofs proofs;

@@ -37,9 +37,12 @@ public final class VerifyCommand implements AuthorTool {
     @Option(names = "--texts", description = "Only the proofs that do not run any code.")
     private boolean textsOnly;
 
-    @Option(names = "--build", description = "For the build: leave out the finished layers, which `mvn verify` checks anyway, "
-        + "and the moments of starters and alternative answers. Run one mistake of each step.")
+    @Option(names = "--build", description = "A quick run: leave out the finished layers and the moments, "
+        + "and run one mistake of each step.")
     private boolean build;
+
+    @Option(names = "--rest", description = "Leave out what `mvn verify` proves: the texts, and lab 02.")
+    private boolean rest;
 
     private final AtomicInteger wrong = new AtomicInteger();
     private final Terminal terminal = Terminal.ofThisProcess();
@@ -66,14 +69,16 @@ public final class VerifyCommand implements AuthorTool {
     private void verify(List<LabPlaces> all, int first, Repository repository) {
         try (var engine = CheckEngine.open(repository)) {
             for (int i = first; i < all.size(); i += THREADS) {
-                verify(all.get(i), engine::check);
+                if (!rest || !all.get(i).lab().folder().startsWith("02-")) {
+                    verify(all.get(i), engine::check);
+                }
             }
         }
     }
 
     /**
      * Learners keep the classes that they wrote for an earlier edition, so its correct answers must work in a complete broker.
-     * Each run has one answer of each lab. The build leaves out the answers of the edition that is here, which pass its checks.
+     * Each run has one answer of each lab. A quick run leaves out the answers of the edition that is here, which pass its checks.
      */
     private void verifyTogether(List<LabPlaces> all, Repository repository) throws IOException, InterruptedException {
         var answers = new LinkedHashMap<LayerLab, List<Path>>();
@@ -102,7 +107,9 @@ public final class VerifyCommand implements AuthorTool {
         var began = System.nanoTime();
         var lines = new ArrayList<>(List.of(places.lab().folder()));
         var verification = new Verification(places, engine, proof -> lines.add(proof.inWords()));
-        verification.readTexts();
+        if (!rest) {
+            verification.readTexts();
+        }
         if (!textsOnly) {
             verification.runChecks(build);
         }

@@ -13,11 +13,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lab of three steps: {@code Counter} is the learner's; {@code Tally} and {@code Report} are given, and have an open method each. */
 @DisplayName("Open steps")
+@Tag("long")
 class OpenStepsTest {
     private static final LabFile LAB = new LabFile("98", "tally", "Tally", "tally", "to count", "It counts.", List.of(
         new LabFile.Step(1, "Count", LabFile.Kind.core, 10, "Counter.java", null, List.of(), true, List.of(3)),

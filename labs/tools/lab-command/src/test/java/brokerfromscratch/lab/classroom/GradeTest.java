@@ -14,11 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @DisplayName("Grading a class")
+@Tag("long")
 class GradeTest {
     private static final long LIMIT_MS = 2_000;
     private static final Terminal TERMINAL = Terminal.into(new PrintStream(new ByteArrayOutputStream()));

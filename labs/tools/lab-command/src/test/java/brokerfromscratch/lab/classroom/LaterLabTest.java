@@ -20,11 +20,13 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @DisplayName("A lab with a number above 38")
+@Tag("long")
 class LaterLabTest {
     private static final String PART = """
         - title: XX. More layers

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ class ScriptTest {
 
     @Test
     @DisplayName("has failed if one of its lines was refused, or threw")
+    @Tag("long")
     void failed() throws Exception {
         assertThat(play("int x = \"three\"\n")).isFalse();
         assertThat(play("int y = 1 / 0\n")).isFalse();
