@@ -39,6 +39,11 @@
     </module>
     <module name="RedundantModifier"/>
     <module name="MatchXpath">
+      <property name="id" value="record"/>
+      <property name="query" value="//RECORD_DEF/MODIFIERS/*[self::LITERAL_STATIC or self::FINAL]"/>
+      <message key="matchxpath.match" value="A record is static and final anyway."/>
+    </module>
+    <module name="MatchXpath">
       <property name="id" value="final"/>
       <property name="query" value="//VARIABLE_DEF[not(parent::OBJBLOCK)]/MODIFIERS/FINAL | //PARAMETER_DEF/MODIFIERS/FINAL"/>
       <message key="matchxpath.match" value="Locals and parameters need no final."/>

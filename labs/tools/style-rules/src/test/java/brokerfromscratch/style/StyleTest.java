@@ -2,10 +2,10 @@ package brokerfromscratch.style;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.puppycrawl.tools.checkstyle.AbstractAutomaticBean.OutputStreamOptions;
 import com.puppycrawl.tools.checkstyle.Checker;
 import com.puppycrawl.tools.checkstyle.ConfigurationLoader;
 import com.puppycrawl.tools.checkstyle.DefaultLogger;
+import com.puppycrawl.tools.checkstyle.api.AutomaticBean.OutputStreamOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("Checkstyle")
 class StyleTest {
@@ -36,6 +37,30 @@ class StyleTest {
 
         assertThat(sources).isNotEmpty();
         assertThat(violations(sources)).isEmpty();
+    }
+
+    @Test
+    @DisplayName("finds a violation of each rule")
+    void rules(@TempDir Path folder) throws Exception {
+        var source = Files.createDirectories(folder.resolve("src/test")).resolve("LogManager.java");
+        Files.writeString(source, """
+            import java.util.*;
+            import java.util.List;
+            import java.lang.String;
+            import lombok.Data;
+            class LogManager {
+                static final int limit = 1;
+                int Size;
+                static record Entry(int offset) {}
+                interface Reader { public void read(); }
+                void Append(final int Count) { var Next = 1; Thread.sleep(1); }
+            }
+            \t//""" + "-".repeat(130));
+
+        assertThat(String.join("", violations(List.of(source.toFile())))).contains("[FileTabCharacter]", "[LineLength]",
+            "[AvoidStarImport]", "[UnusedImports]", "[RedundantImport]", "[IllegalImport]", "[TypeName]", "[MethodName]",
+            "[MemberName]", "[ParameterName]", "[LocalVariableName]", "[ConstantName]", "[RedundantModifier]", "[record]",
+            "[final]", "[sleep]");
     }
 
     private static List<String> violations(List<File> sources) throws Exception {
