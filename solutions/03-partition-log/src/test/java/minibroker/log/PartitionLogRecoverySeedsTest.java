@@ -2,6 +2,7 @@ package minibroker.log;
 
 import minibroker.simulator.SeededRuns;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
  * everything that ever happened to it.
  */
 @DisplayName("A partition's log after any crash")
+@Tag("long")
 class PartitionLogRecoverySeedsTest {
     private static final int DEFAULT_SEEDS = 500;
     private static final int CRASHES_PER_SEED = 4;

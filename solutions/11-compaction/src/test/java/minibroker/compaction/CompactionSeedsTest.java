@@ -2,9 +2,11 @@ package minibroker.compaction;
 
 import minibroker.simulator.SeededRuns;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A compacted log")
+@Tag("long")
 class CompactionSeedsTest {
     @Test
     @DisplayName("shows each reader the last value of each key, whatever crashes, and gets smaller")

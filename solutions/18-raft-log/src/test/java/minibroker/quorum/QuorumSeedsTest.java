@@ -2,9 +2,11 @@ package minibroker.quorum;
 
 import minibroker.simulator.SeededRuns;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A quorum with random faults")
+@Tag("long")
 class QuorumSeedsTest {
     @Test
     @DisplayName("loses no committed change, has one leader in each epoch, and recovers when the faults end")

@@ -10,6 +10,7 @@ import brokerfromscratch.testkit.ClusterTest;
 import brokerfromscratch.testkit.PublicProtocol;
 import brokerfromscratch.testkit.RawConnection;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -139,7 +140,8 @@ class GroupVersionsCheck {
     /** Kafka's coordinator may need a moment to notice that it is one. */
     private JoinGroupResponseData join(int life, String group, String memberId) {
         var notYet = Set.of(Errors.NOT_COORDINATOR.code(), Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
-        return await().until(() -> tryToJoin(life, group, memberId), answer -> !notYet.contains(answer.errorCode()));
+        return await().pollDelay(Duration.ZERO)
+                .until(() -> tryToJoin(life, group, memberId), answer -> !notYet.contains(answer.errorCode()));
     }
 
     private JoinGroupResponseData tryToJoin(int life, String group, String memberId) throws Exception {

@@ -15,6 +15,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -109,6 +110,7 @@ class DownloadTest {
 
     @Test
     @DisplayName("has limits for each person, not for the class")
+    @Tag("long")
     void limits() throws IOException {
         var files = new TreeMap<>(Map.of("Z_99_assignsubmission_file/Step1.java", "x".repeat(2 << 20)));
         var large = ONE + "//" + "x".repeat(1_000_000);

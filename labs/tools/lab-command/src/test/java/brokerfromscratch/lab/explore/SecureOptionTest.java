@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("lab run --secure")
+@Tag("long")
 class SecureOptionTest {
     @Test
     @DisplayName("keeps its keys and passwords from one start to the next, in files that only their owner can read")

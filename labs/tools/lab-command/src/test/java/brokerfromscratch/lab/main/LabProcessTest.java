@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ class LabProcessTest {
 
     @Test
     @DisplayName("alone shows the next step, and that is no mistake; --all and list show each lab")
+    @Tag("long")
     void alone() throws Exception {
         assertThat(said(0)).contains("You build a broker", "II. A broker on the network", "start 02")
             .doesNotContain("a file that grows");
