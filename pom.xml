@@ -59,10 +59,7 @@
     <module>solutions/31-38-own-broker</module>
     <module>labs/tools/zookeeper-server</module>
     <module>labs/tools/cluster-testkit</module>
-    <module>labs/tools/jshell-commands</module>
     <module>labs/tools/own-broker-judge</module>
-    <module>labs/tools/compare-scenarios</module>
-    <module>labs/tools/diagnose-puzzles</module>
     <module>labs/tools/lab-testkit</module>
     <module>labs/tools/lab-command</module>
     <module>labs/tools/lab-author</module>
@@ -314,22 +311,7 @@
       </dependency>
       <dependency>
         <groupId>brokerfromscratch</groupId>
-        <artifactId>jshell-commands</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>brokerfromscratch</groupId>
         <artifactId>own-broker-judge</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>brokerfromscratch</groupId>
-        <artifactId>compare-scenarios</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>brokerfromscratch</groupId>
-        <artifactId>diagnose-puzzles</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

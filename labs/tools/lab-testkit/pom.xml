@@ -10,7 +10,7 @@
   </parent>
   <artifactId>testkit</artifactId>
   <name>labs/tools/lab-testkit</name>
-  <description>Brings all that the checks of a lab can use: the other kits, the finished layers, and the fixtures of the labs</description>
+  <description>All that the checks of a lab can use, and what `lab jshell`, `lab compare` and `lab diagnose` run with a learner's classes</description>
 
   <dependencies>
     <dependency>
@@ -27,19 +27,7 @@
     </dependency>
     <dependency>
       <groupId>brokerfromscratch</groupId>
-      <artifactId>jshell-commands</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>brokerfromscratch</groupId>
       <artifactId>own-broker-judge</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>brokerfromscratch</groupId>
-      <artifactId>compare-scenarios</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>brokerfromscratch</groupId>
-      <artifactId>diagnose-puzzles</artifactId>
     </dependency>
     <dependency>
       <groupId>brokerfromscratch</groupId>
@@ -140,6 +128,7 @@
             <id>default-compile</id>
             <configuration>
               <compileSourceRoots>
+                <root>${project.build.sourceDirectory}</root>
                 <root>${project.basedir}/../../07-groups/src/test/java</root>
                 <root>${project.basedir}/../../12-word-count/src/test/java</root>
                 <root>${project.basedir}/../../13-replication/src/test/java</root>

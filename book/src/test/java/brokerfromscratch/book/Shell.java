@@ -29,7 +29,7 @@ final class Shell {
 
     /** @param lab the folder of the lab that the page belongs to; null for none */
     Shell(Path root, Path work, Path lab) throws Exception {
-        var verbs = root.resolve("labs/tools/jshell-commands/src/main/jshell/verbs.jsh");
+        var verbs = root.resolve("labs/tools/lab-testkit/src/main/jshell/verbs.jsh");
         var startup = new ArrayList<>(List.of("--startup", "DEFAULT", "--startup", verbs.toString()));
         if (lab != null) {
             var packageName = LabFile.read(lab.resolve("lab.yaml")).packageName();

@@ -83,7 +83,7 @@ public final class JShellCommand implements Callable<Integer> {
     }
 
     private static List<Path> startup(Repository repository, LayerLab lab, Path work) throws IOException {
-        var startup = new ArrayList<>(List.of(repository.root().resolve("labs/tools/jshell-commands/src/main/jshell/verbs.jsh")));
+        var startup = new ArrayList<>(List.of(repository.root().resolve("labs/tools/lab-testkit/src/main/jshell/verbs.jsh")));
         if (lab != null) {
             lab.requireDownloads();
             Files.createDirectories(work);

@@ -10,13 +10,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Removes the folders in which versions 1 to 3 had their tools. {@code git pull} leaves them, because git does not delete
+ * Removes the folders in which earlier versions had their tools. {@code git pull} leaves them, because git does not delete
  * build output.
  */
 final class OldToolFolders {
     private static final List<String> NAMES = List.of("author", "brokers", "checks", "command", "console", "containers", "proofs",
         "simulator", "style", "testkit", "wire-testkit", "zookeeper",
-        "tools/broker-processes", "tools/container-clusters", "tools/junit-extension");
+        "tools/broker-processes", "tools/container-clusters", "tools/junit-extension",
+        "tools/compare-scenarios", "tools/diagnose-puzzles", "tools/jshell-commands");
 
     private OldToolFolders() {}
 
