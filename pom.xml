@@ -20,9 +20,8 @@
     <module>solutions/02-segments</module>
     <module>solutions/03-partition-log</module>
     <module>solutions/04-wire</module>
-    <module>labs/tools/handler-testkit</module>
+    <module>mini-broker/wire-testkit</module>
     <module>solutions/05-metadata</module>
-    <module>labs/tools/request-words</module>
     <module>labs/tools/stories</module>
     <module>solutions/05-produce</module>
     <module>solutions/06-fetch</module>
@@ -287,11 +286,6 @@
       <dependency>
         <groupId>brokerfromscratch</groupId>
         <artifactId>assertions</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>brokerfromscratch</groupId>
-        <artifactId>request-words</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

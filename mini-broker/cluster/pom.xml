@@ -22,7 +22,7 @@
     <dependency>
       <!-- only for a trace -->
       <groupId>brokerfromscratch</groupId>
-      <artifactId>request-words</artifactId>
+      <artifactId>wire-testkit</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>

@@ -97,10 +97,10 @@
         </includes>
       </resource>
       <resource>
-        <directory>../../labs/tools/request-words/target</directory>
+        <directory>../wire-testkit/target</directory>
         <targetPath>META-INF/mini-broker</targetPath>
         <includes>
-          <include>request-words-${project.version}.jar</include>
+          <include>wire-testkit-${project.version}.jar</include>
         </includes>
       </resource>
     </resources>

@@ -19,7 +19,7 @@
     </dependency>
     <dependency>
       <groupId>brokerfromscratch</groupId>
-      <artifactId>request-words</artifactId>
+      <artifactId>wire-testkit</artifactId>
     </dependency>
     <dependency>
       <groupId>brokerfromscratch</groupId>

@@ -23,7 +23,7 @@ import java.util.zip.ZipFile;
 final class BrokerLoader extends ClassLoader {
     private static final String VERSION = "5-SNAPSHOT";
     private static final List<String> JARS = List.of("mini-broker.jar", "brokers-" + VERSION + ".jar",
-        "containers-" + VERSION + ".jar", "request-words-" + VERSION + ".jar");
+        "containers-" + VERSION + ".jar", "wire-testkit-" + VERSION + ".jar");
     /** Each of these makes the JVM load hundreds of others. The broker and every client of Java need them all. */
     private static final List<String> SLOW_CLASSES = List.of("common.protocol.Errors", "common.protocol.ApiKeys",
         "common.requests.AbstractRequest", "common.requests.AbstractResponse");

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public record Repository(Path root) {
     /** The testkit, and the tools that it brings to the checks of a lab. */
     public static final List<String> TESTKIT_MODULES = Stream.of("lab-testkit", "assertions", "cluster-testkit",
-        "handler-testkit", "own-broker-judge", "request-words", "simulator", "stories", "stream-testkit").map("labs/tools/"::concat).toList();
+        "own-broker-judge", "simulator", "stories", "stream-testkit").map("labs/tools/"::concat).toList();
 
     public Repository {
         root = root.toAbsolutePath().normalize();

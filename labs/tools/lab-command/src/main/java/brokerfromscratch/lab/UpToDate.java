@@ -39,7 +39,7 @@ final class UpToDate {
     /** The same for the jars that the checks of labs need. */
     static boolean checkForLabs(Repository repository) throws IOException {
         return exist(repository.testkitJar(), repository.listOfJars(), repository.labsStamp())
-            && areBrokersSourcesOlder(repository, repository.labsStamp(), "mini-broker/cluster")
+            && areBrokersSourcesOlder(repository, repository.labsStamp(), "mini-broker/cluster", "mini-broker/wire-testkit")
             && of(repository.labsStamp()).isTestkitOlder(repository);
     }
 

@@ -26,8 +26,8 @@ record LabClassPath(List<Path> thirdParty, List<Path> ours) {
     private static final String GROUP = "brokerfromscratch";
     private static final List<String> OUR_FOLDERS =
         Stream.concat(Stream.of("solutions", "mini-broker"), Repository.TESTKIT_MODULES.stream()).toList();
-    private static final Map<String, String> TOOL_FOLDERS =
-        Map.of("wire-testkit", "handler-testkit");
+    private static final Map<String, String> BROKER_FOLDERS =
+        Map.of("mini-broker", "mini-broker", "brokers", "mini-broker/cluster", "wire-testkit", "mini-broker/wire-testkit");
     private static final Pattern LAYER = Pattern.compile("(?:solution-|solutions[/\\\\])(\\d\\d)-");
 
     /** Reads the list of the last build. */
@@ -62,8 +62,7 @@ record LabClassPath(List<Path> thirdParty, List<Path> ours) {
      */
     private static Path jarOf(Repository repository, String artifact) {
         var module = artifact.startsWith("solution-") ? "solutions/" + artifact.substring("solution-".length())
-            : artifact.equals("brokers") ? "mini-broker/cluster"
-            : artifact.equals("mini-broker") ? artifact : "labs/tools/" + TOOL_FOLDERS.getOrDefault(artifact, artifact);
+            : BROKER_FOLDERS.getOrDefault(artifact, "labs/tools/" + artifact);
         return repository.root().resolve(module).resolve("target").resolve(artifact + "-5-SNAPSHOT.jar");
     }
 

@@ -17,7 +17,8 @@ final class OldToolFolders {
     private static final List<String> NAMES = List.of("author", "brokers", "checks", "command", "console", "containers", "proofs",
         "simulator", "style", "testkit", "wire-testkit", "zookeeper",
         "tools/broker-processes", "tools/container-clusters", "tools/junit-extension",
-        "tools/compare-scenarios", "tools/diagnose-puzzles", "tools/jshell-commands");
+        "tools/compare-scenarios", "tools/diagnose-puzzles", "tools/jshell-commands", "tools/handler-testkit",
+        "tools/request-words");
 
     private OldToolFolders() {}
 

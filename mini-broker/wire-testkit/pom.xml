@@ -6,16 +6,16 @@
     <groupId>brokerfromscratch</groupId>
     <artifactId>broker-from-scratch</artifactId>
     <version>5-SNAPSHOT</version>
-    <relativePath>../../../pom.xml</relativePath>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>request-words</artifactId>
-  <name>labs/tools/request-words</name>
-  <description>Kafka's requests and responses in words, for traces, failures and pages</description>
+  <artifactId>wire-testkit</artifactId>
+  <name>mini-broker/wire-testkit</name>
+  <description>Calls a request handler without a connection, and puts requests and responses into words. The tests of the layers use it, so it cannot be a part of mini-broker/cluster</description>
 
   <dependencies>
     <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-04-wire</artifactId>
     </dependency>
   </dependencies>
 </project>
