@@ -327,8 +327,8 @@
       <id>long</id>
       <properties>
         <player.scripts>labs/tools/stories/src/main/resources/brokerfromscratch/recording/player.js
-          labs/tools/web-console/src/main/resources/page/queues.js
-          labs/tools/web-console/src/main/resources/page/graphs.js
+          labs/tools/console-and-registry/src/main/resources/page/queues.js
+          labs/tools/console-and-registry/src/main/resources/page/graphs.js
           book/theme/reading.js
           slides/theme/recordings.js</player.scripts>
       </properties>

@@ -11,6 +11,6 @@
  *                        SchemaTopic
  * </pre>
  *
- * <p>The REST interface is in labs/tools/registry-server, so that the labs need no web server.
+ * <p>The REST interface is in labs/tools/console-and-registry, so that the labs need no web server.
  */
 package workbook.schemas;

@@ -199,7 +199,7 @@ final class Build {
 
     private int runMaven() throws IOException, InterruptedException {
         var command = author ? "labs/tools/lab-author"
-            : console ? "labs/tools/web-console,labs/tools/incidents,labs/tools/registry-server" : "labs/tools/lab-command";
+            : console ? "labs/tools/console-and-registry,labs/tools/incidents" : "labs/tools/lab-command";
         var maven = (labs ? maven("-B", "-Dlab.jars", "-pl", "labs/tools/lab-testkit," + command, "-am", "install")
             : maven("-B", "-Dlab.jars", "-pl", "mini-broker," + command, "-am", "package")).directory(root.toFile()).start();
         try (var lines = maven.inputReader(); var copy = new PrintWriter(Files.newBufferedWriter(log), true)) {

@@ -51,9 +51,9 @@ final class UpToDate {
 
     /** The same for the console, the incidents and the registry. */
     static boolean checkForConsole(Repository repository) throws IOException {
-        return exist(repository.consoleJar(), repository.incidentsJar(), repository.registryJar(), repository.consoleStamp())
+        return exist(repository.consoleJar(), repository.incidentsJar(), repository.consoleStamp())
             && areBrokersSourcesOlder(repository, repository.consoleStamp(), "mini-broker/cluster",
-                "labs/tools/web-console", "labs/tools/incidents", "labs/tools/registry-server");
+                "labs/tools/console-and-registry", "labs/tools/incidents");
     }
 
     private static UpToDate of(Path stamp) throws IOException {

@@ -18,7 +18,7 @@ final class OldToolFolders {
         "simulator", "style", "testkit", "wire-testkit", "zookeeper",
         "tools/broker-processes", "tools/container-clusters", "tools/junit-extension",
         "tools/compare-scenarios", "tools/diagnose-puzzles", "tools/jshell-commands", "tools/handler-testkit",
-        "tools/request-words");
+        "tools/request-words", "tools/registry-server", "tools/web-console");
 
     private OldToolFolders() {}
 

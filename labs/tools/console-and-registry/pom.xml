@@ -9,8 +9,8 @@
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>console</artifactId>
-  <name>labs/tools/web-console</name>
-  <description>The page of `lab console`. It knows brokers only as processes and by Kafka's protocol</description>
+  <name>labs/tools/console-and-registry</name>
+  <description>The two web servers: the page of `lab console`, and the REST interface of lab 40's schema registry</description>
 
   <properties>
     <!-- Jetty needs version 2 -->
@@ -21,6 +21,10 @@
     <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>brokers</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-40-schemas</artifactId>
     </dependency>
     <dependency>
       <groupId>io.javalin</groupId>
@@ -38,7 +42,7 @@
   </dependencies>
 
   <profiles>
-    <!-- only `lab console` needs one jar with all libraries -->
+    <!-- only the `lab` command needs one jar with all libraries -->
     <profile>
       <id>console-jar</id>
       <activation>
@@ -57,10 +61,13 @@
                   <goal>shade</goal>
                 </goals>
                 <configuration>
-                  <outputFile>${project.build.directory}/lab-console.jar</outputFile>
+                  <outputFile>${project.build.directory}/console-and-registry.jar</outputFile>
                   <createDependencyReducedPom>false</createDependencyReducedPom>
                   <transformers>
                     <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                    <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                      <mainClass>brokerfromscratch.registry.RegistryMain</mainClass>
+                    </transformer>
                   </transformers>
                 </configuration>
               </execution>
@@ -84,8 +91,8 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <groupId>org.awaitility</groupId>
-          <artifactId>awaitility</artifactId>
+          <groupId>brokerfromscratch</groupId>
+          <artifactId>cluster-testkit</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>
