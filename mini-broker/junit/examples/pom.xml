@@ -9,61 +9,8 @@
   <description>Projects that use mini-broker-junit from the local repository, as yours would. See mini-broker/TESTING.md</description>
 
   <modules>
-    <module>client-3.9</module>
-    <module>client-4.1</module>
-    <module>client-4.4</module>
+    <module>plain-client</module>
     <module>spring-boot</module>
     <module>quarkus</module>
   </modules>
-
-  <properties>
-    <maven.compiler.release>17</maven.compiler.release>
-    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <kafka.version>4.4.0</kafka.version>
-    <junit.version>6.1.3</junit.version>
-  </properties>
-
-  <dependencies>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
-      <version>${kafka.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>brokerfromscratch</groupId>
-      <artifactId>mini-broker-junit</artifactId>
-      <version>5-SNAPSHOT</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <version>${junit.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
-      <version>4.3.0</version>
-      <scope>test</scope>
-    </dependency>
-  </dependencies>
-
-  <build>
-    <!-- the three clients run the same tests -->
-    <testSourceDirectory>../../src/test/java/shop</testSourceDirectory>
-    <plugins>
-      <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
-      </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
-        <configuration>
-          <failIfNoTests>true</failIfNoTests>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>
