@@ -1,6 +1,6 @@
 package kubernetes;
 
-import brokerfromscratch.brokers.BrokerCluster;
+import brokerfromscratch.brokers.Ports;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.TemporaryFolders;
 import java.io.IOException;
@@ -69,7 +69,7 @@ final class Pods implements AutoCloseable {
 
     private static List<Integer> freePorts(int count) {
         try {
-            return BrokerCluster.freePorts(count);
+            return Ports.take(count);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -98,7 +98,8 @@ public class BrokerCluster implements Cluster {
         return first == 0 ? 0 : first + BETWEEN_BROKERS * (id - 1);
     }
 
-    /** Returns ports that stay free until they are used. A quorum needs to know the ports before the brokers start. */
+    /** The earlier name of {@link Ports#take}, for copies of a released check of lab 26. */
+    @Deprecated
     public static List<Integer> freePorts(int count) throws IOException {
         return Ports.take(count);
     }

@@ -198,7 +198,7 @@ public final class ClusterPlan {
     /** A port must be known before the start if a voter or a link needs it. Only a plain single node chooses its own. */
     private void chooseMissingPorts() throws IOException {
         if (size > 1 || listeners.size() > 1 || !taps.isEmpty()) {
-            var free = BrokerCluster.freePorts(size * listeners.size()).iterator();
+            var free = Ports.take(size * listeners.size()).iterator();
             members.forEach(member -> member.ports().replaceAll((listener, port) -> port == 0 ? free.next() : port));
         }
     }
@@ -223,7 +223,7 @@ public final class ClusterPlan {
 
     private static void move(Member member) {
         try {
-            var free = BrokerCluster.freePorts(member.links().size()).iterator();
+            var free = Ports.take(member.links().size()).iterator();
             member.links().keySet().forEach(linked -> member.ports().put(linked, linked == Listener.CLIENTS ? 0 : free.next()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -88,7 +88,7 @@ public final class Exporter {
 
     private static int freePort() {
         try {
-            return BrokerCluster.freePorts(1).get(0);
+            return Ports.take(1).get(0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -13,7 +13,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * <p>The system gives ports from 32768 on to clients, so these are below that. They come in blocks, and a process keeps the first
  * port of each of its blocks open until it ends. So other processes that use this class take other blocks.
  */
-final class Ports {
+public final class Ports {
     private static final int LOWEST = 20_000;
     private static final int BLOCK = 100;
     private static final int BLOCKS = 100;
@@ -24,7 +24,8 @@ final class Ports {
 
     private Ports() {}
 
-    static synchronized List<Integer> take(int count) throws IOException {
+    /** Returns free ports. A quorum needs to know its ports before the brokers start. */
+    public static synchronized List<Integer> take(int count) throws IOException {
         var ports = new ArrayList<Integer>();
         while (ports.size() < count) {
             if (next % BLOCK == 0) {
@@ -63,7 +64,7 @@ final class Ports {
         throw new IOException("no free ports between " + LOWEST + " and " + (LOWEST + BLOCKS * BLOCK));
     }
 
-    static boolean isFree(int port) {
+    public static boolean isFree(int port) {
         try (var probe = open(port)) {
             return probe.isBound();
         } catch (IOException inUse) {

@@ -48,7 +48,7 @@ public final class TwoSites implements AutoCloseable {
     /** Returns the ports of both sites. Clients reach east at {@code first}, and west 1,000 above it; 0 chooses free ports. */
     public static List<Integer> ports(int first, int brokersPerSite) throws IOException {
         if (first == 0) {
-            return BrokerCluster.freePorts(2 * brokersPerSite * Site.PORTS_PER_BROKER);
+            return Ports.take(2 * brokersPerSite * Site.PORTS_PER_BROKER);
         }
         return IntStream.of(first, first + BETWEEN_SITES)
             .flatMap(site -> IntStream.rangeClosed(1, brokersPerSite).map(id -> BrokerCluster.port(site, id)))

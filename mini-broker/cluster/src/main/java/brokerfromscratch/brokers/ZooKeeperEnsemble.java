@@ -20,7 +20,7 @@ public record ZooKeeperEnsemble(List<ZooKeeperServer> servers) implements AutoCl
      * @param port for the clients of the first server; the others use the next ones. 0 chooses free ports
      */
     public static ZooKeeperEnsemble in(Path folder, int size, int port, Path jar) throws IOException {
-        var free = BrokerCluster.freePorts(3 * size).iterator();
+        var free = Ports.take(3 * size).iterator();
         var servers = new ArrayList<ZooKeeperServer>();
         var ensemble = new TreeMap<String, String>();
         for (int id = 1; id <= size; id++) {

@@ -1,9 +1,9 @@
 package brokerfromscratch.testkit.outside;
 
 import brokerfromscratch.brokers.ApacheKafka;
-import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.Listener;
 import brokerfromscratch.brokers.NodeSettings;
+import brokerfromscratch.brokers.Ports;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ public final class KafkaAsProgram {
         if (settings.hasQuorum()) {
             return settings;
         }
-        int port = BrokerCluster.freePorts(1).get(0);
+        int port = Ports.take(1).get(0);
         return settings.listen(Listener.QUORUM, port, port).quorum(List.of(port))
             .with(Map.of("broker.session.timeout.ms", "3000", "broker.heartbeat.interval.ms", "500"));
     }

@@ -1,7 +1,7 @@
 package brokerfromscratch.checks.clients;
 
-import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.Certificates;
+import brokerfromscratch.brokers.Ports;
 import brokerfromscratch.testkit.ApacheCluster;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ProcessCluster;
@@ -90,7 +90,7 @@ final class SecuredTarget implements AutoCloseable {
 
     private void start(Path keys) throws IOException {
         var certificates = Certificates.in(keys);
-        var ports = BrokerCluster.freePorts(3);
+        var ports = Ports.take(3);
         var adminPassword = UUID.randomUUID().toString();
         var login = KAFKA + "plain.PlainLoginModule required username=\"admin\" password=\"%1$s\" user_admin=\"%1$s\";";
         superUser.putAll(Map.of("ssl.truststore.type", "PEM", AUTHORITY, certificates.authority().toString()));

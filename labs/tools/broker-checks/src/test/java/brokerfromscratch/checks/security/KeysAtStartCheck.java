@@ -1,9 +1,9 @@
 package brokerfromscratch.checks.security;
 
-import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.Certificates;
 import brokerfromscratch.brokers.Listener;
 import brokerfromscratch.brokers.NodeSettings;
+import brokerfromscratch.brokers.Ports;
 import brokerfromscratch.testkit.TemporaryFolders.IfPossible;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +63,7 @@ class KeysAtStartCheck {
             """)
     @DisplayName("stop the start of a node if the other nodes would reject it")
     void rejected(String names, String value, String advice) throws IOException {
-        var ports = BrokerCluster.freePorts(4);
+        var ports = Ports.take(4);
         var node = NodeSettings.of(1).listen(Listener.CLIENTS, ports.get(3), ports.get(3))
                 .listen(Listener.QUORUM, ports.get(0), ports.get(0)).quorum(ports.subList(0, 3)).toMap();
 

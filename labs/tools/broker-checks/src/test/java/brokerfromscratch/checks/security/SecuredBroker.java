@@ -1,9 +1,9 @@
 package brokerfromscratch.checks.security;
 
 import brokerfromscratch.brokers.Broker;
-import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.Certificates;
+import brokerfromscratch.brokers.Ports;
 import brokerfromscratch.testkit.ApacheCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ final class SecuredBroker implements AutoCloseable {
 
     final Certificates certificates;
     private final Path folder;
-    private final List<Integer> ports = BrokerCluster.freePorts(LISTENERS.size());
+    private final List<Integer> ports = Ports.take(LISTENERS.size());
     private final Broker ours;
     private final ApacheCluster apache;
 

@@ -1,9 +1,9 @@
 package brokerfromscratch.incidents.cases;
 
-import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.Link;
 import brokerfromscratch.brokers.Listener;
 import brokerfromscratch.brokers.NodeSettings;
+import brokerfromscratch.brokers.Ports;
 import brokerfromscratch.incidents.scene.Scene;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -26,7 +26,7 @@ final class WrongAddress implements Incident {
     public void stage(Scene scene) throws Exception {
         var hidden = scene.broker(scene.names().brokerAfter(1));
         for (var broker : scene.brokers()) {
-            var port = BrokerCluster.freePorts(1).get(0);
+            var port = Ports.take(1).get(0);
             var settings = NodeSettings.read(broker.settings().path()).listen(Listener.BROKERS, port, port);
             var listeners = "PLAINTEXT://127.0.0.1:" + settings.port() + ",BROKERS://127.0.0.1:" + port;
             broker.settings().setAll(settings.toMap()).set(ADVERTISED, listeners).set("auto.leader.rebalance.enable", false);

@@ -1,12 +1,12 @@
 package brokerfromscratch.incidents.scene;
 
 import brokerfromscratch.brokers.Broker;
-import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.ConnectJars;
 import brokerfromscratch.brokers.ConnectProcess;
 import brokerfromscratch.brokers.Link;
 import brokerfromscratch.brokers.Listener;
 import brokerfromscratch.brokers.NodeSettings;
+import brokerfromscratch.brokers.Ports;
 import brokerfromscratch.brokers.Samples.Sample;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ public final class SecondSite implements Service {
     public SecondSite(Scene scene) throws IOException {
         this.scene = scene;
         this.folder = scene.folder().resolve(name());
-        var ports = BrokerCluster.freePorts(1 + scene.brokers().size());
+        var ports = Ports.take(1 + scene.brokers().size());
         for (int id = 1; id < ports.size(); id++) {
             addRemoteListener(scene.broker(id).settings(), ports.get(id));
         }

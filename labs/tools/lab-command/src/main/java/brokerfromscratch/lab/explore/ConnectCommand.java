@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.explore;
 
-import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.ConnectWorker;
+import brokerfromscratch.brokers.Ports;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
@@ -83,7 +83,7 @@ public final class ConnectCommand implements Callable<Integer> {
             throw new WrongUse("--port must be between 0 and 65535, but was " + port);
         }
         if (port == 0) {
-            return BrokerCluster.freePorts(1).get(0);
+            return Ports.take(1).get(0);
         }
         try (var probe = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
             return probe.getLocalPort();

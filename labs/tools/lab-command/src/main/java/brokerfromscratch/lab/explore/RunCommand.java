@@ -4,6 +4,7 @@ import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.CleanStop;
 import brokerfromscratch.brokers.NodeSettings;
+import brokerfromscratch.brokers.Ports;
 import brokerfromscratch.brokers.TwoSites;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
@@ -99,7 +100,7 @@ public final class RunCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--registry is for one site, without ZooKeeper and --secure");
         }
         if (registry.isOn() && brokers == 1 && port == 0) {
-            port = BrokerCluster.freePorts(1).get(0);                  // the registry must know it before the broker starts
+            port = Ports.take(1).get(0);                  // the registry must know it before the broker starts
         }
         for (var needed : ports()) {
             requireFreePort(needed);
