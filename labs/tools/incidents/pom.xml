@@ -22,6 +22,18 @@
       <artifactId>solution-40-schemas</artifactId>
     </dependency>
     <dependency>
+      <!-- for its graphs and alerts, without the web server -->
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>console</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

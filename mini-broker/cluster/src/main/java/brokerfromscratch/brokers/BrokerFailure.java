@@ -4,7 +4,7 @@ package brokerfromscratch.brokers;
 public final class BrokerFailure extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
-    BrokerFailure(String message) {
+    public BrokerFailure(String message) {
         super(message);
     }
 }

@@ -11,8 +11,7 @@
  * <ul>
  *   <li>The command line of a process: {@code BrokerJar}, {@code ApacheKafka}. Its signals: {@code CleanStop}, {@code Pause}.
  *   <li>Programs beside a cluster: {@code ZooKeeperEnsemble}, {@code ConnectWorker}, and MirrorMaker in {@code TwoSites}.
- *   <li>Its metrics: {@code Exporter}, {@code Samples}, {@code Alerts}.
- *   <li>Its metrics over time: {@code Recorder}, {@code History}, {@code Past}.
+ *   <li>Its metrics: {@code Exporter}, {@code Samples}.
  *   <li>Faults of requests: the package {@code brokerfromscratch.testkit.faults}.
  * </ul>
  */

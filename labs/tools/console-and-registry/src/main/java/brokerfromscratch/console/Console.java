@@ -1,11 +1,11 @@
 package brokerfromscratch.console;
 
-import brokerfromscratch.brokers.Alerts;
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.Exporter;
-import brokerfromscratch.brokers.Past;
 import brokerfromscratch.brokers.Pause;
-import brokerfromscratch.brokers.Recorder;
+import brokerfromscratch.monitoring.Alerts;
+import brokerfromscratch.monitoring.Past;
+import brokerfromscratch.monitoring.Recorder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

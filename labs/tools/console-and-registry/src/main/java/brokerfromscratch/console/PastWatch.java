@@ -1,7 +1,7 @@
 package brokerfromscratch.console;
 
-import brokerfromscratch.brokers.Alerts;
-import brokerfromscratch.brokers.Past;
+import brokerfromscratch.monitoring.Alerts;
+import brokerfromscratch.monitoring.Past;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package brokerfromscratch.incidents.play;
 
-import brokerfromscratch.brokers.Past;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.monitoring.Past;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;

@@ -2,10 +2,10 @@ package brokerfromscratch.incidents.scene;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
-import brokerfromscratch.brokers.Alerts;
-import brokerfromscratch.brokers.Past;
-import brokerfromscratch.brokers.Recorder;
 import brokerfromscratch.lab.explore.IncidentFolder;
+import brokerfromscratch.monitoring.Alerts;
+import brokerfromscratch.monitoring.Past;
+import brokerfromscratch.monitoring.Recorder;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;

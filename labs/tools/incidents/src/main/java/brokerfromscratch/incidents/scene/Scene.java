@@ -1,11 +1,11 @@
 package brokerfromscratch.incidents.scene;
 
-import brokerfromscratch.brokers.Alerts;
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.Exporter;
-import brokerfromscratch.brokers.Past;
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.monitoring.Alerts;
+import brokerfromscratch.monitoring.Past;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package brokerfromscratch.incidents.play;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import brokerfromscratch.brokers.Past;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.monitoring.Past;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

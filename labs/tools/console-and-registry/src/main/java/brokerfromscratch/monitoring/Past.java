@@ -1,4 +1,4 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.monitoring;
 
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.monitoring;
 
+import brokerfromscratch.brokers.Samples;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

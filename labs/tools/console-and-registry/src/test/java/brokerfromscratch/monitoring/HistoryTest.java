@@ -1,4 +1,4 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

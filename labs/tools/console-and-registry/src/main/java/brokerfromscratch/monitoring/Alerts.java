@@ -1,5 +1,7 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.monitoring;
 
+import brokerfromscratch.brokers.BrokerFailure;
+import brokerfromscratch.brokers.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
