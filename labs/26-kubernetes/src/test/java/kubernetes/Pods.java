@@ -1,6 +1,6 @@
 package kubernetes;
 
-import brokerfromscratch.brokers.Ports;
+import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.TemporaryFolders;
 import java.io.IOException;

@@ -1,6 +1,12 @@
 package brokerfromscratch.brokers;
 
 import brokerfromscratch.brokers.ClusterPlan.Member;
+import brokerfromscratch.brokers.admin.DirectRequests;
+import brokerfromscratch.brokers.admin.Topics;
+import brokerfromscratch.brokers.machine.Ports;
+import brokerfromscratch.brokers.node.Listener;
+import brokerfromscratch.brokers.node.Node;
+import brokerfromscratch.brokers.node.NodeSettings;
 import brokerfromscratch.testkit.Cluster;
 import java.io.File;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package brokerfromscratch.brokers;
 
+import brokerfromscratch.brokers.machine.CleanStop;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package brokerfromscratch.brokers;
 
+import brokerfromscratch.brokers.machine.OwnerOnly;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

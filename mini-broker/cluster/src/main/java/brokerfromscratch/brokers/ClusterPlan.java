@@ -1,5 +1,11 @@
 package brokerfromscratch.brokers;
 
+import brokerfromscratch.brokers.machine.Ports;
+import brokerfromscratch.brokers.node.ApacheKafka;
+import brokerfromscratch.brokers.node.Listener;
+import brokerfromscratch.brokers.node.Node;
+import brokerfromscratch.brokers.node.NodeSettings;
+import brokerfromscratch.brokers.node.ThreadNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -218,7 +224,7 @@ public final class ClusterPlan {
         if (zooKeeper != null) {
             all.zooKeeper(zooKeeper);
         }
-        return (security == null ? all : all.secured(security)).with(settings);
+        return (security == null ? all : security.applyTo(all)).with(settings);
     }
 
     private static void move(Member member) {

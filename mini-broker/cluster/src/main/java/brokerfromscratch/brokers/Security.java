@@ -1,5 +1,6 @@
 package brokerfromscratch.brokers;
 
+import brokerfromscratch.brokers.node.NodeSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -85,8 +86,13 @@ public final class Security {
         return protocol;
     }
 
+    /** Secures all listeners that the node has so far, and returns its settings. */
+    public NodeSettings applyTo(NodeSettings node) {
+        return node.secured(protocol, this::forNode);
+    }
+
     /** Kafka wants the passwords once for each listener, whose name is in lower case here. */
-    Map<String, String> forNode(List<String> listeners) {
+    private Map<String, String> forNode(List<String> listeners) {
         var all = new TreeMap<>(settings);
         if (logins != null) {
             listeners.forEach(name -> all.put("listener.name." + name + ".plain.sasl.jaas.config", logins));

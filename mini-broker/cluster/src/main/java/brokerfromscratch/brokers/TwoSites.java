@@ -1,5 +1,8 @@
 package brokerfromscratch.brokers;
 
+import brokerfromscratch.brokers.connect.ConnectJars;
+import brokerfromscratch.brokers.machine.Ports;
+import brokerfromscratch.brokers.node.Listener;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -8,11 +8,13 @@
  *        └────────▶ NodeSettings ◀─── Security, if the plan asks for it
  * </pre>
  *
+ * <p>This package has what the checks of labs call: the cluster, a broker's process with {@code BrokerJar} and {@code Pause},
+ * links, security, and {@code TwoSites}. Released checks import these classes, so they stay here.
+ *
  * <ul>
- *   <li>The command line of a process: {@code BrokerJar}, {@code ApacheKafka}. Its signals: {@code CleanStop}, {@code Pause}.
- *   <li>Programs beside a cluster: {@code ZooKeeperEnsemble}, {@code ConnectWorker}, and MirrorMaker in {@code TwoSites}.
- *   <li>Its metrics: {@code Exporter}, {@code Samples}.
- *   <li>Faults of requests: the package {@code brokerfromscratch.testkit.faults}.
+ *   <li>It is built on {@code node}, {@code admin}, {@code connect} and {@code machine}, which do not know it.
+ *   <li>{@code metrics} and {@code zookeeper} add to a cluster.
+ *   <li>Faults of requests are in {@code brokerfromscratch.testkit.faults}.
  * </ul>
  */
 package brokerfromscratch.brokers;

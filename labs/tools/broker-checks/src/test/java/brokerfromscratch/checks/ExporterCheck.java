@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.BrokerJar;
-import brokerfromscratch.brokers.Exporter;
-import brokerfromscratch.brokers.Samples;
+import brokerfromscratch.brokers.metrics.Exporter;
+import brokerfromscratch.brokers.metrics.Samples;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.TemporaryFolders.IfPossible;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package brokerfromscratch.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import brokerfromscratch.brokers.Checkout;
 import brokerfromscratch.brokers.Site;
 import brokerfromscratch.brokers.TwoSites;
+import brokerfromscratch.brokers.machine.Checkout;
 import brokerfromscratch.testkit.Clients;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package brokerfromscratch.console;
 
 import brokerfromscratch.brokers.BrokerCluster;
-import brokerfromscratch.brokers.Exporter;
 import brokerfromscratch.brokers.Pause;
+import brokerfromscratch.brokers.metrics.Exporter;
 import brokerfromscratch.monitoring.Alerts;
 import brokerfromscratch.monitoring.Past;
 import brokerfromscratch.monitoring.Recorder;

@@ -1,8 +1,8 @@
 package brokerfromscratch.console;
 
 import brokerfromscratch.brokers.BrokerCleanup;
-import brokerfromscratch.brokers.BrokerFailure;
 import brokerfromscratch.brokers.BrokerJar;
+import brokerfromscratch.brokers.machine.BrokerFailure;
 import io.javalin.util.JavalinBindException;
 import java.io.IOException;
 import java.nio.file.Path;

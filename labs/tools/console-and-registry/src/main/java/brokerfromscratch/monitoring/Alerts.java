@@ -1,7 +1,7 @@
 package brokerfromscratch.monitoring;
 
-import brokerfromscratch.brokers.BrokerFailure;
-import brokerfromscratch.brokers.Samples;
+import brokerfromscratch.brokers.machine.BrokerFailure;
+import brokerfromscratch.brokers.metrics.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package brokerfromscratch.monitoring;
 
-import brokerfromscratch.brokers.Samples;
+import brokerfromscratch.brokers.metrics.Samples;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package brokerfromscratch.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import brokerfromscratch.brokers.Samples;
+import brokerfromscratch.brokers.metrics.Samples;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

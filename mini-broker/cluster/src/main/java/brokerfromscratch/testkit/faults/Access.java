@@ -1,11 +1,11 @@
 package brokerfromscratch.testkit.faults;
 
-import static brokerfromscratch.brokers.DirectRequests.await;
-import static brokerfromscratch.brokers.DirectRequests.withoutErrors;
+import static brokerfromscratch.brokers.admin.DirectRequests.await;
+import static brokerfromscratch.brokers.admin.DirectRequests.withoutErrors;
 
 import brokerfromscratch.brokers.ClusterPlan;
-import brokerfromscratch.brokers.DirectRequests;
 import brokerfromscratch.brokers.Security;
+import brokerfromscratch.brokers.admin.DirectRequests;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.HashMap;

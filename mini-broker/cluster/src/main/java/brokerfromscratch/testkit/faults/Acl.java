@@ -1,9 +1,9 @@
 package brokerfromscratch.testkit.faults;
 
-import static brokerfromscratch.brokers.DirectRequests.await;
-import static brokerfromscratch.brokers.DirectRequests.withoutErrors;
+import static brokerfromscratch.brokers.admin.DirectRequests.await;
+import static brokerfromscratch.brokers.admin.DirectRequests.withoutErrors;
 
-import brokerfromscratch.brokers.DirectRequests;
+import brokerfromscratch.brokers.admin.DirectRequests;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package brokerfromscratch.testkit.faults;
 
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.ClusterPlan;
-import brokerfromscratch.brokers.DirectRequests;
-import brokerfromscratch.brokers.Groups;
 import brokerfromscratch.brokers.Link;
-import brokerfromscratch.brokers.Listener;
-import brokerfromscratch.brokers.Topics;
+import brokerfromscratch.brokers.admin.DirectRequests;
+import brokerfromscratch.brokers.admin.Groups;
+import brokerfromscratch.brokers.admin.Topics;
+import brokerfromscratch.brokers.node.Listener;
 import brokerfromscratch.testkit.Cluster;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package brokerfromscratch.testkit.faults;
 
-import static brokerfromscratch.brokers.DirectRequests.withoutErrors;
+import static brokerfromscratch.brokers.admin.DirectRequests.withoutErrors;
 
-import brokerfromscratch.brokers.DirectRequests;
+import brokerfromscratch.brokers.admin.DirectRequests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

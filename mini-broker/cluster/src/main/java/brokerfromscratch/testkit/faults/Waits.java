@@ -1,8 +1,8 @@
 package brokerfromscratch.testkit.faults;
 
-import brokerfromscratch.brokers.DirectRequests;
-import brokerfromscratch.brokers.Groups;
-import brokerfromscratch.brokers.Topics;
+import brokerfromscratch.brokers.admin.DirectRequests;
+import brokerfromscratch.brokers.admin.Groups;
+import brokerfromscratch.brokers.admin.Topics;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

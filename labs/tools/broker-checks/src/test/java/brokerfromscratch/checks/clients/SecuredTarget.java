@@ -1,7 +1,7 @@
 package brokerfromscratch.checks.clients;
 
 import brokerfromscratch.brokers.Certificates;
-import brokerfromscratch.brokers.Ports;
+import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.testkit.ApacheCluster;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ProcessCluster;

@@ -4,8 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.ClusterPlan;
-import brokerfromscratch.brokers.Exporter;
-import brokerfromscratch.brokers.Samples;
+import brokerfromscratch.brokers.metrics.Exporter;
+import brokerfromscratch.brokers.metrics.Samples;
 import brokerfromscratch.testkit.Clients;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package brokerfromscratch.checks.security;
 import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.Certificates;
-import brokerfromscratch.brokers.Ports;
+import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.testkit.ApacheCluster;
 import java.io.IOException;
 import java.nio.file.Files;

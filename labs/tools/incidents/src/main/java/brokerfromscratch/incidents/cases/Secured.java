@@ -5,9 +5,9 @@ import static org.apache.kafka.common.acl.AclOperation.READ;
 import static org.apache.kafka.common.acl.AclOperation.WRITE;
 
 import brokerfromscratch.brokers.Certificates;
-import brokerfromscratch.brokers.NodeSettings;
-import brokerfromscratch.brokers.OwnerOnly;
 import brokerfromscratch.brokers.Security;
+import brokerfromscratch.brokers.machine.OwnerOnly;
+import brokerfromscratch.brokers.node.NodeSettings;
 import brokerfromscratch.incidents.scene.Application;
 import brokerfromscratch.incidents.scene.Scene;
 import brokerfromscratch.incidents.verdict.Stored;
@@ -45,7 +45,7 @@ abstract class Secured implements Incident {
         var security = new Security("SSL").with(PROTECTION).with(Map.of("ssl.principal.mapping.rules", "RULE:^CN=(.*)$/$1/"))
             .with(Security.key(certificates.authority(), certificates.issue("broker", "ip:127.0.0.1", "dns:localhost")));
         for (var broker : scene.brokers()) {
-            broker.settings().setAll(NodeSettings.read(broker.settings().path()).secured(security).toMap());
+            broker.settings().setAll(security.applyTo(NodeSettings.read(broker.settings().path())).toMap());
         }
         for (var application : applications(scene)) {
             application.settings().setAll(ofClient(certificates, application.name()));

@@ -1,6 +1,6 @@
 package brokerfromscratch.incidents.cases;
 
-import brokerfromscratch.brokers.Samples.Sample;
+import brokerfromscratch.brokers.metrics.Samples.Sample;
 import brokerfromscratch.incidents.scene.Scene;
 import brokerfromscratch.incidents.scene.SecondSite;
 import brokerfromscratch.incidents.verdict.Finding;

@@ -1,6 +1,6 @@
 package brokerfromscratch.incidents.cases;
 
-import brokerfromscratch.brokers.BrokerFailure;
+import brokerfromscratch.brokers.machine.BrokerFailure;
 import brokerfromscratch.incidents.scene.Scene;
 import java.time.Duration;
 import java.util.List;

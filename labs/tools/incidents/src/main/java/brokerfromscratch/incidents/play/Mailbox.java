@@ -1,6 +1,6 @@
 package brokerfromscratch.incidents.play;
 
-import brokerfromscratch.brokers.BrokerFailure;
+import brokerfromscratch.brokers.machine.BrokerFailure;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Terminal;

@@ -1,7 +1,7 @@
 package brokerfromscratch.incidents.play;
 
-import brokerfromscratch.brokers.Samples;
-import brokerfromscratch.brokers.Samples.Sample;
+import brokerfromscratch.brokers.metrics.Samples;
+import brokerfromscratch.brokers.metrics.Samples.Sample;
 import brokerfromscratch.incidents.scene.Measurements;
 import brokerfromscratch.incidents.scene.SecondSite;
 import brokerfromscratch.lab.OperatingSystem;

@@ -1,6 +1,6 @@
 package brokerfromscratch.incidents.play;
 
-import brokerfromscratch.brokers.Samples.Sample;
+import brokerfromscratch.brokers.metrics.Samples.Sample;
 import brokerfromscratch.incidents.cases.Incident;
 import brokerfromscratch.incidents.cases.Repair;
 import brokerfromscratch.incidents.cases.Texts;

@@ -1,6 +1,6 @@
 package brokerfromscratch.incidents.scene;
 
-import brokerfromscratch.brokers.Samples.Sample;
+import brokerfromscratch.brokers.metrics.Samples.Sample;
 import brokerfromscratch.lab.LabException;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package brokerfromscratch.incidents.scene;
 
 import brokerfromscratch.brokers.Broker;
-import brokerfromscratch.brokers.Exporter;
-import brokerfromscratch.brokers.Samples;
+import brokerfromscratch.brokers.metrics.Exporter;
+import brokerfromscratch.brokers.metrics.Samples;
 import brokerfromscratch.lab.LabException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package brokerfromscratch.incidents.scene;
 
-import brokerfromscratch.brokers.Samples;
-import brokerfromscratch.brokers.Samples.Sample;
+import brokerfromscratch.brokers.metrics.Samples;
+import brokerfromscratch.brokers.metrics.Samples.Sample;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

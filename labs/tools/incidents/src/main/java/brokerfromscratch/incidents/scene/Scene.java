@@ -2,7 +2,7 @@ package brokerfromscratch.incidents.scene;
 
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.BrokerJar;
-import brokerfromscratch.brokers.Exporter;
+import brokerfromscratch.brokers.metrics.Exporter;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.monitoring.Alerts;
 import brokerfromscratch.monitoring.Past;

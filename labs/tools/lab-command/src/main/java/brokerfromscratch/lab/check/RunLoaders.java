@@ -60,7 +60,7 @@ final class RunLoaders implements AutoCloseable {
     /** Each loader reserves ports of its own. They would run out after a hundred runs in one process. */
     private static void releasePorts(ClassLoader loader) throws IOException {
         try {
-            var release = loader.loadClass("brokerfromscratch.brokers.Ports").getDeclaredMethod("release");
+            var release = loader.loadClass("brokerfromscratch.brokers.machine.Ports").getDeclaredMethod("release");
             release.setAccessible(true);
             release.invoke(null);
         } catch (ReflectiveOperationException e) {

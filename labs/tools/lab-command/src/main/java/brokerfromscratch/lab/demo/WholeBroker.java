@@ -2,8 +2,8 @@ package brokerfromscratch.lab.demo;
 
 import brokerfromscratch.brokers.BrokerCleanup;
 import brokerfromscratch.brokers.BrokerCluster;
-import brokerfromscratch.brokers.BrokerFailure;
 import brokerfromscratch.brokers.BrokerJar;
+import brokerfromscratch.brokers.machine.BrokerFailure;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;

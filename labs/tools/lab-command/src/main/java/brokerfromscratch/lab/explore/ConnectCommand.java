@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.explore;
 
-import brokerfromscratch.brokers.ConnectWorker;
-import brokerfromscratch.brokers.Ports;
+import brokerfromscratch.brokers.connect.ConnectWorker;
+import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;

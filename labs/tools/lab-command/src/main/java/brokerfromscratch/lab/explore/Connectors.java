@@ -1,6 +1,6 @@
 package brokerfromscratch.lab.explore;
 
-import brokerfromscratch.brokers.ConnectWorker;
+import brokerfromscratch.brokers.connect.ConnectWorker;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Terminal;
 import com.fasterxml.jackson.databind.JsonNode;

@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.explore;
 
 import brokerfromscratch.brokers.BrokerCluster;
-import brokerfromscratch.brokers.ZooKeeperEnsemble;
+import brokerfromscratch.brokers.zookeeper.ZooKeeperEnsemble;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;

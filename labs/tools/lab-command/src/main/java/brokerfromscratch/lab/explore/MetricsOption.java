@@ -1,6 +1,6 @@
 package brokerfromscratch.lab.explore;
 
-import brokerfromscratch.brokers.Exporter;
+import brokerfromscratch.brokers.metrics.Exporter;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;

@@ -1,9 +1,9 @@
 package brokerfromscratch.lab.explore;
 
 import brokerfromscratch.brokers.Certificates;
-import brokerfromscratch.brokers.NodeSettings;
-import brokerfromscratch.brokers.OwnerOnly;
 import brokerfromscratch.brokers.Security;
+import brokerfromscratch.brokers.machine.OwnerOnly;
+import brokerfromscratch.brokers.node.NodeSettings;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import java.io.IOException;
@@ -81,6 +81,6 @@ final class SecureOption {
 
     /** Replaces the file itself, so that a broker that is started again by hand is secured, too. */
     static Path secured(Path file, Security security) throws IOException {
-        return OwnerOnly.write(file, NodeSettings.read(file).secured(security).toMap(), NodeSettings.REWRITTEN);
+        return OwnerOnly.write(file, security.applyTo(NodeSettings.read(file)).toMap(), NodeSettings.REWRITTEN);
     }
 }

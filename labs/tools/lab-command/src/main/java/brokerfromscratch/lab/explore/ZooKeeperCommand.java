@@ -1,6 +1,6 @@
 package brokerfromscratch.lab.explore;
 
-import brokerfromscratch.brokers.ZooKeeperEnsemble;
+import brokerfromscratch.brokers.zookeeper.ZooKeeperEnsemble;
 import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.ZooKeeperJar;

@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.explore;
 
-import brokerfromscratch.brokers.ZooKeeperEnsemble;
-import brokerfromscratch.brokers.ZooKeeperServer;
+import brokerfromscratch.brokers.zookeeper.ZooKeeperEnsemble;
+import brokerfromscratch.brokers.zookeeper.ZooKeeperServer;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Terminal;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package brokerfromscratch.lab.learner;
 
-import brokerfromscratch.brokers.ConnectJars;
+import brokerfromscratch.brokers.connect.ConnectJars;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.CheckEngine;

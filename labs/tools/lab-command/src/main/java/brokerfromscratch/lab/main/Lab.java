@@ -1,6 +1,6 @@
 package brokerfromscratch.lab.main;
 
-import brokerfromscratch.brokers.BrokerFailure;
+import brokerfromscratch.brokers.machine.BrokerFailure;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.OperatingSystem;

@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.sites;
 
 import brokerfromscratch.brokers.BrokerJar;
-import brokerfromscratch.brokers.ConnectJars;
+import brokerfromscratch.brokers.connect.ConnectJars;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;

@@ -2,7 +2,7 @@ package brokerfromscratch.lab.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import brokerfromscratch.brokers.NodeSettings;
+import brokerfromscratch.brokers.node.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +23,8 @@ class SecureOptionTest {
 
         SecureOption.secured(server, first);
 
-        assertThat(NodeSettings.alone(0).secured(SecureOption.prepare(folder)).toMap())
-            .isEqualTo(NodeSettings.alone(0).secured(first).toMap());
+        assertThat(SecureOption.prepare(folder).applyTo(NodeSettings.alone(0)).toMap())
+            .isEqualTo(first.applyTo(NodeSettings.alone(0)).toMap());
         assertThat(folder.resolve("broker.pem")).hasContent(key);
         assertThat(Files.readString(server)).contains("listeners=SASL_SSL").doesNotContain("PLAINTEXT");
         if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {

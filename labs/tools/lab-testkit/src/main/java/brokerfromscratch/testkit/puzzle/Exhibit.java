@@ -2,8 +2,8 @@ package brokerfromscratch.testkit.puzzle;
 
 import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.BrokerCleanup;
-import brokerfromscratch.brokers.BrokerFailure;
 import brokerfromscratch.brokers.BrokerJar;
+import brokerfromscratch.brokers.machine.BrokerFailure;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package brokerfromscratch.testkit.puzzle;
 
 import brokerfromscratch.brokers.Broker;
-import brokerfromscratch.brokers.BrokerFailure;
+import brokerfromscratch.brokers.machine.BrokerFailure;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.LabCommand;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package brokerfromscratch.testkit.shell;
 
-import brokerfromscratch.brokers.Checkout;
+import brokerfromscratch.brokers.machine.Checkout;
 import java.awt.AWTError;
 import java.awt.Desktop;
 import java.io.IOException;

@@ -1,5 +1,7 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.brokers.connect;
 
+import brokerfromscratch.brokers.machine.BrokerFailure;
+import brokerfromscratch.brokers.machine.Checkout;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

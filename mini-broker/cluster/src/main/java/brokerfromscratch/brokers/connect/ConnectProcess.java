@@ -1,5 +1,6 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.brokers.connect;
 
+import brokerfromscratch.brokers.machine.BrokerFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ public final class ConnectProcess implements AutoCloseable {
     private boolean closed;
 
     /** @param name what messages call it */
-    ConnectProcess(String name, Path log, String... mainAndArguments) {
+    public ConnectProcess(String name, Path log, String... mainAndArguments) {
         this.name = name;
         this.log = log;
         this.mainAndArguments = List.of(mainAndArguments);
@@ -57,7 +58,7 @@ public final class ConnectProcess implements AutoCloseable {
     }
 
     /** @throws BrokerFailure if the process ends before {@code isReady} holds */
-    void awaitReady(BooleanSupplier isReady) throws IOException, InterruptedException {
+    public void awaitReady(BooleanSupplier isReady) throws IOException, InterruptedException {
         var deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_TIMEOUT_SECONDS);
         while (!isReady.getAsBoolean()) {
             if (process.waitFor(POLL_MS, TimeUnit.MILLISECONDS) || System.nanoTime() > deadline) {

@@ -1,5 +1,7 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.brokers.zookeeper;
 
+import brokerfromscratch.brokers.machine.BrokerFailure;
+import brokerfromscratch.brokers.machine.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

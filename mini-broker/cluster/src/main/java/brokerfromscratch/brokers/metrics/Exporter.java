@@ -1,5 +1,8 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.brokers.metrics;
 
+import brokerfromscratch.brokers.Broker;
+import brokerfromscratch.brokers.machine.BrokerFailure;
+import brokerfromscratch.brokers.machine.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

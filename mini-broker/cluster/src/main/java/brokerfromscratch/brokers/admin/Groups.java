@@ -1,6 +1,6 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.brokers.admin;
 
-import static brokerfromscratch.brokers.DirectRequests.withoutErrors;
+import static brokerfromscratch.brokers.admin.DirectRequests.withoutErrors;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

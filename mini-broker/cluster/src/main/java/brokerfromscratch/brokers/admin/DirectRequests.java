@@ -1,4 +1,4 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.brokers.admin;
 
 import brokerfromscratch.testkit.RawConnection;
 import java.io.IOException;

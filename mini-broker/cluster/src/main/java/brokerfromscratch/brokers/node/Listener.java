@@ -1,4 +1,4 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.brokers.node;
 
 /** The listeners that a node can have, in the order of their ports. */
 public enum Listener {

@@ -1,4 +1,4 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.brokers.metrics;
 
 import java.io.IOException;
 import java.net.Proxy;

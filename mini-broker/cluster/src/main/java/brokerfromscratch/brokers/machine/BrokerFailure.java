@@ -1,4 +1,4 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.brokers.machine;
 
 /** A broker cannot be started, or does not become ready. The message says why, with the end of the broker's log. */
 public final class BrokerFailure extends IllegalStateException {

@@ -1,4 +1,4 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.brokers.node;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.function.IntFunction;
 
 /**
- * One broker of a cluster, through all of its starts: a thread ({@link ThreadNode}), a process ({@link Broker}), a container,
+ * One broker of a cluster, through all of its starts: a thread ({@link ThreadNode}), a process ({@code Broker}), a container,
  * or a learner's program. One thread at a time may start, pause and end it. Any thread may ask whether and where it runs.
  */
 public interface Node {
-    /** Creates the nodes of a {@link ClusterPlan}, without starting them. */
+    /** Creates the nodes of a {@code ClusterPlan}, without starting them. */
     interface Kind {
         /**
          * @param folder   for all files of this node; it does not exist yet

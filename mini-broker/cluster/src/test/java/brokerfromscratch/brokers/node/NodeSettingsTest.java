@@ -1,8 +1,12 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.brokers.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import brokerfromscratch.brokers.BrokerCluster;
+import brokerfromscratch.brokers.ClusterPlan;
+import brokerfromscratch.brokers.Security;
+import brokerfromscratch.brokers.machine.BrokerFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -68,7 +72,7 @@ class NodeSettingsTest {
     void secured() {
         var security = new Security("SASL_SSL").withPasswords("node", Map.of("node", "secret"));
 
-        var settings = NodeSettings.alone(9092).listen(Listener.QUORUM, 9093, 9093).secured(security).toMap();
+        var settings = security.applyTo(NodeSettings.alone(9092).listen(Listener.QUORUM, 9093, 9093)).toMap();
 
         assertThat(settings).containsEntry("listeners", "SASL_SSL://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093")
             .containsEntry("listener.security.protocol.map", "SASL_SSL:SASL_SSL,CONTROLLER:SASL_SSL")

@@ -1,7 +1,7 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.brokers.admin;
 
-import static brokerfromscratch.brokers.DirectRequests.TIMEOUT;
-import static brokerfromscratch.brokers.DirectRequests.await;
+import static brokerfromscratch.brokers.admin.DirectRequests.TIMEOUT;
+import static brokerfromscratch.brokers.admin.DirectRequests.await;
 
 import java.io.IOException;
 import java.util.Comparator;

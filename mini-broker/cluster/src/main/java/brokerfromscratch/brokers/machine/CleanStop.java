@@ -1,4 +1,4 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.brokers.machine;
 
 import java.io.File;
 import java.io.IOException;
@@ -15,7 +15,7 @@ public final class CleanStop {
     private CleanStop() {}
 
     /** The options of a broker's JVM that {@link #request} needs. */
-    static List<String> options() {
+    public static List<String> options() {
         return BY_INPUT ? List.of("-Dminibroker.stop.on.input=true") : List.of();
     }
 

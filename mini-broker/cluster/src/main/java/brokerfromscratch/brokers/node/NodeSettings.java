@@ -1,5 +1,6 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.brokers.node;
 
+import brokerfromscratch.brokers.machine.BrokerFailure;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -57,7 +59,7 @@ public final class NodeSettings {
         return settings;
     }
 
-    /** Adds a listener. If it is behind a {@link Link}, then {@code advertisedPort} is that of the link, and else its own. */
+    /** Adds a listener. If it is behind a {@code Link}, then {@code advertisedPort} is that of the link, and else its own. */
     public NodeSettings listen(Listener listener, int port, int advertisedPort) {
         var before = forOthersThanQuorum();
         append(LISTENERS, listener, port);
@@ -83,7 +85,7 @@ public final class NodeSettings {
     /** Makes it one of three nodes whose metadata is in ZooKeeper. */
     public NodeSettings zooKeeper(String connect) {
         return set("coordination", "zookeeper").set("zookeeper.connect", connect).set("zookeeper.session.timeout.ms", 6_000)
-            .replicas(BrokerCluster.THREE);
+            .replicas(3);
     }
 
     /** Each node gets a replica of everything. Kafka's defaults fit one node for users' topics, and three for its own. */
@@ -93,14 +95,18 @@ public final class NodeSettings {
             : set("default.replication.factor", nodes).set("min.insync.replicas", nodes / 2 + 1);
     }
 
-    /** Secures all listeners so far. The one for clients gets the name of its protocol. */
-    public NodeSettings secured(Security security) {
+    /**
+     * Secures all listeners so far. The one for clients gets the name of its protocol.
+     *
+     * @param forListeners returns the settings to add, given the names of the listeners in lower case
+     */
+    public NodeSettings secured(String protocol, Function<List<String>, Map<String, String>> forListeners) {
         for (var key : List.of(LISTENERS, ADVERTISED)) {
-            lines.computeIfPresent(key, (same, value) -> value.replace("PLAINTEXT://", security.protocol() + "://"));
+            lines.computeIfPresent(key, (same, value) -> value.replace("PLAINTEXT://", protocol + "://"));
         }
-        lines.putIfAbsent(INTER_BROKER, security.protocol());
-        lines.putAll(security.forNode(listenerNames().map(name -> name.toLowerCase(Locale.ROOT)).toList()));
-        return useProtocol(security.protocol());
+        lines.putIfAbsent(INTER_BROKER, protocol);
+        lines.putAll(forListeners.apply(listenerNames().map(name -> name.toLowerCase(Locale.ROOT)).toList()));
+        return useProtocol(protocol);
     }
 
     /** Adds settings, or replaces some. If they replace the listeners of a node alone, its link leads to the first one. */

@@ -1,5 +1,6 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.brokers.node;
 
+import brokerfromscratch.brokers.machine.BrokerFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Builds the command line that starts Apache Kafka as a {@link Broker}. */
+/** Builds the command line that starts Apache Kafka as a {@code Broker}. */
 public final class ApacheKafka {
     public static final String CLUSTER_ID = "AAAAAAAAAAAAAAAAAAAAAQ";
     private static final String LOGGING = "log4j2.properties";
@@ -27,7 +28,7 @@ public final class ApacheKafka {
         };
     }
 
-    /** Returns whether Apache Kafka has run in the folder of a {@link Broker}. */
+    /** Returns whether Apache Kafka has run in the folder of a {@code Broker}. */
     public static boolean hasUsed(Path folder) {
         return Files.exists(folder.resolve(LOGGING));
     }

@@ -1,4 +1,4 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.brokers.connect;
 
 import java.io.IOException;
 import java.net.URI;

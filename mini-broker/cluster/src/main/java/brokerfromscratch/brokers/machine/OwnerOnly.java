@@ -1,4 +1,4 @@
-package brokerfromscratch.brokers;
+package brokerfromscratch.brokers.machine;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

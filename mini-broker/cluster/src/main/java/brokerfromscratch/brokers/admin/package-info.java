@@ -1,0 +1,2 @@
+/** Asks the brokers of a cluster about topics and groups, without an Admin client. */
+package brokerfromscratch.brokers.admin;

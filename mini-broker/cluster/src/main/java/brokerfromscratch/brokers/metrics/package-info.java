@@ -1,0 +1,2 @@
+/** Reads the metrics of a broker's process through Prometheus' JMX exporter. */
+package brokerfromscratch.brokers.metrics;

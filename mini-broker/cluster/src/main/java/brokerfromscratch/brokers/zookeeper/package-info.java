@@ -1,0 +1,2 @@
+/** Apache ZooKeeper as processes beside a cluster. */
+package brokerfromscratch.brokers.zookeeper;
