@@ -5,7 +5,16 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 
 /** A view of the real network in which each new connection uses TLS. */
-record TlsTransport(SocketTransport network, TlsKeys keys) implements Transport {
+final class TlsTransport extends ForwardingTransport {
+    private final SocketTransport network;
+    private final TlsKeys keys;
+
+    TlsTransport(SocketTransport network, TlsKeys keys) {
+        super(network);
+        this.network = network;
+        this.keys = keys;
+    }
+
     @Override
     public Listening listen(InetSocketAddress address, int maxFrameBytes, Acceptor acceptor) throws IOException {
         return network.listen(address, maxFrameBytes, acceptor, SecureChannel.with(keys, network));
@@ -19,20 +28,5 @@ record TlsTransport(SocketTransport network, TlsKeys keys) implements Transport 
     @Override
     public Optional<String> tryTlsWithItself(String host) throws IOException {
         return keys.tryWithItself(host);
-    }
-
-    @Override
-    public long poll(long timeoutNanos) throws IOException {
-        return network.poll(timeoutNanos);
-    }
-
-    @Override
-    public void wakeup() {
-        network.wakeup();
-    }
-
-    @Override
-    public void close() {
-        network.close();
     }
 }

@@ -6,23 +6,23 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import minibroker.runtime.Connection;
+import minibroker.runtime.ForwardingTransport;
 import minibroker.runtime.FrameHandler;
 import minibroker.runtime.Transport;
 
 /** The network between a client and ZooKeeper. It reports each response, and can lose one or end the session. */
-final class TappedTransport implements Transport {
+final class TappedTransport extends ForwardingTransport {
     private static final ByteBuffer END_OF_TRANSACTION = ByteBuffer.wrap(new byte[] {-1, -1, -1, -1, 1, -1, -1, -1, -1});
     private static final int SESSION_BYTES = 33;                // timeout, id, password and a flag, as in the first request
     private static final int CLOSE = -11;
 
-    private final Transport network;
     private final Runnable onResponse;
     private final byte[] session = new byte[SESSION_BYTES];
     private InetSocketAddress server;
     private boolean losesNextResult;
 
     TappedTransport(Transport network, Runnable onResponse) {
-        this.network = network;
+        super(network);
         this.onResponse = onResponse;
     }
 
@@ -48,7 +48,7 @@ final class TappedTransport implements Transport {
     @Override
     public Connection connect(InetSocketAddress address, int maxFrameBytes, FrameHandler client) {
         server = address;
-        return network.connect(address, maxFrameBytes, new FrameHandler() {
+        return super.connect(address, maxFrameBytes, new FrameHandler() {
             private boolean hasSession;
 
             @Override
@@ -72,25 +72,5 @@ final class TappedTransport implements Transport {
                 client.closed(connection, why);
             }
         });
-    }
-
-    @Override
-    public Listening listen(InetSocketAddress address, int maxFrameBytes, Acceptor acceptor) throws IOException {
-        return network.listen(address, maxFrameBytes, acceptor);
-    }
-
-    @Override
-    public long poll(long timeoutNanos) throws IOException {
-        return network.poll(timeoutNanos);
-    }
-
-    @Override
-    public void wakeup() {
-        network.wakeup();
-    }
-
-    @Override
-    public void close() {
-        network.close();
     }
 }
