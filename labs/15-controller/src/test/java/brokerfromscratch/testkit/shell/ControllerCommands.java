@@ -1,8 +1,6 @@
 package brokerfromscratch.testkit.shell;
 
-import brokerfromscratch.recording.Film;
 import brokerfromscratch.testkit.controller.ClusterByHand;
-import brokerfromscratch.testkit.story.ShellPage;
 
 /** Commands for JShell to direct a {@link ClusterByHand}. {@code lab jshell 15} imports them. */
 public final class ControllerCommands {
@@ -17,15 +15,13 @@ public final class ControllerCommands {
 
         """;
 
-    private static ClusterByHand brokers;
-    private static Film film;
+    private static final Moves<ClusterByHand> MOVES = new Moves<>("there are no brokers yet. Start them: naive() or mine()");
 
     private ControllerCommands() {}
 
     /** Prints what can be typed: these commands, and those for real brokers. */
     public static void help() {
-        System.out.print(HELP);
-        ShellCommands.help();
+        Moves.help(HELP);
     }
 
     /** Starts three brokers with the controller that loses readings. */
@@ -39,14 +35,13 @@ public final class ControllerCommands {
     }
 
     private static void start(boolean isNaive) {
-        brokers = new ClusterByHand(isNaive);
-        film = new Film();
+        MOVES.start(new ClusterByHand(isNaive));
         show("Three brokers, and broker 1 leads.");
     }
 
     /** Sends a reading with {@code acks=all}. */
     public static void send(String reading) {
-        if (!started().send(reading)) {
+        if (!MOVES.model().send(reading)) {
             System.out.println("not acknowledged: there is no leader, or an in-sync replica is silent");
         }
         show("`send(\"" + reading + "\")`:");
@@ -54,7 +49,7 @@ public final class ControllerCommands {
 
     /** Lets a broker copy the leader's log. */
     public static void copy(int broker) {
-        if (!started().copy(broker)) {
+        if (!MOVES.model().copy(broker)) {
             System.out.println("nothing is copied: this broker and a leader must be running");
         }
         show("`copy(" + broker + ")`:");
@@ -62,43 +57,36 @@ public final class ControllerCommands {
 
     /** Lets a broker be silent. */
     public static void pause(int broker) {
-        started().pause(broker);
+        MOVES.model().pause(broker);
         show("`pause(" + broker + ")`:");
     }
 
     /** Lets a silent broker continue. */
     public static void resume(int broker) {
-        started().resume(broker);
+        MOVES.model().resume(broker);
         show("`resume(" + broker + ")`:");
     }
 
     /** Cuts the power of a broker for a moment. */
     public static void reboot(int broker) {
-        started().reboot(broker);
+        MOVES.model().reboot(broker);
         show("`reboot(" + broker + ")`:");
     }
 
     /** Lets time pass. */
     public static void seconds(int seconds) {
-        started().seconds(seconds);
+        MOVES.model().seconds(seconds);
         show("`seconds(" + seconds + ")`:");
     }
 
     /** Shows all moves since the start in the browser. */
     public static void replay() {
-        started();
-        ShellPage.show(film);
-    }
-
-    private static ClusterByHand started() {
-        if (brokers == null) {
-            throw new IllegalStateException("there are no brokers yet. Start them: naive() or mine()");
-        }
-        return brokers;
+        MOVES.replay();
     }
 
     private static void show(String event) {
-        film.add(event, brokers.scene());
+        var brokers = MOVES.model();
+        MOVES.film().add(event, brokers.scene());
         System.out.println(brokers);
         if (!brokers.lost().isEmpty()) {
             System.out.println("LOST: the leader lacks the acknowledged readings " + brokers.lost());

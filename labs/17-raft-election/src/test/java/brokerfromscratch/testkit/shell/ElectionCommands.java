@@ -1,8 +1,6 @@
 package brokerfromscratch.testkit.shell;
 
-import brokerfromscratch.recording.Film;
 import brokerfromscratch.testkit.election.VotersByHand;
-import brokerfromscratch.testkit.story.ShellPage;
 import java.util.function.Predicate;
 
 /** Commands for JShell to direct an election among three brokers, message by message. {@code lab jshell 17} imports them. */
@@ -18,15 +16,13 @@ public final class ElectionCommands {
 
         """;
 
-    private static VotersByHand voters;
-    private static Film film;
+    private static final Moves<VotersByHand> MOVES = new Moves<>("there are no brokers yet. Start them: naive() or mine()");
 
     private ElectionCommands() {}
 
     /** Prints what can be typed: these commands, and those for a cluster. */
     public static void help() {
-        System.out.print(HELP);
-        ShellCommands.help();
+        Moves.help(HELP);
     }
 
     /** Starts three brokers with the election that breaks. */
@@ -68,24 +64,16 @@ public final class ElectionCommands {
 
     /** Shows all moves since the start in the browser. */
     public static void replay() {
-        requireStarted();
-        ShellPage.show(film);
+        MOVES.replay();
     }
 
     private static void start(VotersByHand started) {
-        voters = started;
-        film = new Film();
-        voters.film(film);
-    }
-
-    private static void requireStarted() {
-        if (voters == null) {
-            throw new IllegalStateException("there are no brokers yet. Start them: naive() or mine()");
-        }
+        MOVES.start(started);
+        MOVES.model().film(MOVES.film());
     }
 
     private static void act(int one, int other, Predicate<VotersByHand> action, String nothing) {
-        requireStarted();
+        var voters = MOVES.model();
         if (Math.min(one, other) < 1 || Math.max(one, other) > VotersByHand.BROKERS) {
             throw new IllegalArgumentException("the brokers are 1, 2 and 3");
         }

@@ -1,8 +1,6 @@
 package brokerfromscratch.testkit.shell;
 
-import brokerfromscratch.recording.Film;
 import brokerfromscratch.testkit.quorum.QuorumByHand;
-import brokerfromscratch.testkit.story.ShellPage;
 
 /** Commands for JShell to direct a {@link QuorumByHand}. {@code lab jshell 18} imports them. */
 public final class QuorumCommands {
@@ -17,15 +15,13 @@ public final class QuorumCommands {
 
         """;
 
-    private static QuorumByHand nodes;
-    private static Film film;
+    private static final Moves<QuorumByHand> MOVES = new Moves<>("there are no nodes yet. Start them: naive() or mine()");
 
     private QuorumCommands() {}
 
     /** Prints what can be typed: these commands, and those for real brokers. */
     public static void help() {
-        System.out.print(HELP);
-        ShellCommands.help();
+        Moves.help(HELP);
     }
 
     /** Starts three nodes whose leader commits whatever a majority has. */
@@ -39,51 +35,43 @@ public final class QuorumCommands {
     }
 
     private static void start(boolean isNaive) {
-        nodes = new QuorumByHand(isNaive);
-        film = new Film();
-        nodes.film(film);
+        MOVES.start(new QuorumByHand(isNaive));
+        MOVES.model().film(MOVES.film());
         System.out.println(QuorumByHand.HEADING);
     }
 
     /** Lets a node ask for votes. */
     public static void elect(int node) {
-        show(started().elect(node));
+        show(MOVES.model().elect(node));
     }
 
     /** Lets the leader append a record. */
     public static void write(String value) {
-        show(started().write(value));
+        show(MOVES.model().write(value));
     }
 
     /** Lets a follower fetch once. */
     public static void fetch(int node) {
-        show(started().fetch(node));
+        show(MOVES.model().fetch(node));
     }
 
     /** Lets the leader take a snapshot. */
     public static void snapshot() {
-        show(started().snapshot());
+        show(MOVES.model().snapshot());
     }
 
     /** Lets both followers fetch many times. */
     public static void settle() {
-        show(started().settle());
+        show(MOVES.model().settle());
     }
 
     /** Shows all moves since the start in the browser. */
     public static void replay() {
-        started();
-        ShellPage.show(film);
-    }
-
-    private static QuorumByHand started() {
-        if (nodes == null) {
-            throw new IllegalStateException("there are no nodes yet. Start them: naive() or mine()");
-        }
-        return nodes;
+        MOVES.replay();
     }
 
     private static void show(String event) {
+        var nodes = MOVES.model();
         System.out.println(nodes + event);
         nodes.damage().ifPresent(damage -> System.out.println("BROKEN: " + damage));
     }

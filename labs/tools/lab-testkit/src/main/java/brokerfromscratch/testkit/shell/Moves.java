@@ -1,0 +1,51 @@
+package brokerfromscratch.testkit.shell;
+
+import brokerfromscratch.recording.Film;
+import brokerfromscratch.testkit.story.ShellPage;
+
+/**
+ * The model that a lab's JShell commands direct by hand, and the film of the moves so far.
+ *
+ * @param <T> the model, such as three brokers
+ */
+public final class Moves<T> {
+    private final String howToStart;
+    private T model;                                        // null before the first start
+    private Film film;
+
+    /** @param howToStart the message for a command that is typed before the start */
+    public Moves(String howToStart) {
+        this.howToStart = howToStart;
+    }
+
+    /** Prints the help for a lab's commands, and then for those that all labs have. */
+    public static void help(String ofLab) {
+        System.out.print(ofLab);
+        ShellCommands.help();
+    }
+
+    /** Begins again with a new model and an empty film. */
+    public void start(T newModel) {
+        model = newModel;
+        film = new Film();
+    }
+
+    /** @throws IllegalStateException before the start */
+    public T model() {
+        if (model == null) {
+            throw new IllegalStateException(howToStart);
+        }
+        return model;
+    }
+
+    /** @throws IllegalStateException before the start */
+    public Film film() {
+        model();
+        return film;
+    }
+
+    /** Shows all moves since the start in the browser. */
+    public void replay() {
+        ShellPage.show(film());
+    }
+}
