@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.book.scripts.Scripts;
+import brokerfromscratch.browser.Browser;
 import brokerfromscratch.testkit.replication.Outages;
 import brokerfromscratch.testkit.replication.ReplicatedPartition;
 import brokerfromscratch.testkit.story.Stories;
@@ -28,7 +29,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 @DisplayName("In a browser, the player")
-@EnabledIf(value = "brokerfromscratch.book.Browser#isInstalled",
+@EnabledIf(value = "brokerfromscratch.browser.Browser#isInstalled",
     disabledReason = "the player is tested only if chromium and chromedriver are on the PATH")
 @Tag("long")
 class PlayerTest {
@@ -93,7 +94,7 @@ class PlayerTest {
 
     @BeforeAll
     static void start() throws IOException {
-        browser = new Browser(profile);
+        browser = Browser.phone(profile);
     }
 
     @AfterEach

@@ -3,6 +3,7 @@ package brokerfromscratch.book;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import brokerfromscratch.browser.Browser;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +20,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 @DisplayName("On a phone, the site")
-@EnabledIf(value = "brokerfromscratch.book.Browser#isInstalled",
+@EnabledIf(value = "brokerfromscratch.browser.Browser#isInstalled",
     disabledReason = "pages are tested in a browser only if chromium and chromedriver are on the PATH")
 @Tag("long")
 class ReadingTest {
@@ -33,7 +34,7 @@ class ReadingTest {
 
     @BeforeAll
     static void start() throws IOException {
-        browser = new Browser(profile);
+        browser = Browser.phone(profile);
     }
 
     @AfterEach

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.given;
 
 import brokerfromscratch.brokers.BrokerJar;
+import brokerfromscratch.browser.Browser;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** All tests share three brokers and a browser. The one that kills a broker is the last. */
 @DisplayName("In a browser")
-@EnabledIf(value = "brokerfromscratch.console.Browser#isInstalled",
+@EnabledIf(value = "brokerfromscratch.browser.Browser#isInstalled",
     disabledReason = "the page of the console is tested only if chromium and chromedriver are on the PATH")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
@@ -52,7 +53,7 @@ class PageTest {
 
     @BeforeAll
     static void start() throws Exception {
-        browser = new Browser();
+        browser = Browser.desktop();
         console = new Console();
         var jar = Path.of(System.getProperty("mini-broker.jar"));
         console.start(folder, BrokerJar.of(jar), jar);

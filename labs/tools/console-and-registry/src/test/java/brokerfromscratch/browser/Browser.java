@@ -1,32 +1,40 @@
-package brokerfromscratch.console;
+package brokerfromscratch.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.given;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.openqa.selenium.By;
 import org.openqa.selenium.WebDriverException;
+import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.remote.RemoteWebDriver;
 
-/** The Chromium that is installed, without a window. It can reach nothing but 127.0.0.1. Elements are named by CSS selectors. */
-final class Browser implements AutoCloseable {
+/**
+ * The Chromium that is installed, without a window, for the tests of the console and of the book. Elements are named by CSS
+ * selectors.
+ */
+public final class Browser implements AutoCloseable {
     private final ChromeDriverService service;
     private final RemoteWebDriver driver;
 
-    Browser() throws IOException {
+    private Browser(ChromeOptions options) throws IOException {
         service = new ChromeDriverService.Builder().usingDriverExecutable(onPath("chromedriver").orElseThrow()).build();
-        var options = new ChromeOptions().setBinary(chromium().orElseThrow()).addArguments("--headless", "--no-sandbox",
-            "--disable-gpu", "--disable-dev-shm-usage", "--disable-background-networking", "--no-proxy-server",
-            "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI",     // they only cost time
-            "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--window-size=1280,860");
+        options.setBinary(chromium().orElseThrow()).addArguments("--headless", "--disable-gpu", "--disable-quic",
+            "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync",
+            "--disable-dev-shm-usage", "--no-proxy-server",
+            "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI");     // they only cost time
         try {
             service.start();
             driver = new RemoteWebDriver(service.getUrl(), options, false);
@@ -36,7 +44,28 @@ final class Browser implements AutoCloseable {
         }
     }
 
-    static boolean isInstalled() {
+    /** Starts a wide browser that can reach nothing but 127.0.0.1. */
+    public static Browser desktop() throws IOException {
+        return new Browser(new ChromeOptions().addArguments("--no-sandbox", "--window-size=1280,860",
+            "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"));
+    }
+
+    /**
+     * Starts a browser that is as narrow as a phone. It opens files, and can reach no host.
+     *
+     * @param profile an empty folder
+     */
+    public static Browser phone(Path profile) throws IOException {
+        var options = new ChromeOptions().addArguments("--user-data-dir=" + profile, "--host-resolver-rules=MAP * ~NOTFOUND");
+        if (System.getProperty("user.name").equals("root")) {
+            options.addArguments("--no-sandbox");                    // Chromium has none for root
+        }
+        options.setExperimentalOption("mobileEmulation",
+            Map.of("deviceMetrics", Map.of("width", 390, "height", 844, "pixelRatio", 1, "touch", false)));
+        return new Browser(options);
+    }
+
+    public static boolean isInstalled() {
         return chromium().isPresent() && onPath("chromedriver").isPresent();
     }
 
@@ -51,33 +80,48 @@ final class Browser implements AutoCloseable {
             .filter(file -> file.isFile() && file.canExecute()).findFirst();
     }
 
-    void open(String url) {
+    public void open(String url) {
         driver.get(url);
     }
 
-    void click(String selector) {
+    /** Opens a page, and returns the elements that match the selector. */
+    public List<WebElement> open(Path page, String selector) {
+        open(page.toUri().toString());
+        return driver.findElements(By.cssSelector(selector));
+    }
+
+    public Object run(String script, Object... arguments) {
+        return driver.executeScript(script, arguments);
+    }
+
+    /** Returns the errors of scripts and of missing files since the last call. */
+    public List<String> errors() {
+        return driver.manage().logs().get(LogType.BROWSER).getAll().stream().map(LogEntry::getMessage).toList();
+    }
+
+    public void click(String selector) {
         eventually(() -> driver.findElement(By.cssSelector(selector + ":enabled")).click());
     }
 
-    void fill(String selector, String text) {
+    public void fill(String selector, String text) {
         driver.executeScript("document.querySelector(arguments[0]).value = arguments[1]", selector, text);
     }
 
-    void confirm() {
+    public void confirm() {
         driver.switchTo().alert().accept();
     }
 
-    List<String> texts(String selector) {
+    public List<String> texts(String selector) {
         var texts = driver.executeScript("return [...document.querySelectorAll(arguments[0])].map(e => e.textContent)", selector);
         return ((List<?>) texts).stream().map(String::valueOf).toList();
     }
 
-    void awaitText(String selector, String part) {
+    public void awaitText(String selector, String part) {
         eventually(() -> assertThat(texts(selector)).as(selector).anyMatch(text -> text.contains(part), part));
     }
 
     /** Clicks, and returns the time until an element has another text. The page measures it, so the driver's time is left out. */
-    Duration clickAndAwaitChange(String button, String selector) {
+    public Duration clickAndAwaitChange(String button, String selector) {
         driver.executeScript("""
             const text = () => document.querySelector(arguments[0])?.textContent;
             const before = text();
@@ -88,7 +132,7 @@ final class Browser implements AutoCloseable {
         return Duration.ofMillis(((Number) driver.executeScript("return window.changed")).longValue());
     }
 
-    static void eventually(ThrowingRunnable assertion) {
+    public static void eventually(ThrowingRunnable assertion) {
         given().ignoreExceptionsInstanceOf(WebDriverException.class).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(200))
             .atMost(Duration.ofSeconds(60)).untilAsserted(assertion);
     }
