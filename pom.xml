@@ -20,9 +20,8 @@
     <module>solutions/02-segments</module>
     <module>solutions/03-partition-log</module>
     <module>solutions/04-wire</module>
-    <module>labs/tools/handler-testkit</module>
+    <module>mini-broker/wire-testkit</module>
     <module>solutions/05-metadata</module>
-    <module>labs/tools/request-words</module>
     <module>labs/tools/stories</module>
     <module>solutions/05-produce</module>
     <module>solutions/06-fetch</module>
@@ -59,15 +58,11 @@
     <module>solutions/31-38-own-broker</module>
     <module>labs/tools/zookeeper-server</module>
     <module>labs/tools/cluster-testkit</module>
-    <module>labs/tools/jshell-commands</module>
     <module>labs/tools/own-broker-judge</module>
-    <module>labs/tools/compare-scenarios</module>
-    <module>labs/tools/diagnose-puzzles</module>
     <module>labs/tools/lab-testkit</module>
     <module>labs/tools/lab-command</module>
     <module>labs/tools/lab-author</module>
-    <module>labs/tools/registry-server</module>
-    <module>labs/tools/web-console</module>
+    <module>labs/tools/console-and-registry</module>
     <module>labs/tools/incidents</module>
     <module>labs/tools/broker-checks</module>
     <module>labs/tools/lab-proofs</module>
@@ -294,11 +289,6 @@
       </dependency>
       <dependency>
         <groupId>brokerfromscratch</groupId>
-        <artifactId>request-words</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>brokerfromscratch</groupId>
         <artifactId>stories</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -314,22 +304,7 @@
       </dependency>
       <dependency>
         <groupId>brokerfromscratch</groupId>
-        <artifactId>jshell-commands</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>brokerfromscratch</groupId>
         <artifactId>own-broker-judge</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>brokerfromscratch</groupId>
-        <artifactId>compare-scenarios</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>brokerfromscratch</groupId>
-        <artifactId>diagnose-puzzles</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

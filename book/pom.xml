@@ -126,6 +126,15 @@
               </excludes>
             </configuration>
           </execution>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.testSourceDirectory}</root>
+                <root>${project.basedir}/../labs/tools/console-and-registry/src/test/java/brokerfromscratch/browser</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -327,8 +336,8 @@
       <id>long</id>
       <properties>
         <player.scripts>labs/tools/stories/src/main/resources/brokerfromscratch/recording/player.js
-          labs/tools/web-console/src/main/resources/page/queues.js
-          labs/tools/web-console/src/main/resources/page/graphs.js
+          labs/tools/console-and-registry/src/main/resources/page/queues.js
+          labs/tools/console-and-registry/src/main/resources/page/graphs.js
           book/theme/reading.js
           slides/theme/recordings.js</player.scripts>
       </properties>

@@ -1,6 +1,12 @@
 package brokerfromscratch.brokers;
 
 import brokerfromscratch.brokers.ClusterPlan.Member;
+import brokerfromscratch.brokers.admin.DirectRequests;
+import brokerfromscratch.brokers.admin.Topics;
+import brokerfromscratch.brokers.machine.Ports;
+import brokerfromscratch.brokers.node.Listener;
+import brokerfromscratch.brokers.node.Node;
+import brokerfromscratch.brokers.node.NodeSettings;
 import brokerfromscratch.testkit.Cluster;
 import java.io.File;
 import java.io.IOException;
@@ -98,7 +104,8 @@ public class BrokerCluster implements Cluster {
         return first == 0 ? 0 : first + BETWEEN_BROKERS * (id - 1);
     }
 
-    /** Returns ports that stay free until they are used. A quorum needs to know the ports before the brokers start. */
+    /** The earlier name of {@link Ports#take}, for copies of a released check of lab 26. */
+    @Deprecated
     public static List<Integer> freePorts(int count) throws IOException {
         return Ports.take(count);
     }

@@ -12,8 +12,7 @@ import java.util.stream.Stream;
 public record Repository(Path root) {
     /** The testkit, and the tools that it brings to the checks of a lab. */
     public static final List<String> TESTKIT_MODULES = Stream.of("lab-testkit", "assertions", "cluster-testkit",
-        "compare-scenarios", "diagnose-puzzles", "handler-testkit", "jshell-commands", "own-broker-judge", "request-words",
-        "simulator", "stories", "stream-testkit").map("labs/tools/"::concat).toList();
+        "own-broker-judge", "simulator", "stories", "stream-testkit").map("labs/tools/"::concat).toList();
 
     public Repository {
         root = root.toAbsolutePath().normalize();
@@ -65,12 +64,9 @@ public record Repository(Path root) {
         return root.resolve("target/lab/built-for-console");
     }
 
+    /** The console and the registry, with their libraries. {@code java -jar} starts the registry. */
     public Path consoleJar() {
-        return root.resolve("labs/tools/web-console/target/lab-console.jar");
-    }
-
-    public Path registryJar() {
-        return root.resolve("labs/tools/registry-server/target/registry.jar");
+        return root.resolve("labs/tools/console-and-registry/target/console-and-registry.jar");
     }
 
     public Path incidentsJar() {

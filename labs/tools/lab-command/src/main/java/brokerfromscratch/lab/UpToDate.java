@@ -39,7 +39,7 @@ final class UpToDate {
     /** The same for the jars that the checks of labs need. */
     static boolean checkForLabs(Repository repository) throws IOException {
         return exist(repository.testkitJar(), repository.listOfJars(), repository.labsStamp())
-            && areBrokersSourcesOlder(repository, repository.labsStamp(), "mini-broker/cluster")
+            && areBrokersSourcesOlder(repository, repository.labsStamp(), "mini-broker/cluster", "mini-broker/wire-testkit")
             && of(repository.labsStamp()).isTestkitOlder(repository);
     }
 
@@ -51,9 +51,9 @@ final class UpToDate {
 
     /** The same for the console, the incidents and the registry. */
     static boolean checkForConsole(Repository repository) throws IOException {
-        return exist(repository.consoleJar(), repository.incidentsJar(), repository.registryJar(), repository.consoleStamp())
+        return exist(repository.consoleJar(), repository.incidentsJar(), repository.consoleStamp())
             && areBrokersSourcesOlder(repository, repository.consoleStamp(), "mini-broker/cluster",
-                "labs/tools/web-console", "labs/tools/incidents", "labs/tools/registry-server");
+                "labs/tools/console-and-registry", "labs/tools/incidents");
     }
 
     private static UpToDate of(Path stamp) throws IOException {

@@ -1,0 +1,233 @@
+package brokerfromscratch.console;
+
+import brokerfromscratch.brokers.BrokerCluster;
+import brokerfromscratch.brokers.Pause;
+import brokerfromscratch.brokers.metrics.Exporter;
+import brokerfromscratch.monitoring.Alerts;
+import brokerfromscratch.monitoring.Past;
+import brokerfromscratch.monitoring.Recorder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.utils.Utils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Puts the parts together: it starts or finds a cluster, watches it, and does what the buttons of the page ask for. */
+final class Console implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Console.class);
+
+    /** What a page shows. It has the partitions of one topic, and the number of partitions of all. */
+    record View(List<Cluster.Node> nodes, Map<Integer, BrokerProcess.Status> processes, ControllerWatch.Controller controller,
+        Map<String, Integer> topics, List<Cluster.Partition> partitions, Traffic.Status traffic, List<GroupWatch.Group> groups,
+        Monitors.Status monitors, List<Alerts.Alert> alerts, List<Events.Event> events, Map<String, Long> lost,
+        List<String> whoseCode, List<QueueWatch.Queue> queues) {}
+
+    private interface Watch {
+        void look() throws InterruptedException;
+    }
+
+    private final Events events = new Events();
+    private final Losses losses = new Losses(events);
+    private final Map<Integer, BrokerProcess> processes = new TreeMap<>();
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(5);
+    private final Deque<AutoCloseable> parts = new ConcurrentLinkedDeque<>();
+    private volatile Traffic traffic;
+    private volatile List<String> whoseCode = List.of();
+
+    // set by connect, before the web server starts
+    private ClusterWatch cluster;
+    private ControllerWatch controller;
+    private GroupWatch groups;
+    private QueueWatch queues;
+    private Clients clients;
+    private Topics topics;
+    private Monitors monitors;
+    private Recorder recorder;                                       // null for a cluster that the console has not started
+    private PastWatch past;                                          // the same, unless it is that of an incident
+
+    /** Starts three brokers with two topics: one for a steady producer, and a quiet one for the user's lines. */
+    void start(Path folder, Function<Path, List<String>> command, Path brokerJar)
+            throws IOException, ExecutionException, InterruptedException {
+        var exporter = Exporter.onFreePorts(brokerJar);
+        var three = BrokerCluster.ofThree(folder, 0, Pause.allowedIn(exporter.addedTo(command)),
+            Map.of("offsets.topic.num.partitions", "3", "group.initial.rebalance.delay.ms", "0",
+                "group.consumer.session.timeout.ms", String.valueOf(Monitors.SESSION_TIMEOUT_MS),
+                "group.consumer.heartbeat.interval.ms", String.valueOf(Monitors.HEARTBEAT_INTERVAL_MS)));
+        for (int id = 1; id <= BrokerCluster.THREE; id++) {
+            processes.put(id, own(new BrokerProcess(id, three.broker(id), events)));
+            processes.get(id).launch();
+        }
+        for (var broker : three.brokers()) {
+            broker.awaitReady();
+        }
+        connect(three.bootstrapServers(), Login.NONE);
+        topics.create(new NewTopic("readings", Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2))),
+            new NewTopic("greetings", 3, (short) 3));
+        setTraffic("readings", "all");
+        var admin = clients.admin(Recorder.INTERVAL_MS);
+        own(() -> admin.close(Duration.ZERO));
+        recorder = new Recorder(admin, processes.keySet().stream()
+            .collect(Collectors.toMap(id -> id, id -> exporter.address(three.broker(id).properties()))),
+            Duration.ofSeconds(3), Alerts.of(brokerJar));
+        watchPast(() -> {
+            recorder.look();
+            return recorder.past();
+        });
+    }
+
+    void watchPast(PastWatch.Source source) {
+        past = new PastWatch(source, events);
+        repeat(past::look, Recorder.INTERVAL_MS);
+    }
+
+    Past past() {
+        return past == null ? Past.NONE : past.latest();
+    }
+
+    /** Watches a running cluster. Nothing is written to it until the user asks for that. */
+    void connect(String bootstrapServers, Login login) throws InterruptedException {
+        cluster = own(new ClusterWatch(bootstrapServers, login, events));
+        cluster.connect();
+        clients = new Clients(cluster::bootstrapServers, login);
+        topics = new Topics(clients);
+        controller = own(new ControllerWatch(clients, events));
+        groups = own(new GroupWatch(clients, cluster::latest, events));
+        queues = own(new QueueWatch(clients, login, cluster::latest));
+        monitors = own(new Monitors(clients, events));
+        repeat(cluster::look, 200);
+        repeat(controller::look, 300);
+        repeat(groups::look, 500);
+        repeat(queues::look, 500);
+        repeat(() -> losses.look(cluster.latest(), Events.nowMs()), 500);
+    }
+
+    String bootstrapServers() {
+        return cluster.bootstrapServers();
+    }
+
+    View view(String topic) {
+        var now = cluster.latest();
+        return new View(now.nodes(), mapped(processes, BrokerProcess::status), controller.latest(),
+            mapped(now.topics(), List::size), now.partitions(topic), trafficStatus().orElse(null), groups.latest(),
+            monitors.status(), past == null ? null : past().alerts(), events.latest(), losses.latest(), whoseCode,
+            queues.latest());
+    }
+
+    /** Lets the page say which classes in the brokers are the learner's. */
+    void showWhoseCode(List<String> lines) {
+        whoseCode = List.copyOf(lines);
+    }
+
+    RecordFeed feed(String topic) {
+        return new RecordFeed(topic, clients);
+    }
+
+    /** Does what a button or a form asks for, and returns the response. */
+    Object perform(String action, Form form) throws IOException, ExecutionException, InterruptedException {
+        switch (action) {
+            case "write" -> {
+                return topics.write(existingTopic(form), form.text("key"), form.text("line"));
+            }
+            case "settings" -> {
+                return topics.settings(form.text("topic"));
+            }
+            case "set" -> topics.set(form.text("topic"), form.text("setting").strip(), form.text("value").strip());
+            case "reset" -> topics.set(form.text("topic"), form.text("setting"), null);
+            case "create" -> topics.create(
+                new NewTopic(form.text("name").strip(), form.number("partitions"), form.number("replicas")));
+            case "delete" -> delete(form.text("topic"));
+            case "elect" -> elect(existingTopic(form));
+            case "traffic" -> setTraffic(existingTopic(form), form.text("acks"));
+            case "broker" -> press(form.number("id"), form.text("button"));
+            case "add-consumer" -> monitors.add(existingTopic(form), false);
+            case "add-new-consumer" -> monitors.add(existingTopic(form), true);
+            case "kill-consumer" -> monitors.kill(form.text("name"));
+            case "stop-consumer" -> monitors.stop(form.text("name"));
+            default -> throw new Refusal("There is no action '" + action + "'.");
+        }
+        return Map.of();
+    }
+
+    /** A producer would create a topic that does not exist. */
+    private String existingTopic(Form form) {
+        var topic = form.text("topic");
+        if (cluster.latest().partitions(topic).isEmpty()) {
+            throw new Refusal("There is no topic '" + topic + "'.");
+        }
+        return topic;
+    }
+
+    private void press(int id, String button) throws IOException, InterruptedException {
+        Optional.ofNullable(processes.get(id)).orElseThrow(() -> new Refusal("The console has not started broker " + id))
+            .press(button);
+        recorder.mark("You " + button + " broker " + id + ".");
+    }
+
+    private void elect(String topic) throws ExecutionException, InterruptedException {
+        events.click("You ask for the preferred leaders of " + topic + ".");
+        topics.electPreferredLeaders(topic, cluster.latest().partitions(topic).size());
+    }
+
+    private void delete(String topic) throws ExecutionException, InterruptedException {
+        if (trafficStatus().filter(status -> status.topic().equals(topic)).isPresent()) {
+            setTraffic(topic, "off");
+        }
+        topics.delete(topic);
+    }
+
+    private Optional<Traffic.Status> trafficStatus() {
+        return Optional.ofNullable(traffic).map(Traffic::status);
+    }
+
+    private synchronized void setTraffic(String topic, String acks) {
+        var old = traffic;
+        traffic = acks.equals("off") ? null : new Traffic(topic, acks, clients, cluster::latest, events, losses);
+        Utils.closeQuietly(old, "producer");
+        events.add(traffic == null ? "The producer is off." : "A producer writes to " + topic + " with acks=" + acks + ".");
+    }
+
+    private void repeat(Watch watch, long pauseMs) {
+        threads.scheduleWithFixedDelay(() -> {
+            try {
+                watch.look();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } catch (RuntimeException e) {                           // it would end the repetition silently
+                if (!threads.isShutdown()) {
+                    log.warn("cannot look at the cluster", e);
+                }
+            }
+        }, 0, pauseMs, TimeUnit.MILLISECONDS);
+    }
+
+    private static <K, V, W> Map<K, W> mapped(Map<K, V> map, Function<V, W> function) {
+        return map.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> function.apply(entry.getValue())));
+    }
+
+    private <T extends AutoCloseable> T own(T part) {
+        parts.addFirst(part);
+        return part;
+    }
+
+    /** Ends whatever has been started so far, the brokers last. */
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        Utils.closeQuietly(traffic, "producer");
+        parts.forEach(part -> Utils.closeQuietly(part, "part of the console"));
+    }
+}
