@@ -13,6 +13,11 @@
   <name>slides</name>
   <description>The decks, put together from tagged pieces of the book by the book's own program</description>
 
+  <properties>
+    <!-- `lab slides` (with -Dlab.jars) and the long command make the decks; `mvn verify` has no time for them -->
+    <decks.skip>true</decks.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>brokerfromscratch</groupId>
@@ -40,6 +45,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${decks.skip}</skip>
               <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
@@ -58,4 +64,18 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>lab.jars</name>
+        </property>
+      </activation>
+      <properties>
+        <decks.skip>false</decks.skip>
+      </properties>
+    </profile>
+  </profiles>
 </project>

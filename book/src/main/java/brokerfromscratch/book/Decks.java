@@ -40,13 +40,7 @@ final class Decks {
     }
 
     public static void main(String[] arguments) throws IOException {
-        var root = Path.of(arguments[0]).toRealPath();
-        var target = Path.of(arguments[1]);
-        var stamp = new Stamp(root, target.resolve("decks"));
-        if (!stamp.isCurrent()) {
-            new Decks(root, target).make();
-            stamp.save();
-        }
+        new Decks(Path.of(arguments[0]).toRealPath(), Path.of(arguments[1])).make();
     }
 
     private void make() throws IOException {
