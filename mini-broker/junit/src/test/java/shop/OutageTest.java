@@ -13,10 +13,12 @@ import minibroker.testing.WithCluster;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A service whose broker is down")
 @WithCluster(topics = "orders")
+@Tag("long")
 class OutageTest {
     /** The code under test. */
     record Checkout(Producer<String, String> producer) {

@@ -18,10 +18,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A consumer whose group rebalances between its work and its commit")
 @WithCluster(topics = "orders")
+@Tag("long")
 class RebalanceTest {
     /** The code under test. */
     static final class Shipping {

@@ -12,6 +12,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +49,7 @@ class WaitsTest {
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
     @DisplayName("for a group ends when it has committed, and before that names its lag")
+    @Tag("long")
     void lag(String protocol) {
         var settings = cluster.consumerSettings(protocol);
         settings.putAll(Map.of("group.protocol", protocol, "enable.auto.commit", false, "fetch.max.wait.ms", 10));

@@ -31,6 +31,7 @@ import org.apache.kafka.common.requests.InitProducerIdResponse;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @PublicProtocol
@@ -82,6 +83,7 @@ class SigkillCheck {
 
     @Test
     @DisplayName("has no record twice when its producer did not hear the answer")
+    @Tag("long")
     void doublesNothing() throws Exception {
         clients.createTopic("single", 3);
         var producer = clients.producer(with(PATIENT, "batch.size", 200));

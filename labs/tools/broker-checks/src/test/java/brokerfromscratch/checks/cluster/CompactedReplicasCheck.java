@@ -11,10 +11,12 @@ import java.util.TreeMap;
 import minibroker.simulator.SeededRuns;
 import minibroker.simulator.Simulation;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Records of the buoy replace each other. Each ship has only one, so compaction cannot hide that a replica differs. */
 @DisplayName("The replicas of a compacted partition")
+@Tag("long")
 class CompactedReplicasCheck {
     private static final List<Integer> BROKERS = List.of(1, 2, 3);
     private static final int SEGMENT_BYTES = 400;

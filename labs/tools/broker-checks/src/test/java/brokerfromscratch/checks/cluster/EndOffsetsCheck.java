@@ -16,10 +16,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.ListOffsetsResponse;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kafka Streams, for example, restores its stores up to the end of their topics. */
 @DisplayName("After a leader was killed, the end of a partition")
+@Tag("long")
 class EndOffsetsCheck {
     private static final short VERSION = 7;
     private static final int ANSWERS = 10;

@@ -26,9 +26,11 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Tombstones and markers of a compacted partition on three brokers")
+@Tag("long")
 class MissedTombstonesCheck {
     private static final int PATIENCE_MS = 60_000;
     private static final int PRODUCER = 7;

@@ -13,6 +13,7 @@ import minibroker.simulator.Simulation;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * fault lasts. The brokers have the default timeouts and three disks: the metadata is on the first, the partition on the second.
  */
 @DisplayName("A cluster with one sick broker")
+@Tag("long")
 class ProgressCheck {
     private static final int LONGEST_STALL_MS = 12_000;
     private static final int RETURN_MS = 10_000;

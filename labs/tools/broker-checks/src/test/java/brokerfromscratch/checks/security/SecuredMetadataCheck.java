@@ -19,6 +19,7 @@ import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,6 +62,7 @@ class SecuredMetadataCheck {
     @ParameterizedTest
     @ValueSource(strings = {"PLAIN", SCRAM})
     @DisplayName("nodes log in again before their sessions end, so nobody loses a connection or a leadership")
+    @Tag("long")
     void shortSessions(String mechanism) {
         nodes = new SimulatedNodes(3, Map.of("connections.max.reauth.ms", "10000", "default.replication.factor", "3",
                 "sasl.mechanism.inter.broker.protocol", mechanism, "sasl.mechanism.controller.protocol", mechanism));
