@@ -275,16 +275,17 @@ final class ClientRequests {
 
     private void putShareGroups(Groups groups) {
         var coordinator = notified(new ShareGroupCoordinator(loop, env, config.configuration(), metadata::image,
-                new ShareGroupCoordinator.Below(groups.log(), groups.state(), groups.coordinator()), Heap.shareBytes()));
-        var others = new OtherBrokers(metadata::image, newLeaders("share-groups"), coordinator, partitions);
-        var leader = notified(new ShareLeader(loop, env.clock(), config.configuration(), metadata::image, partitions, others,
+                partitions, new ShareGroupCoordinator.Below(groups.log(), groups.state(), groups.coordinator()),
                 Heap.shareBytes()));
+        var others = new OtherBrokers(metadata::image, newLeaders("share-groups"), coordinator, partitions);
+        var leader = notified(new ShareLeader(loop, env.clock(), config.configuration(), metadata::image, partitions,
+                states.epochs(), others, Heap.shareBytes()));
         security.onConnectionClosed(leader.sessions()::connectionClosed);
 
         var measured = new ShareMetrics(metrics, states.traffic(), coordinator, leader.sessions());
         var records = new ShareFetchHandler(leader, measured, settings.get(FetchSettings.FETCH_MAX_BYTES));
         table.put(ApiKeys.SHARE_FETCH, records::fetch).put(ApiKeys.SHARE_ACKNOWLEDGE, records::acknowledge);
-        new ShareGroupHandler(coordinator).addTo(table);
+        new ShareGroupHandler(coordinator, others).addTo(table);
         new ShareOffsetsHandler(coordinator, others).addTo(table);
         new ShareStateHandler(coordinator).addTo(table);
     }

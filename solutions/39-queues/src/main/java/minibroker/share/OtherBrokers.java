@@ -3,12 +3,15 @@ package minibroker.share;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import minibroker.log.LogOffsets;
 import minibroker.metadata.MetadataImage;
 import minibroker.offset.OffsetSettings;
 import minibroker.produce.Partitions;
@@ -37,6 +40,19 @@ import org.apache.kafka.common.requests.WriteShareGroupStateResponse;
  * Loop thread only. Kafka: {@code PersisterStateManager}.
  */
 public final class OtherBrokers implements ShareStore {
+    enum Edge {
+        LOG_START(ListOffsetsRequest.EARLIEST_TIMESTAMP, LogOffsets::logStartOffset),
+        HIGH_WATERMARK(ListOffsetsRequest.LATEST_TIMESTAMP, LogOffsets::highWatermark);
+
+        private final long timestamp;
+        private final ToLongFunction<LogOffsets> offset;
+
+        Edge(long timestamp, ToLongFunction<LogOffsets> offset) {
+            this.timestamp = timestamp;
+            this.offset = offset;
+        }
+    }
+
     private final Supplier<MetadataImage> image;
     private final Leaders leaders;
     private final ShareStore local;
@@ -54,13 +70,15 @@ public final class OtherBrokers implements ShareStore {
     }
 
     @Override
-    public void read(String groupId, Partition partition, int leaderEpoch, BiConsumer<Errors, StoredState> then) {
+    public void read(String groupId, Partition partition, int leaderEpoch, Optional<LeaderLog> log,
+            BiConsumer<Errors, StoredState> then) {
         if (leaders.isThisBroker(coordinatorOf(groupId))) {
-            local.read(groupId, partition, leaderEpoch, then);
+            local.read(groupId, partition, leaderEpoch, log, then);
             return;
         }
-        var asked = new ReadStateData().setTopicId(partition.topicId()).setPartitions(List.of(
-                new ReadShareGroupStateRequestData.PartitionData().setPartition(partition.number()).setLeaderEpoch(leaderEpoch)));
+        var one = new ReadShareGroupStateRequestData.PartitionData().setPartition(partition.number()).setLeaderEpoch(leaderEpoch);
+        log.map(ShareRecordCodec::field).ifPresent(one.unknownTaggedFields()::add);
+        var asked = new ReadStateData().setTopicId(partition.topicId()).setPartitions(List.of(one));
         var request = new ReadShareGroupStateRequest.Builder(
                 new ReadShareGroupStateRequestData().setGroupId(groupId).setTopics(List.of(asked))).build();
         leaders.<ReadShareGroupStateResponse>send(coordinatorOf(groupId), spread(groupId, partition), request, response -> {
@@ -101,28 +119,28 @@ public final class OtherBrokers implements ShareStore {
         return groupId.hashCode() + partition.topicId().getLeastSignificantBits() + partition.number();
     }
 
-    /** Reports the high watermarks of those partitions whose leaders answer. */
-    void highWatermarks(Set<TopicPartition> wanted, Consumer<Map<TopicPartition, Long>> then) {
+    /** Reports where the logs of those partitions begin or end whose leaders answer. */
+    void offsets(Edge edge, Set<TopicPartition> wanted, Consumer<Map<TopicPartition, Long>> then) {
         var byLeader = wanted.stream().filter(partition -> leaders.of(partition).isPresent()).collect(
                 Collectors.groupingBy(partition -> leaders.of(partition).orElseThrow(), TreeMap::new, Collectors.toList()));
-        var ends = new LinkedHashMap<TopicPartition, Long>();
+        var found = new LinkedHashMap<TopicPartition, Long>();
         Answers.<Integer, Boolean>collect(byLeader.keySet(),
-                (leader, done) -> highWatermarks(leader, byLeader.get(leader), ends::put, () -> done.accept(true)),
-                all -> then.accept(ends));
+                (leader, done) -> offsets(edge, leader, byLeader.get(leader), found::put, () -> done.accept(true)),
+                all -> then.accept(found));
     }
 
-    private void highWatermarks(int leader, List<TopicPartition> led, BiConsumer<TopicPartition, Long> found, Runnable then) {
+    private void offsets(Edge edge, int leader, List<TopicPartition> led, BiConsumer<TopicPartition, Long> found, Runnable then) {
         if (leaders.isThisBroker(leader)) {
             led.forEach(each -> image.get().partition(each.topic(), each.partition()).flatMap(partitions::find)
-                    .map(Partitions.Hosted::log).ifPresent(log -> found.accept(each, log.offsets().highWatermark())));
+                    .map(Partitions.Hosted::log).ifPresent(log -> found.accept(each, edge.offset.applyAsLong(log.offsets()))));
             then.run();
             return;
         }
-        var latest = new LinkedHashMap<TopicPartition, ListOffsetsPartition>();
-        led.forEach(each -> latest.put(each, new ListOffsetsPartition().setPartitionIndex(each.partition())
-                .setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP)));
+        var asked = new LinkedHashMap<TopicPartition, ListOffsetsPartition>();
+        led.forEach(each -> asked.put(each, new ListOffsetsPartition().setPartitionIndex(each.partition())
+                .setTimestamp(edge.timestamp)));
         var request = ListOffsetsRequest.Builder.forConsumer(false, IsolationLevel.READ_UNCOMMITTED)
-                .setTargetTimes(ListOffsetsRequest.toListOffsetsTopics(latest)).build();
+                .setTargetTimes(ListOffsetsRequest.toListOffsetsTopics(asked)).build();
         leaders.<ListOffsetsResponse>send(leader, 0, request, response -> {
             response.map(ListOffsetsResponse::topics).orElse(List.of()).forEach(topic -> topic.partitions().stream()
                     .filter(each -> each.errorCode() == Errors.NONE.code())

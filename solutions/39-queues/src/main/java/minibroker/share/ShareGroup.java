@@ -6,14 +6,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minibroker.group.Group;
+import minibroker.metadata.MetadataImage.Topic;
 import minibroker.reconciliation.Deadlines;
 import minibroker.reconciliation.Partition;
 import minibroker.runtime.EventLoop;
+import minibroker.share.ShareRecord.BeginningOf;
 import minibroker.share.ShareRecord.Epoch;
 import minibroker.share.ShareRecord.EpochOf;
 import minibroker.share.ShareRecord.Member;
@@ -25,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One share group on its coordinator: its members, and its stored state in each partition.
+ * One share group on its coordinator: its members, its {@link Beginning} with each topic, and its state in each partition.
  *
  * <p>Each member is assigned all partitions of its topics. No member owns a partition, so none must give one up, and the epoch
  * only tells members that their topics have changed. Loop thread only.
@@ -43,7 +46,8 @@ final class ShareGroup implements Group {
     private final ShareGroupCoordinator coordinator;
     private final Deadlines sessions;
     private final Map<String, Member> members = new TreeMap<>();
-    private final Map<Partition, StoredState> states = new TreeMap<>();
+    private final Map<String, Beginning> beginnings = new TreeMap<>();
+    private final Map<Partition, StateOf> states = new TreeMap<>();
     private Epoch epoch;                                            // null until the group exists
 
     ShareGroup(String groupId, ShareGroupCoordinator coordinator, EventLoop loop) {
@@ -65,7 +69,11 @@ final class ShareGroup implements Group {
                 sessions.cancel(each.memberId());
             }
         } else if (record instanceof StateOf each) {
-            before = each.value() == null ? states.remove(each.partition()) : states.put(each.partition(), each.value());
+            before = each.value() == null ? states.remove(each.partition()) : states.put(each.partition(), each);
+            return heapBytes(states.get(each.partition())) - heapBytes(before);
+        } else if (record instanceof BeginningOf each) {
+            before = each.value() == null ? beginnings.remove(each.topic()) : beginnings.put(each.topic(), each.value());
+            return heapBytes(each.topic(), each.value()) - heapBytes(each.topic(), (Beginning) before);
         } else {
             epoch = ((EpochOf) record).value();
         }
@@ -76,14 +84,18 @@ final class ShareGroup implements Group {
         if (valueOrNull instanceof Member member) {
             return Stream.concat(Stream.of(groupId, member.rackId(), member.clientId()), member.topics().stream())
                     .mapToLong(text -> 2 * HEAP_BYTES_PER_OBJECT + (text == null ? 0 : text.length())).sum();
-        } else if (valueOrNull instanceof StoredState stored) {
-            return HEAP_BYTES_PER_OBJECT * (4L + stored.state().ranges().size());
+        } else if (valueOrNull instanceof StateOf stored) {
+            return HEAP_BYTES_PER_OBJECT * (5L + stored.value().state().ranges().size() + stored.epochs().size());
         }
         return valueOrNull == null ? 0 : 8 * HEAP_BYTES_PER_OBJECT + groupId.length();
     }
 
+    private static long heapBytes(String topic, Beginning beginningOrNull) {
+        return beginningOrNull == null ? 0 : HEAP_BYTES_PER_OBJECT * (4L + beginningOrNull.ends().size()) + topic.length();
+    }
+
     boolean exists() {
-        return epoch != null || !members.isEmpty() || !states.isEmpty();
+        return epoch != null || !members.isEmpty() || !beginnings.isEmpty() || !states.isEmpty();
     }
 
     int epoch() {
@@ -94,14 +106,33 @@ final class ShareGroup implements Group {
         return Collections.unmodifiableMap(members);
     }
 
-    Map<Partition, StoredState> states() {
+    Map<Partition, StateOf> states() {
         return Collections.unmodifiableMap(states);
+    }
+
+    /** A state shows that the group has begun, too, because release 4 stored nothing else. */
+    Optional<Beginning> beginning(String topic) {
+        return Optional.ofNullable(beginnings.get(topic)).or(() -> coordinator.image().topic(topic)
+                .filter(known -> states.keySet().stream().anyMatch(partition -> partition.topicId().equals(known.id())))
+                .map(known -> Beginning.EMPTY));
+    }
+
+    /** Returns the beginnings that a group of release 4 lacks. Without them, it would forget a topic that is deleted. */
+    List<ShareRecord> missingBeginnings() {
+        var used = states.keySet().stream().flatMap(each -> coordinator.image().topic(each.topicId()).stream()).map(Topic::name);
+        return Stream.concat(used, members.values().stream().flatMap(member -> member.topics().stream())).distinct()
+                .filter(topic -> !beginnings.containsKey(topic))
+                .<ShareRecord>map(topic -> new BeginningOf(topic, Beginning.EMPTY)).toList();
     }
 
     // ---- members ----
 
-    /** Calls {@code then} once. If the group has changed, that is when the change is committed. */
-    void heartbeat(String memberId, int memberEpoch, Member changes, Consumer<Errors> then) {
+    /**
+     * Calls {@code then} once. If the group has changed, that is when the change is committed.
+     *
+     * @param newTopics those of the member with which the group has not begun
+     */
+    void heartbeat(String memberId, int memberEpoch, Member changes, List<BeginningOf> newTopics, Consumer<Errors> then) {
         var known = members.get(memberId);
         var member = known == null ? changes : known.with(changes);
         if (known == null && memberEpoch != LEAVE && members.size() >= coordinator.maxSize()) {
@@ -115,7 +146,7 @@ final class ShareGroup implements Group {
         } else if (!member.equals(known) && !coordinator.hasRoom()) {
             then.accept(Errors.GROUP_MAX_SIZE_REACHED);
         } else {
-            change(memberId, member, then);
+            change(memberId, member, newTopics, then);
             if (members.containsKey(memberId)) {
                 watch(memberId);
             }
@@ -123,12 +154,12 @@ final class ShareGroup implements Group {
     }
 
     private void remove(String memberId, Consumer<Errors> then) {
-        change(memberId, null, then);
+        change(memberId, null, List.of(), then);
     }
 
-    private void change(String memberId, Member memberOrNull, Consumer<Errors> then) {
+    private void change(String memberId, Member memberOrNull, List<BeginningOf> newTopics, Consumer<Errors> then) {
         var known = members.get(memberId);
-        var records = new ArrayList<ShareRecord>();
+        var records = new ArrayList<ShareRecord>(newTopics);
         if (!Objects.equals(known, memberOrNull)) {
             records.add(new MemberOf(memberId, memberOrNull));
         }
@@ -161,10 +192,19 @@ final class ShareGroup implements Group {
         return states.keySet().stream().filter(unwanted).<ShareRecord>map(partition -> new StateOf(partition, null)).toList();
     }
 
+    /** Returns the records after which the group would begin anew with this topic, which need not exist. */
+    List<ShareRecord> tombstones(String topic) {
+        var topicId = coordinator.image().topic(topic).map(Topic::id).orElse(null);
+        var records = new ArrayList<>(tombstones(partition -> partition.topicId().equals(topicId)));
+        beginning(topic).ifPresent(known -> records.add(new BeginningOf(topic, null)));
+        return records;
+    }
+
     /** Returns the records that delete all of the group. */
     List<ShareRecord> tombstones() {
         var records = new ArrayList<>(tombstones(partition -> true));
         members.keySet().forEach(memberId -> records.add(new MemberOf(memberId, null)));
+        beginnings.keySet().forEach(topic -> records.add(new BeginningOf(topic, null)));
         records.add(new EpochOf(null));
         return records;
     }

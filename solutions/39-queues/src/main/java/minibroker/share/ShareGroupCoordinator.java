@@ -17,12 +17,14 @@ import minibroker.metadata.MetadataImage.Topic;
 import minibroker.metadata.PartitionListener;
 import minibroker.offset.CoordinatorLog;
 import minibroker.offset.OffsetSettings;
+import minibroker.produce.Partitions;
 import minibroker.reconciliation.Partition;
 import minibroker.record.BatchBuilder;
 import minibroker.record.BatchHeader;
 import minibroker.record.Record;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
+import minibroker.share.ShareRecord.BeginningOf;
 import minibroker.share.ShareRecord.Epoch;
 import minibroker.share.ShareRecord.EpochOf;
 import minibroker.share.ShareRecord.Member;
@@ -43,6 +45,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareStore, PartitionListener {
     private static final Logger LOG = LoggerFactory.getLogger(ShareGroupCoordinator.class);
+    private static final int RETRY_MS = 1_000;
 
     /** The parts of the lower layers with which this one shares its log; {@code state} replays that log for them. */
     public record Below(CoordinatorLog log, CoordinatorLog.State state, GroupCoordinator allKinds) {}
@@ -51,6 +54,7 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
     private final Environment env;
     private final Configuration configuration;
     private final Supplier<MetadataImage> image;
+    private final Partitions partitions;
     private final Below below;
     private final int maxSize;
     private final Map<String, ShareGroup> groups = new TreeMap<>();
@@ -59,11 +63,12 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
 
     /** Becomes the state of the log. When its groups take {@code heapBytes}, it refuses new groups, members and partitions. */
     public ShareGroupCoordinator(EventLoop loop, Environment env, Configuration configuration, Supplier<MetadataImage> image,
-            Below below, long heapBytes) {
+            Partitions partitions, Below below, long heapBytes) {
         this.loop = loop;
         this.env = env;
         this.configuration = configuration;
         this.image = image;
+        this.partitions = partitions;
         this.below = below;
         this.maxSize = configuration.broker(image.get()).get(ShareGroupSettings.MAX_SIZE);
         this.freeHeapBytes = heapBytes;
@@ -110,8 +115,13 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
 
     // ---- for members and tools; the group must have no error ----
 
-    void heartbeat(String groupId, String memberId, int memberEpoch, Member changes, Consumer<Errors> then) {
-        change(groupId, group -> group.heartbeat(memberId, memberEpoch, changes, then));
+    void heartbeat(String groupId, String memberId, int memberEpoch, Member changes, List<BeginningOf> newTopics,
+            Consumer<Errors> then) {
+        change(groupId, group -> group.heartbeat(memberId, memberEpoch, changes, newTopics, then));
+    }
+
+    boolean hasBegun(String groupId, String topic) {
+        return find(groupId).flatMap(group -> group.beginning(topic)).isPresent();
     }
 
     /** Lets a group without members begin at these offsets, and creates it if necessary. Leaders notice the new state epoch. */
@@ -122,12 +132,19 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
             records.add(new EpochOf(new Epoch(1, 0)));
         }
         var addsState = !records.isEmpty() || !states.keySet().containsAll(startOffsets.keySet());
-        startOffsets.forEach((partition, offset) -> records.add(new StateOf(partition, newState(offset))));
+        startOffsets.keySet().stream().map(this::topicOf).map(Topic::name).distinct().filter(topic -> !hasBegun(groupId, topic))
+                .forEach(topic -> records.add(new BeginningOf(topic, Beginning.EMPTY)));
+        startOffsets.forEach((partition, offset) -> records.add(new StateOf(partition, newState(offset),
+                LeaderLog.upTo(topicOf(partition).partitions().get(partition.number()).leaderEpoch()))));
         if (addsState && !hasRoom()) {
             then.accept(Errors.GROUP_MAX_SIZE_REACHED);
         } else {
             append(groupId, records, then);
         }
+    }
+
+    private Topic topicOf(Partition existing) {
+        return image().topic(existing.topicId()).orElseThrow();
     }
 
     private StoredState newState(long startOffset) {
@@ -138,7 +155,8 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
 
     /** Answers after a commit, which also proves that this broker is still the coordinator. */
     @Override
-    public void read(String groupId, Partition partition, int leaderEpoch, BiConsumer<Errors, StoredState> then) {
+    public void read(String groupId, Partition partition, int leaderEpoch, Optional<LeaderLog> log,
+            BiConsumer<Errors, StoredState> then) {
         var stored = stored(groupId, partition);
         var error = error(groupId, false);
         if (error == Errors.NONE && image().partition(partition.topicId(), partition.number()).isEmpty()) {
@@ -152,10 +170,49 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
             then.accept(error, null);
             return;
         }
-        var old = stored.orElseGet(() -> newState(ShareState.NO_OFFSET));
-        var taken = new StoredState(old.stateEpoch(), leaderEpoch, old.state());
-        append(groupId, List.of(new StateOf(partition, taken)),
-                result -> then.accept(result, result == Errors.NONE ? taken : null));
+        var old = stored.orElseGet(() -> newState(
+                log.map(known -> firstOffset(groupId, partition, known)).orElse(ShareState.NO_OFFSET)));
+        var state = old.state();
+        if (stored.isPresent() && log.isPresent() && leaderEpoch > old.leaderEpoch()) {     // a repeated read may be outdated
+            state = truncated(groupId, partition, log.get().divergence(stateOf(groupId, partition).epochsOrGuess()));
+        }
+        var taken = new StoredState(old.stateEpoch(), leaderEpoch, state);
+        var record = log.map(known -> new StateOf(partition, taken, known.epochsToStore())).orElse(new StateOf(partition, taken));
+        append(groupId, List.of(record), result -> then.accept(result, result == Errors.NONE ? taken : null));
+    }
+
+    /** {@code share.auto.offset.reset} may skip only records that are older than the group. */
+    private long firstOffset(String groupId, Partition partition, LeaderLog log) {
+        var topic = topicOf(partition).name();
+        var offset = Math.min(log.resetOffset(), groups.get(groupId).beginning(topic)
+                .map(beginning -> beginning.firstNewOffset(partition, log)).orElse(Long.MAX_VALUE));
+        if (offset > log.startOffset()) {
+            LOG.info("share group {} begins at offset {} of {}-{}, and skips {} older records because of share.auto.offset.reset",
+                    groupId, offset, topic, partition.number(), offset - log.startOffset());
+        }
+        return offset;
+    }
+
+    /** Returns the stored state without what it knows about records that the log has lost. */
+    private ShareState truncated(String groupId, Partition partition, long offset) {
+        var state = stateOf(groupId, partition).value().state();
+        if (offset < state.endOffset()) {
+            LOG.warn("share group {} had reached offset {} of {}-{}, but an unclean election or a crash has removed the records "
+                    + "from offset {} on. It gets the new records that have these offsets", groupId, state.endOffset(),
+                    topicOf(partition).name(), partition.number(), offset);
+        }
+        return state.truncatedTo(offset);
+    }
+
+    /** A single broker keeps its leader epoch, so only the end of a log shows that a power cut has removed records. */
+    private List<ShareRecord> truncatedToOwnLogs(String groupId) {
+        var records = new ArrayList<ShareRecord>();
+        groups.get(groupId).states().forEach((partition, old) -> image().partition(partition.topicId(), partition.number())
+                .flatMap(partitions::find).filter(hosted -> hosted.leaderError(old.value().leaderEpoch()) == Errors.NONE)
+                .map(hosted -> hosted.log().offsets().logEndOffset()).filter(end -> end < old.value().state().endOffset())
+                .ifPresent(end -> records.add(old.with(new StoredState(old.value().stateEpoch(), old.value().leaderEpoch(),
+                        truncated(groupId, partition, end))))));
+        return records;
     }
 
     @Override
@@ -165,14 +222,18 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
             error = stored(groupId, partition).map(stored -> WriteFencing.error(stored, state)).orElse(Errors.FENCED_STATE_EPOCH);
         }
         if (error == Errors.NONE) {
-            append(groupId, List.of(new StateOf(partition, state)), then);
+            append(groupId, List.of(stateOf(groupId, partition).with(state)), then);
         } else {
             then.accept(error);
         }
     }
 
     Optional<StoredState> stored(String groupId, Partition partition) {
-        return find(groupId).map(group -> group.states().get(partition));
+        return find(groupId).map(group -> group.states().get(partition)).map(StateOf::value);
+    }
+
+    private StateOf stateOf(String groupId, Partition partition) {
+        return groups.get(groupId).states().get(partition);
     }
 
     @Override
@@ -244,7 +305,18 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
         below.state().loaded(keys);
         groups.keySet().stream().filter(keys).toList().forEach(groupId -> {
             groups.get(groupId).start();
+            addMissingBeginnings(groupId);
+            append(groupId, truncatedToOwnLogs(groupId), error -> {});
             forgetDeletedTopics(groupId);
+        });
+    }
+
+    /** Tries again, because a new coordinator often has too few in-sync replicas at first. */
+    private void addMissingBeginnings(String groupId) {
+        append(groupId, find(groupId).map(ShareGroup::missingBeginnings).orElse(List.of()), error -> {
+            if (error != Errors.NONE) {
+                loop.schedule(RETRY_MS, () -> addMissingBeginnings(groupId));
+            }
         });
     }
 

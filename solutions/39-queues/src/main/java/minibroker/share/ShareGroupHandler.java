@@ -1,17 +1,22 @@
 package minibroker.share;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import minibroker.group.GroupAdminHandler;
 import minibroker.metadata.MetadataImage.Topic;
+import minibroker.share.OtherBrokers.Edge;
+import minibroker.share.ShareRecord.BeginningOf;
 import minibroker.share.ShareRecord.Member;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.RequestTable;
 import minibroker.wire.Responder;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData.DescribedGroup;
@@ -32,9 +37,11 @@ import org.apache.kafka.common.resource.ResourceType;
 /** Answers ShareGroupHeartbeat and ShareGroupDescribe, and keeps other consumers out of share groups. */
 public final class ShareGroupHandler {
     private final ShareGroupCoordinator groups;
+    private final OtherBrokers brokers;
 
-    public ShareGroupHandler(ShareGroupCoordinator groups) {
+    public ShareGroupHandler(ShareGroupCoordinator groups, OtherBrokers brokers) {
         this.groups = groups;
+        this.brokers = brokers;
     }
 
     /** Adds the handlers. The table must have those of the other kinds of groups. */
@@ -60,17 +67,37 @@ public final class ShareGroupHandler {
     // ---- ShareGroupHeartbeat ----
 
     private void heartbeat(ApiContext context, AbstractRequest body, Responder reply) {
-        var request = ((ShareGroupHeartbeatRequest) body).data();
+        heartbeat(context, ((ShareGroupHeartbeatRequest) body).data(), List.of(), reply);
+    }
+
+    /** If the group begins with a topic, this first asks where its partitions end, and is then called again with the result. */
+    private void heartbeat(ApiContext context, ShareGroupHeartbeatRequestData request, List<BeginningOf> found, Responder reply) {
         var refusal = refusal(context, request);
         if (refusal.isFailure()) {
             reply.reply(failed(refusal));
             return;
         }
         var topics = request.subscribedTopicNames() == null ? null : List.copyOf(new TreeSet<>(request.subscribedTopicNames()));
+        var newTopics = Objects.requireNonNullElse(topics, List.<String>of()).stream()
+                .filter(topic -> !groups.hasBegun(request.groupId(), topic)).toList();
+        if (!newTopics.isEmpty() && !newTopics.equals(found.stream().map(BeginningOf::topic).toList())) {
+            findBeginnings(newTopics, now -> heartbeat(context, request, now, reply));
+            return;
+        }
         var client = context.request();
         var changes = new Member(request.rackId(), client.clientId(), client.clientAddress.toString(), topics);
         groups.heartbeat(request.groupId(), request.memberId(), request.memberEpoch(), changes,
+                newTopics.isEmpty() ? List.of() : found,
                 error -> reply.reply(error == Errors.NONE ? accepted(request) : failed(new ApiError(error))));
+    }
+
+    private void findBeginnings(List<String> topics, Consumer<List<BeginningOf>> then) {
+        var image = groups.image();
+        var partitions = new LinkedHashSet<TopicPartition>();
+        topics.forEach(name -> image.topic(name).map(ShareGroupHandler::numbers).orElse(List.of())
+                .forEach(number -> partitions.add(new TopicPartition(name, number))));
+        brokers.offsets(Edge.HIGH_WATERMARK, partitions, ends -> then.accept(topics.stream()
+                .map(name -> new BeginningOf(name, Beginning.of(name, image, ends, groups.image()))).toList()));
     }
 
     private ApiError refusal(ApiContext context, ShareGroupHeartbeatRequestData request) {

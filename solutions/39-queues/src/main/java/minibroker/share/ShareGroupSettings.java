@@ -34,7 +34,7 @@ public final class ShareGroupSettings {
 
     public static final Setting<String> AUTO_OFFSET_RESET = Setting.of(
             "share.auto.offset.reset", Type.STRING, "latest", ShareGroupSettings::checkReset,
-            "Where the group begins in a partition at its first fetch: earliest, latest, or for example by_duration:PT2H.");
+            "Where the group begins with a topic that is new to it: earliest, latest, or for example by_duration:PT2H.");
 
     public static final Setting<String> ISOLATION_LEVEL = Setting.of(
             "share.isolation.level", Type.STRING, "read_uncommitted", ValidString.in("read_committed", "read_uncommitted"),

@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
+import minibroker.epoch.EpochComparison;
+import minibroker.epoch.LeaderEpochs;
 import minibroker.fetch.Purgatory;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.PartitionListener;
@@ -42,6 +44,7 @@ public final class ShareLeader implements PartitionListener {
     private final Configuration configuration;
     private final Supplier<MetadataImage> image;
     private final Partitions partitions;
+    private final EpochComparison epochs;
     private final ShareStore store;
     private final long heapBytes;
     private final ShareSessions sessions;
@@ -53,12 +56,13 @@ public final class ShareLeader implements PartitionListener {
 
     /** Add this object as a listener after {@code partitions}. With {@code heapBytes}, it limits each kind of its state. */
     public ShareLeader(EventLoop loop, Clock clock, Configuration configuration, Supplier<MetadataImage> image,
-            Partitions partitions, ShareStore store, long heapBytes) {
+            Partitions partitions, EpochComparison epochs, ShareStore store, long heapBytes) {
         this.loop = loop;
         this.clock = clock;
         this.configuration = configuration;
         this.image = image;
         this.partitions = partitions;
+        this.epochs = epochs;
         this.store = store;
         this.heapBytes = heapBytes;
         this.sessions = new ShareSessions(configuration.broker(image.get()).get(ShareGroupSettings.MAX_SHARE_SESSIONS), heapBytes,
@@ -188,6 +192,10 @@ public final class ShareLeader implements PartitionListener {
 
     MetadataImage image() {
         return image.get();
+    }
+
+    LeaderEpochs epochs(TopicIdPartition partition) {
+        return epochs.of(partition);
     }
 
     ShareStore store() {

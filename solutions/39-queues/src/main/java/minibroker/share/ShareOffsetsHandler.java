@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import minibroker.metadata.MetadataImage.Topic;
 import minibroker.reconciliation.Partition;
+import minibroker.share.OtherBrokers.Edge;
 import minibroker.wire.ApiContext;
 import minibroker.wire.RequestTable;
 import minibroker.wire.Responder;
@@ -58,20 +58,20 @@ public final class ShareOffsetsHandler {
 
     // ---- DescribeShareGroupOffsets ----
 
-    /** The lag is the number of records that are not finished. For that, the leaders are asked where their logs end. */
+    /** The lag is the number of records that are in the log and not finished, so the leaders are asked for their offsets. */
     private void describe(ApiContext context, AbstractRequest body, Responder reply) {
-        var lags = new LinkedHashMap<TopicPartition, List<LongConsumer>>();
+        var lags = new LinkedHashMap<TopicPartition, List<BiConsumer<Long, Long>>>();
         var described = ((DescribeShareGroupOffsetsRequest) body).data().groups().stream()
                 .map(asked -> describe(context, asked, lags).setGroupId(asked.groupId())).toList();
-        brokers.highWatermarks(lags.keySet(), ends -> {
-            ends.forEach((partition, end) -> lags.get(partition).forEach(lag -> lag.accept(end)));
+        brokers.offsets(Edge.HIGH_WATERMARK, lags.keySet(), ends -> brokers.offsets(Edge.LOG_START, ends.keySet(), starts -> {
+            starts.forEach((partition, start) -> lags.get(partition).forEach(lag -> lag.accept(start, ends.get(partition))));
             reply.reply(new DescribeShareGroupOffsetsResponse(new DescribeShareGroupOffsetsResponseData().setGroups(described)));
-        });
+        }));
     }
 
-    /** Adds to {@code lags} what must be done with the end of each partition. */
+    /** Adds to {@code lags} what must be done with the start and the end of each partition. */
     private DescribeShareGroupOffsetsResponseGroup describe(ApiContext context, DescribeShareGroupOffsetsRequestGroup asked,
-            Map<TopicPartition, List<LongConsumer>> lags) {
+            Map<TopicPartition, List<BiConsumer<Long, Long>>> lags) {
         var group = new DescribeShareGroupOffsetsResponseGroup();
         var error = groupError(context, AclOperation.DESCRIBE, asked.groupId(), true);
         if (error != Errors.NONE) {
@@ -92,7 +92,7 @@ public final class ShareOffsetsHandler {
                             var state = stored.state();
                             answer.setStartOffset(state.startOffset()).setLeaderEpoch(stored.leaderEpoch());
                             lags.computeIfAbsent(new TopicPartition(name, number), partition -> new ArrayList<>())
-                                    .add(end -> answer.setLag(Math.max(0, end - state.startOffset() - state.finished())));
+                                    .add((start, end) -> answer.setLag(state.unfinished(start, end)));
                         });
             }
         });
@@ -144,18 +144,20 @@ public final class ShareOffsetsHandler {
         var request = ((DeleteShareGroupOffsetsRequest) body).data();
         requireEmptyGroup(context, AclOperation.DELETE, request.groupId(), false);
         var data = new DeleteShareGroupOffsetsResponseData();
-        var stored = partitionsOf(request.groupId()).stream().map(Partition::topicId).distinct().toList();
-        var topicIds = new TreeSet<Uuid>();
+        var group = groups.find(request.groupId()).orElseThrow();
+        var tombstones = new LinkedHashSet<ShareRecord>();
         for (var asked : request.topics()) {
-            var topicId = readable(context, asked.topicName()).map(Topic::id).filter(stored::contains);
-            var error = topicId.isEmpty() ? unknown(context, asked.topicName()) : Errors.NONE;
-            topicId.ifPresent(topicIds::add);
+            var isAllowed = context.allows(AclOperation.READ, ResourceType.TOPIC, asked.topicName());
+            var ofTopic = isAllowed ? group.tombstones(asked.topicName()) : List.<ShareRecord>of();
+            var topicId = groups.image().topic(asked.topicName()).map(Topic::id).filter(id -> !ofTopic.isEmpty());
+            var error = ofTopic.isEmpty() ? unknown(context, asked.topicName()) : Errors.NONE;
+            tombstones.addAll(ofTopic);
             data.responses().add(new DeleteShareGroupOffsetsResponseTopic().setTopicName(asked.topicName())
                     .setTopicId(topicId.orElse(Uuid.ZERO_UUID)).setErrorCode(error.code())
                     .setErrorMessage(error == Errors.UNKNOWN_TOPIC_OR_PARTITION ? "The group has no offsets there." : null));
         }
-        var tombstones = groups.find(request.groupId()).orElseThrow().tombstones(each -> topicIds.contains(each.topicId()));
-        groups.append(request.groupId(), tombstones, whenStored(body, reply, new DeleteShareGroupOffsetsResponse(data)));
+        groups.append(request.groupId(), List.copyOf(tombstones),
+                whenStored(body, reply, new DeleteShareGroupOffsetsResponse(data)));
     }
 
     private static Consumer<Errors> whenStored(AbstractRequest request, Responder reply, AbstractResponse success) {

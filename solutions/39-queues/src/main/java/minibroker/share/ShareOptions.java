@@ -23,7 +23,7 @@ record ShareOptions(MetadataImage image, ShareLimits limits, int lockMs, boolean
         return image == now;
     }
 
-    /** Returns where the group begins in a partition that is new to it. */
+    /** Returns where {@code share.auto.offset.reset} would let the group begin in this log now. */
     long firstOffset(PartitionLog log, long wallMs) throws IOException {
         var back = ShareGroupSettings.resetDuration(reset);
         var end = log.offsets().highWatermark();

@@ -30,6 +30,7 @@ final class SharePartition {
     private final Partition partition;
     private final Partitions.Hosted hosted;
     private final StateWriter writer;
+    private final SkippedRecords skipped;
     private ShareOptions options;
     private InFlightRecords records;                                // null until the stored state is read
     private ShareState state;                                       // of the records, after their last change
@@ -49,6 +50,7 @@ final class SharePartition {
         this.writer = new StateWriter(leader.loop(), leader::nowMs, then ->
                 leader.store().write(groupId, partition, new StoredState(stateEpoch, hosted.leaderEpoch(), state), then),
                 this::written);
+        this.skipped = new SkippedRecords(leader.loop(), groupId, hosted.partition().topicPartition());
     }
 
     // ---- the stored state ----
@@ -64,23 +66,30 @@ final class SharePartition {
         }
         if (records == null && !isReading) {
             isReading = true;
-            leader.store().read(groupId, partition, hosted.leaderEpoch(), this::read);
+            read();
         }
         return records != null && !writer.isFailing();
     }
 
-    private void read(Errors error, StoredState stored) {
+    private void read() {
         try {
-            if (error == Errors.NONE && !isClosed()) {
-                stateEpoch = stored.stateEpoch();
-                continueFrom(stored.state().startOffset() != ShareState.NO_OFFSET
-                        ? LostDeliveries.takeBack(stored.state(), lock -> true)
-                        : ShareState.startingAt(options.firstOffset(hosted.log(), leader.wallMs())));
-                storeIfNot(stored.state());
-            }
+            var log = LeaderLog.of(hosted, leader.epochs(hosted.partition()), options, leader.wallMs());
+            leader.store().read(groupId, partition, hosted.leaderEpoch(), Optional.of(log), (error, stored) -> {
+                if (error == Errors.NONE && !isClosed()) {
+                    stateEpoch = stored.stateEpoch();
+                    continueFrom(stored.state().startOffset() == ShareState.NO_OFFSET ? ShareState.startingAt(log.resetOffset())
+                            : LostDeliveries.takeBack(stored.state(), lock -> true));
+                    storeIfNot(stored.state());
+                }
+                endReading();
+            });
         } catch (IOException e) {
             report(e);
+            endReading();
         }
+    }
+
+    private void endReading() {
         leader.loop().schedule(records == null ? StateWriter.RETRY_MS : 0, () -> {
             isReading = false;
             leader.wakeSoon(partition);
@@ -104,6 +113,7 @@ final class SharePartition {
     }
 
     private void continueFrom(ShareState from) {
+        reportFailed(from, range -> range.state() == RecordState.AVAILABLE);       // the limit may have been lowered
         records = new InFlightRecords(from, options.limits());
         changed();
     }
@@ -140,6 +150,7 @@ final class SharePartition {
         var before = state;
         var offsets = hosted.log().offsets();
         if (next.first() < offsets.logStartOffset()) {
+            skipped.deleted(next.first(), offsets.logStartOffset(), state.available(next.first(), offsets.logStartOffset()));
             records.skip(next.first(), offsets.logStartOffset());
             changed();
         }
@@ -154,7 +165,8 @@ final class SharePartition {
 
     private Optional<Delivery> acquire(Lock lock, Room room, long upToOffset) throws IOException {
         try {
-            var delivery = new ShareReader(hosted.log(), records, next, options.readsCommitted()).acquire(lock, room, upToOffset);
+            var delivery = new ShareReader(hosted.log(), records, next, options.readsCommitted(),
+                    (first, end) -> skipped.compacted(first, end, state.available(first, end))).acquire(lock, room, upToOffset);
             changed();
             return delivery;
         } catch (IOException e) {
@@ -201,9 +213,28 @@ final class SharePartition {
         if (records == null || isForbidden || !records.acknowledge(memberId, all, leader.nowMs() + options.lockMs())) {
             then.accept(Errors.INVALID_RECORD_STATE);
         } else {
+            all.forEach(this::reportSkipped);
             changed();
             writer.store(PATIENCE_MS, then);
         }
+    }
+
+    /** Must be called before {@link #changed}. */
+    private void reportSkipped(Acknowledgement applied) {
+        if (applied.type() == Acknowledgement.Type.RELEASE) {
+            skipped.failed(applied.first(), applied.end(), state.count(applied.first(), applied.end(), this::hasNoDeliveryLeft));
+        } else if (applied.type() == Acknowledgement.Type.GAP) {
+            skipped.compacted(applied.first(), applied.end(), state.unfinished(applied.first(), applied.end()));
+        }
+    }
+
+    private void reportFailed(ShareState in, Predicate<RecordRange> released) {
+        in.ranges().stream().filter(released).filter(this::hasNoDeliveryLeft)
+                .forEach(range -> skipped.failed(range.first(), range.end(), range.size()));
+    }
+
+    private boolean hasNoDeliveryLeft(RecordRange range) {
+        return range.deliveries() >= options.limits().deliveries();
     }
 
     private void expireLocks(long nowMs) {
@@ -214,6 +245,7 @@ final class SharePartition {
     void release(Predicate<Lock> ended) {
         if (records != null && !isClosed()) {
             var before = state;
+            reportFailed(state, range -> range.lock() != null && ended.test(range.lock()));
             records.release(ended);
             changed();
             storeIfNot(before);

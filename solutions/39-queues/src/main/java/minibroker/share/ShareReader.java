@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import minibroker.log.AbortedTransaction;
 import minibroker.log.PartitionLog;
@@ -49,15 +50,18 @@ final class ShareReader {
     private final InFlightRecords records;
     private final Span span;
     private final boolean hidesAborted;
+    private final BiConsumer<Long, Long> onGap;
     private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES).limit(0);
     private long chunkPosition;
     private List<AbortedTransaction> aborted;                       // without those whose markers were read; null until needed
 
-    ShareReader(PartitionLog log, InFlightRecords records, Span span, boolean hidesAborted) {
+    /** @param onGap is called with the first offset and the end of each gap between batches */
+    ShareReader(PartitionLog log, InFlightRecords records, Span span, boolean hidesAborted, BiConsumer<Long, Long> onGap) {
         this.log = log;
         this.records = records;
         this.span = span;
         this.hidesAborted = hidesAborted;
+        this.onGap = onGap;
     }
 
     /** Call this once. After an exception, some records may have the lock. */
@@ -85,6 +89,9 @@ final class ShareReader {
             var batch = headerAt(slice, position).orElse(null);
             if (batch == null) {
                 break;
+            }
+            if (offset < batch.baseOffset()) {
+                onGap.accept(offset, batch.baseOffset());
             }
             records.skip(offset, isHidden(batch) ? batch.nextOffset() : batch.baseOffset());
             var end = Math.min(batch.nextOffset(), span.end());

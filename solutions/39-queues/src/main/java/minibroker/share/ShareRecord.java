@@ -1,6 +1,8 @@
 package minibroker.share;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
 import minibroker.reconciliation.Partition;
 
 /** A record of a share group in {@code __consumer_offsets}. One whose value is null is a tombstone. */
@@ -28,5 +30,21 @@ sealed interface ShareRecord {
 
     record MemberOf(String memberId, Member value) implements ShareRecord {}
 
-    record StateOf(Partition partition, StoredState value) implements ShareRecord {}
+    record BeginningOf(String topic, Beginning value) implements ShareRecord {}
+
+    /** @param epochs those of the log to which the offsets of the state refer, see {@link LeaderLog}; empty if unknown */
+    record StateOf(Partition partition, StoredState value, NavigableMap<Integer, Long> epochs) implements ShareRecord {
+        StateOf(Partition partition, StoredState value) {
+            this(partition, value, Collections.emptyNavigableMap());
+        }
+
+        StateOf with(StoredState newValue) {
+            return new StateOf(partition, newValue, epochs);
+        }
+
+        /** Release 4 stored only the epoch of the last leader, and 0 after a reset. */
+        NavigableMap<Integer, Long> epochsOrGuess() {
+            return !epochs.isEmpty() ? epochs : LeaderLog.upTo(value.leaderEpoch() > 0 ? value.leaderEpoch() : Integer.MAX_VALUE);
+        }
+    }
 }

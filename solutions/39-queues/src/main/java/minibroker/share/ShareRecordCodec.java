@@ -3,10 +3,13 @@ package minibroker.share;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import minibroker.reconciliation.Partition;
+import minibroker.share.ShareRecord.BeginningOf;
 import minibroker.share.ShareRecord.Epoch;
 import minibroker.share.ShareRecord.EpochOf;
 import minibroker.share.ShareRecord.Member;
@@ -14,6 +17,7 @@ import minibroker.share.ShareRecord.MemberOf;
 import minibroker.share.ShareRecord.StateOf;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.types.CompactArrayOf;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.protocol.types.Type;
 
 /**
@@ -24,11 +28,15 @@ import org.apache.kafka.common.protocol.types.Type;
  *     10   member id                   rack, client id, client host, topics, no tagged fields
  *     11                               int32 epoch, int64 hash of the topics, no tagged fields
  *   1000   topic id, int32 partition   int32 state epoch, int32 leader epoch, int64 start offset, int32 number of ranges,
- *                                      and for each: int64 first offset, int64 last offset, int8 state, int16 deliveries
+ *                                      and for each: int64 first offset, int64 last offset, int8 state, int16 deliveries;
+ *                                      then, up to the end, for each leader epoch: int32 epoch, int64 first offset
+ *   1001   topic name                  topic id, and for each partition: int32 leader epoch, int64 offset
  * </pre>
  *
- * <p>The first two are Kafka's {@code ShareGroupMemberMetadata} and {@code ShareGroupMetadata}. The third is our own, because
- * Kafka has a topic and a coordinator only for these states.
+ * <p>The first two are Kafka's {@code ShareGroupMemberMetadata} and {@code ShareGroupMetadata}. The others are our own, because
+ * Kafka has a topic and a coordinator only for these states. Release 4 ignores the leader epochs of a state, and the last kind.
+ *
+ * <p>A {@link LeaderLog} travels in a tagged field of ReadShareGroupState: its three offsets, and then its epochs as above.
  */
 final class ShareRecordCodec {
     /** A record, and the group to which it belongs. */
@@ -37,9 +45,12 @@ final class ShareRecordCodec {
     private static final short MEMBER = 10;
     private static final short EPOCH = 11;
     private static final short STATE = 1000;
+    private static final short BEGINNING = 1001;
+    private static final int LEADER_LOG_TAG = 10_000;               // far from those that Kafka may use one day
     private static final short VALUE_VERSION = 0;
     private static final byte NO_TAGGED_FIELDS = 0;
     private static final int RANGE_BYTES = 19;
+    private static final int EPOCH_BYTES = 12;
     private static final Type TOPICS = new CompactArrayOf(Type.COMPACT_STRING);
 
     private ShareRecordCodec() {}
@@ -52,6 +63,8 @@ final class ShareRecordCodec {
         } else if (record instanceof StateOf state) {
             return bytes(List.of(Type.INT16, Type.STRING, Type.UUID, Type.INT32), STATE, groupId, state.partition().topicId(),
                     state.partition().number());
+        } else if (record instanceof BeginningOf beginning) {
+            return bytes(List.of(Type.INT16, Type.STRING, Type.STRING), BEGINNING, groupId, beginning.topic());
         }
         return bytes(List.of(Type.INT16, Type.STRING), EPOCH, groupId);
     }
@@ -65,18 +78,35 @@ final class ShareRecordCodec {
         } else if (record.value() instanceof Epoch epoch) {
             return bytes(List.of(Type.INT16, Type.INT32, Type.INT64, Type.INT8), VALUE_VERSION, epoch.number(),
                     epoch.topicsHash(), NO_TAGGED_FIELDS);
+        } else if (record.value() instanceof Beginning beginning) {
+            var value = ByteBuffer.allocate(Short.BYTES + 2 * Long.BYTES + beginning.ends().size() * EPOCH_BYTES);
+            Type.UUID.write(value.putShort(VALUE_VERSION), beginning.topicId());
+            beginning.ends().forEach(end -> value.putInt(end.leaderEpoch()).putLong(end.offset()));
+            return value.array();
         }
-        return record.value() instanceof StoredState stored ? value(stored) : null;
+        return record.value() instanceof StoredState stored ? value(stored, ((StateOf) record).epochs()) : null;
     }
 
-    private static byte[] value(StoredState stored) {
+    private static byte[] value(StoredState stored, NavigableMap<Integer, Long> epochs) {
         var ranges = stored.state().ranges();
-        var value = ByteBuffer.allocate(Short.BYTES + 3 * Integer.BYTES + Long.BYTES + ranges.size() * RANGE_BYTES)
+        var value = ByteBuffer.allocate(Short.BYTES + 3 * Integer.BYTES + Long.BYTES + ranges.size() * RANGE_BYTES
+                        + epochs.size() * EPOCH_BYTES)
                 .putShort(VALUE_VERSION).putInt(stored.stateEpoch()).putInt(stored.leaderEpoch())
                 .putLong(stored.state().startOffset()).putInt(ranges.size());
         ranges.forEach(range -> value.putLong(range.first()).putLong(range.end() - 1).put(range.state().id())
                 .putShort((short) range.deliveries()));
-        return value.array();
+        return endWith(epochs, value);
+    }
+
+    static RawTaggedField field(LeaderLog log) {
+        var bytes = ByteBuffer.allocate(3 * Long.BYTES + log.epochs().size() * EPOCH_BYTES)
+                .putLong(log.resetOffset()).putLong(log.startOffset()).putLong(log.endOffset());
+        return new RawTaggedField(LEADER_LOG_TAG, endWith(log.epochs(), bytes));
+    }
+
+    private static byte[] endWith(NavigableMap<Integer, Long> epochs, ByteBuffer bytes) {
+        epochs.forEach((epoch, offset) -> bytes.putInt(epoch).putLong(offset));
+        return bytes.array();
     }
 
     private static byte[] bytes(List<Type> types, Object... fields) {
@@ -89,7 +119,7 @@ final class ShareRecordCodec {
 
     static boolean isKnown(ByteBuffer keyOrNull) {
         return keyOrNull != null && keyOrNull.remaining() >= Short.BYTES
-                && List.of(MEMBER, EPOCH, STATE).contains(keyOrNull.getShort(keyOrNull.position()));
+                && List.of(MEMBER, EPOCH, STATE, BEGINNING).contains(keyOrNull.getShort(keyOrNull.position()));
     }
 
     /** Throws a runtime exception if the bytes are not such a record. */
@@ -104,8 +134,10 @@ final class ShareRecordCodec {
         return new Stored(groupId, switch (kind) {
             case MEMBER -> new MemberOf((String) Type.STRING.read(key), value.map(ShareRecordCodec::member).orElse(null));
             case EPOCH -> new EpochOf(value.map(fields -> new Epoch(fields.getInt(), fields.getLong())).orElse(null));
+            case BEGINNING -> new BeginningOf((String) Type.STRING.read(key),
+                    value.map(ShareRecordCodec::beginning).orElse(null));
             default -> new StateOf(new Partition((Uuid) Type.UUID.read(key), key.getInt()),
-                    value.map(ShareRecordCodec::state).orElse(null));
+                    value.map(ShareRecordCodec::state).orElse(null), epochs(value.orElse(ByteBuffer.allocate(0))));
         });
     }
 
@@ -124,5 +156,27 @@ final class ShareRecordCodec {
             ranges.add(RecordRange.stored(value.getLong(), value.getLong(), value.get(), value.getShort()));
         }
         return new StoredState(stateEpoch, leaderEpoch, new ShareState(startOffset, ranges));
+    }
+
+    private static Beginning beginning(ByteBuffer value) {
+        var topicId = (Uuid) Type.UUID.read(value);
+        var ends = new ArrayList<Beginning.End>();
+        while (value.hasRemaining()) {
+            ends.add(new Beginning.End(value.getInt(), value.getLong()));
+        }
+        return new Beginning(topicId, ends);
+    }
+
+    static Optional<LeaderLog> leaderLog(List<RawTaggedField> fields) {
+        return fields.stream().filter(field -> field.tag() == LEADER_LOG_TAG).map(field -> ByteBuffer.wrap(field.data()))
+                .map(bytes -> new LeaderLog(bytes.getLong(), bytes.getLong(), bytes.getLong(), epochs(bytes))).findAny();
+    }
+
+    private static NavigableMap<Integer, Long> epochs(ByteBuffer rest) {
+        var epochs = new TreeMap<Integer, Long>();
+        while (rest.hasRemaining()) {
+            epochs.put(rest.getInt(), rest.getLong());
+        }
+        return epochs;
     }
 }

@@ -2,6 +2,7 @@ package minibroker.share;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -50,13 +51,40 @@ public record ShareState(long startOffset, List<RecordRange> ranges) {
         return ranges.stream().filter(range -> range.state().isFinished()).mapToLong(RecordRange::size).sum();
     }
 
+    /** Returns how many records from {@code first} to before {@code end} are not finished. */
+    long unfinished(long first, long end) {
+        return Math.max(0, end - Math.max(first, startOffset)) - count(first, end, range -> range.state().isFinished());
+    }
+
+    /** Returns how many of those records have no lock. */
+    long available(long first, long end) {
+        return unfinished(first, end) - count(first, end, range -> range.lock() != null);
+    }
+
+    /** Returns how many records from {@code first} to before {@code end} are in {@code wanted} ranges. */
+    long count(long first, long end, Predicate<RecordRange> wanted) {
+        return ranges.stream().filter(wanted)
+                .mapToLong(range -> Math.max(0, Math.min(end, range.end()) - Math.max(first, range.first()))).sum();
+    }
+
+    /** Returns the offset from which no record was ever delivered or skipped. */
+    long endOffset() {
+        return ranges.isEmpty() ? startOffset : ranges.get(ranges.size() - 1).end();
+    }
+
+    /** Returns the state in which all records from {@code offset} on are new. */
+    ShareState truncatedTo(long offset) {
+        return new ShareState(Math.min(startOffset, offset), ranges.stream().filter(range -> range.first() < offset)
+                .map(range -> range.at(range.first(), Math.min(offset, range.end()))).toList());
+    }
+
     Stream<Lock> locks() {
         return ranges.stream().map(RecordRange::lock).filter(Objects::nonNull);
     }
 
     /**
-     * Returns the offsets from which the next fetch takes its records. A record gets its last delivery alone. Otherwise, one that
-     * crashes each worker (a poison pill) would use up the deliveries of all that are fetched with it.
+     * Returns the offsets from which the next fetch takes its records. With a limit above two, a record's last delivery has no
+     * other record of this partition. Otherwise, one that crashes each worker (a poison pill) would use up their deliveries.
      */
     Span nextToDeliver(ShareLimits limits) {
         var first = startOffset;

@@ -1,7 +1,9 @@
 package minibroker.share;
 
+import java.nio.BufferUnderflowException;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import minibroker.reconciliation.Partition;
 import minibroker.security.ClusterOnlyHandler;
@@ -10,6 +12,7 @@ import minibroker.wire.ApiContext;
 import minibroker.wire.RequestTable;
 import minibroker.wire.Responder;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.message.ReadShareGroupStateRequestData.PartitionData;
 import org.apache.kafka.common.message.ReadShareGroupStateResponseData;
 import org.apache.kafka.common.message.ReadShareGroupStateResponseData.ReadStateResult;
 import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
@@ -32,6 +35,8 @@ import org.apache.kafka.common.requests.WriteShareGroupStateResponse;
 public final class ShareStateHandler {
     private static final int ONLY_LOOKING = -1;
 
+    private record Read(int leaderEpoch, Optional<LeaderLog> log) {}
+
     private final ShareGroupCoordinator groups;
 
     public ShareStateHandler(ShareGroupCoordinator groups) {
@@ -45,19 +50,27 @@ public final class ShareStateHandler {
 
     private void read(ApiContext context, AbstractRequest body, Responder reply) {
         var request = ((ReadShareGroupStateRequest) body).data();
-        var epochs = new LinkedHashMap<Partition, Integer>();
+        var asked = new LinkedHashMap<Partition, Read>();
         request.topics().forEach(topic -> topic.partitions().forEach(each ->
-                epochs.put(new Partition(topic.topicId(), each.partition()), each.leaderEpoch())));
-        Answers.<Partition, ReadStateResult>collect(epochs.keySet(), (partition, then) ->
-                read(request.groupId(), partition, epochs.get(partition), (error, stored) -> then.accept(new ReadStateResult()
+                asked.put(new Partition(topic.topicId(), each.partition()), new Read(each.leaderEpoch(), log(each)))));
+        Answers.<Partition, ReadStateResult>collect(asked.keySet(), (partition, then) ->
+                read(request.groupId(), partition, asked.get(partition), (error, stored) -> then.accept(new ReadStateResult()
                         .setTopicId(partition.topicId()).setPartitions(List.of(result(partition, error, stored))))),
                 results -> reply.reply(new ReadShareGroupStateResponse(
                         new ReadShareGroupStateResponseData().setResults(List.copyOf(results.values())))));
     }
 
-    private void read(String groupId, Partition partition, int leaderEpoch, BiConsumer<Errors, StoredState> then) {
-        if (leaderEpoch != ONLY_LOOKING) {
-            groups.read(groupId, partition, leaderEpoch, then);
+    private static Optional<LeaderLog> log(PartitionData asked) {
+        try {
+            return ShareRecordCodec.leaderLog(asked.unknownTaggedFields());
+        } catch (BufferUnderflowException | IllegalArgumentException e) {
+            throw Errors.INVALID_REQUEST.exception("The description of the leader's log is malformed.");
+        }
+    }
+
+    private void read(String groupId, Partition partition, Read asked, BiConsumer<Errors, StoredState> then) {
+        if (asked.leaderEpoch != ONLY_LOOKING) {
+            groups.read(groupId, partition, asked.leaderEpoch, asked.log, then);
         } else {
             then.accept(groups.error(groupId, false),
                     groups.stored(groupId, partition).orElse(new StoredState(0, 0, ShareState.startingAt(ShareState.NO_OFFSET))));

@@ -1,5 +1,6 @@
 package minibroker.share;
 
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import minibroker.reconciliation.Partition;
@@ -8,10 +9,13 @@ import org.apache.kafka.common.protocol.Errors;
 /** Where a leader reads and writes the state of a group in its partition. Each method calls {@code then} once, now or later. */
 public interface ShareStore {
     /**
-     * Reads the state, and makes all writes of earlier leaders fail from now on. If the group has no state in this partition, it
-     * gets one without a start offset. The state is null after an error.
+     * Reads the state, and makes all writes of earlier leaders fail from now on. The state is null after an error.
+     *
+     * @param log decides where the group begins, or how far it must go back. A leader of release 4 sends none; then a new state
+     *            has no start offset
      */
-    void read(String groupId, Partition partition, int leaderEpoch, BiConsumer<Errors, StoredState> then);
+    void read(String groupId, Partition partition, int leaderEpoch, Optional<LeaderLog> log,
+            BiConsumer<Errors, StoredState> then);
 
     /** Replaces the state. {@link WriteFencing} has the errors that are final; after any other, try again. */
     void write(String groupId, Partition partition, StoredState state, Consumer<Errors> then);

@@ -14,6 +14,9 @@
  * <p><b>Invariant:</b> a worker gets a record, or the confirmation of an acknowledgement, only after the coordinator has stored
  * that. So the next leader knows all that was confirmed, and a leader that was replaced delivers nothing.
  *
+ * <p>A group skips records only with a line in the log. {@link minibroker.share.Beginning} decides where it starts, {@link
+ * minibroker.share.LeaderLog} how far it goes back after an unclean election, and {@link minibroker.share.SkippedRecords} logs.
+ *
  * <p>Begin with {@link minibroker.share.InFlightRecords}, then read {@link minibroker.share.SharePartition}.
  */
 package minibroker.share;

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import minibroker.reconciliation.Partition;
+import minibroker.share.ShareRecord.BeginningOf;
 import minibroker.share.ShareRecord.Epoch;
 import minibroker.share.ShareRecord.EpochOf;
 import minibroker.share.ShareRecord.Member;
@@ -41,6 +44,25 @@ class ShareRecordCodecTest {
                 "0000 00000006 00000004 0000000000000010 00000002"
                         + "0000000000000010 0000000000000011 01 0002  0000000000000014 0000000000000014 04 0005");
         assertBytes(new StateOf(PARTITION, null), STATE_KEY, null);
+    }
+
+    @Test
+    @DisplayName("have the leader epochs after the ranges, where release 4 does not look")
+    void epochs() {
+        var epochs = new TreeMap<>(Map.of(1, 0L, 4, 9L));
+
+        assertBytes(new StateOf(PARTITION, new StoredState(6, 4, ShareState.startingAt(16)), epochs), STATE_KEY,
+                "0000 00000006 00000004 0000000000000010 00000000  00000001 0000000000000000  00000004 0000000000000009");
+    }
+
+    @Test
+    @DisplayName("have the ends of a topic's partitions under the name of the topic")
+    void beginnings() {
+        var ends = List.of(new Beginning.End(2, 5), new Beginning.End(-1, Long.MAX_VALUE));
+
+        assertBytes(new BeginningOf("t", new Beginning(PARTITION.topicId(), ends)), "03e9 0001 67 0001 74",
+                "0000 0000000000000001 0000000000000002  00000002 0000000000000005  ffffffff 7fffffffffffffff");
+        assertBytes(new BeginningOf("t", null), "03e9 0001 67 0001 74", null);
     }
 
     @Test

@@ -26,12 +26,16 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ShareFetchResponse;
 
-/** Makes the requests of a share group about partition 0 of one topic. */
-public record ShareRequests(String group, String topic, Uuid topicId) {
+/** Makes the requests of a share group about one partition. */
+public record ShareRequests(String group, String topic, Uuid topicId, int partition) {
     /** The requests of share groups, including the two between brokers. */
     public static final List<ApiKeys> APIS = List.of(ApiKeys.SHARE_GROUP_HEARTBEAT, ApiKeys.SHARE_GROUP_DESCRIBE,
             ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE, ApiKeys.READ_SHARE_GROUP_STATE, ApiKeys.WRITE_SHARE_GROUP_STATE,
             ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, ApiKeys.ALTER_SHARE_GROUP_OFFSETS, ApiKeys.DELETE_SHARE_GROUP_OFFSETS);
+
+    public ShareRequests(String group, String topic, Uuid topicId) {
+        this(group, topic, topicId, 0);
+    }
 
     public static AcknowledgementBatch batch(long first, long last, AcknowledgeType... types) {
         return new AcknowledgementBatch().setFirstOffset(first).setLastOffset(last)
@@ -46,7 +50,7 @@ public record ShareRequests(String group, String topic, Uuid topicId) {
     /** Asks for exactly {@code records}, and waits for the first one. With 0, it only acknowledges. */
     public ShareFetchRequestData fetch(String member, int epoch, int records, List<AcknowledgementBatch> batches) {
         var wanted = new FetchTopic().setTopicId(topicId);
-        wanted.partitions().add(new FetchPartition().setAcknowledgementBatches(batches));
+        wanted.partitions().add(new FetchPartition().setPartitionIndex(partition).setAcknowledgementBatches(batches));
         var request = new ShareFetchRequestData().setGroupId(group).setMemberId(member).setShareSessionEpoch(epoch)
                 .setMaxRecords(records).setBatchSize(500).setShareAcquireMode((byte) 1)
                 .setMaxWaitMs(records == 0 ? 0 : 20_000).setMaxBytes(records == 0 ? 0 : 1 << 20);
@@ -56,8 +60,8 @@ public record ShareRequests(String group, String topic, Uuid topicId) {
 
     public ShareAcknowledgeRequestData acknowledge(String member, int epoch, List<AcknowledgementBatch> batches) {
         var done = new AcknowledgeTopic().setTopicId(topicId);
-        done.partitions().add(new AcknowledgePartition().setAcknowledgementBatches(batches.stream().map(each ->
-                new ShareAcknowledgeRequestData.AcknowledgementBatch().setFirstOffset(each.firstOffset())
+        done.partitions().add(new AcknowledgePartition().setPartitionIndex(partition).setAcknowledgementBatches(batches.stream()
+                .map(each -> new ShareAcknowledgeRequestData.AcknowledgementBatch().setFirstOffset(each.firstOffset())
                         .setLastOffset(each.lastOffset()).setAcknowledgeTypes(each.acknowledgeTypes())).toList()));
         var request = new ShareAcknowledgeRequestData().setGroupId(group).setMemberId(member).setShareSessionEpoch(epoch);
         request.topics().add(done);
@@ -66,8 +70,8 @@ public record ShareRequests(String group, String topic, Uuid topicId) {
 
     public AlterShareGroupOffsetsRequestData reset(long startOffset) {
         var request = new AlterShareGroupOffsetsRequestData().setGroupId(group);
-        request.topics().add(new AlterShareGroupOffsetsRequestTopic().setTopicName(topic)
-                .setPartitions(List.of(new AlterShareGroupOffsetsRequestPartition().setStartOffset(startOffset))));
+        request.topics().add(new AlterShareGroupOffsetsRequestTopic().setTopicName(topic).setPartitions(List.of(
+                new AlterShareGroupOffsetsRequestPartition().setPartitionIndex(partition).setStartOffset(startOffset))));
         return request;
     }
 
@@ -84,7 +88,8 @@ public record ShareRequests(String group, String topic, Uuid topicId) {
     /** With the leader epoch -1, it only looks. */
     public ReadShareGroupStateRequestData readState(int leaderEpoch) {
         return new ReadShareGroupStateRequestData().setGroupId(group).setTopics(List.of(new ReadStateData().setTopicId(topicId)
-                .setPartitions(List.of(new ReadShareGroupStateRequestData.PartitionData().setLeaderEpoch(leaderEpoch)))));
+                .setPartitions(List.of(new ReadShareGroupStateRequestData.PartitionData().setPartition(partition)
+                        .setLeaderEpoch(leaderEpoch)))));
     }
 
     /** Returns each acquired record of a response as its offset, an "x", and its delivery count. */
