@@ -1,6 +1,7 @@
 package minibroker.share;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -31,6 +32,7 @@ final class SharePartition {
     private final Partitions.Hosted hosted;
     private final StateWriter writer;
     private final SkippedRecords skipped;
+    private final List<Lock> unconfirmed = new ArrayList<>();       // these never expire, because they may be taken back
     private ShareOptions options;
     private InFlightRecords records;                                // null until the stored state is read
     private ShareState state;                                       // of the records, after their last change
@@ -188,7 +190,9 @@ final class SharePartition {
     /** Reports true when the delivery is stored. If it cannot be stored, it is taken back. */
     void confirm(Delivery delivery, Consumer<Boolean> then) {
         var lock = delivery.ranges().get(0).lock();
+        unconfirmed.add(lock);
         writer.store(0, error -> {
+            unconfirmed.remove(lock);
             var isValid = error == Errors.NONE && leader.nowMs() < lock.untilMs();
             if (!isValid && !isClosed()) {
                 continueFrom(LostDeliveries.takeBack(state, lock::equals));
@@ -239,7 +243,7 @@ final class SharePartition {
 
     private void expireLocks(long nowMs) {
         cancelTimer();
-        release(lock -> lock.untilMs() <= nowMs);
+        release(lock -> lock.untilMs() <= nowMs && !unconfirmed.contains(lock));
     }
 
     void release(Predicate<Lock> ended) {

@@ -24,8 +24,11 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("A share group that begins at the latest offset")
 class QueueSkipsNothingCheck {
-    private final SimulatedCluster cluster = new SimulatedCluster(new Simulation(1), new SplittableRandom(1), 1,
-            node -> node.set("group.share.delivery.count.limit", "2"));
+    private final SimulatedCluster cluster = new SimulatedCluster(new Simulation(1), new SplittableRandom(1), 1, node -> {
+        node.set("group.share.delivery.count.limit", "2");
+        node.set("group.share.min.record.lock.duration.ms", "1000");
+        node.set("group.share.record.lock.duration.ms", "1000");
+    });
     private final SimulatedQueue queue = new SimulatedQueue(cluster, 2);
     private final QueueWarnings warnings = new QueueWarnings();
 
@@ -66,9 +69,7 @@ class QueueSkipsNothingCheck {
     @Test
     @DisplayName("gets the new jobs of a partition whose leader did not answer when it joined")
     void silentLeader() {
-        var coordinator = cluster.nodes.get(cluster.nodes.get(0).broker().image().topic("__consumer_offsets").orElseThrow()
-                .partitions().get(0).leader() - 1);
-        var partition = queue.leader(0) == coordinator ? 1 : 0;
+        var partition = queue.leader(0) == coordinator() ? 1 : 0;
         queue.leader(partition).machine.kill();
         queue.join();
 
@@ -203,6 +204,30 @@ class QueueSkipsNothingCheck {
         queue.create(1);
         jobs = queue.write(0, 2);
         assertThat(work(0)).isEqualTo(jobs);
+    }
+
+    @Test
+    @DisplayName("does not count a delivery whose lock ends while it waits for an earlier write")
+    void slowCoordinator() {
+        queue.join();
+        work(0);
+        var jobs = queue.write(0, 2);
+        cluster.nodes.stream().filter(node -> node != coordinator() && node != queue.leader(0)).findFirst().orElseThrow()
+                .machine.pause(1_500);
+        for (var member : List.of("first", "second")) {
+            cluster.clients.loop().submit(() -> queue.newClient(queue.leader(0))
+                    .ask(ApiKeys.SHARE_FETCH, (short) 2, queue.requests(0).fetch(member, 0, 1, List.of()), any -> {}));
+            cluster.simulation.runFor(100);
+        }
+        cluster.simulation.runFor(4_000);
+
+        assertThat(work(0, AcknowledgeType.RELEASE)).isEqualTo(jobs);
+        assertThat(work(0)).isEqualTo(jobs);
+    }
+
+    private ClusterNode coordinator() {
+        var offsets = cluster.nodes.get(0).broker().image().topic("__consumer_offsets").orElseThrow();
+        return cluster.nodes.get(offsets.partitions().get(0).leader() - 1);
     }
 
     private void leaveOneReplica() {
