@@ -2,17 +2,28 @@ package brokerfromscratch.checks.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import minibroker.simulator.Simulation;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 
-/** What a share group promises about each record. The workers report what they see, and a broken promise fails the run. */
+/**
+ * What a share group promises about each record of one partition. The workers report what they see, and a broken promise fails
+ * the run. A finished job may come again only if the log says that an unclean election has removed its offset.
+ */
 final class QueuePromises {
     static final int DELIVERY_LIMIT = 4;
     static final int LOCK_MS = 3_000;
+
+    /** A job at an offset. After an unclean election, the same offset can have another job. */
+    record Place(long offset, long job) implements Comparable<Place> {
+        @Override
+        public int compareTo(Place other) {
+            return Comparator.comparingLong(Place::offset).thenComparingLong(Place::job).compare(this, other);
+        }
+    }
 
     /** A broker in one leader epoch. */
     record Leader(int brokerId, int epoch) {}
@@ -31,28 +42,30 @@ final class QueuePromises {
     }
 
     private final Simulation simulation;
-    private final Map<Long, Job> jobs = new TreeMap<>();
+    private final String partition;
+    private final QueueWarnings warnings;
+    private final Map<Place, Job> jobs = new TreeMap<>();
     private int lostFetches;
 
-    QueuePromises(Simulation simulation) {
+    QueuePromises(Simulation simulation, String partition, QueueWarnings warnings) {
         this.simulation = simulation;
+        this.partition = partition;
+        this.warnings = warnings;
     }
 
-    private Job job(long offset) {
-        return jobs.computeIfAbsent(offset, same -> new Job());
+    private Job job(Place place) {
+        return jobs.computeIfAbsent(place, same -> new Job());
     }
 
     /** @param from empty if the leader epoch has changed while the fetch was on its way */
-    void delivered(long offset, int count, String worker, Optional<Leader> from, long sentMs, int lostFetchesAtSending) {
-        var job = job(offset);
-        assertThat(count).as("the delivery count of %d", offset).isBetween(1, DELIVERY_LIMIT);
-        assertThat(sentMs).as("%s gets %d with a fetch of this time, after it was finished", worker, offset)
-                .isLessThanOrEqualTo(job.finishedAtMs);
-        if (sentMs > job.releasedAtMs) {
-            assertThat(count).as("the delivery count of %d after a confirmed release", offset).isGreaterThan(job.releasedCount);
-        }
+    void delivered(Place place, int count, String worker, Optional<Leader> from, long sentMs, int lostFetchesAtSending) {
+        var job = job(place);
+        assertThat(count).as("the delivery count of %s", place).isBetween(1, DELIVERY_LIMIT);
+        var isRepeated = sentMs > job.finishedAtMs || sentMs > job.releasedAtMs && count <= job.releasedCount;
+        assertThat(isRepeated && !warnings.sayThatItWasTruncated(partition, place.offset))
+                .as("%s gets %s as delivery %d, after it was finished or released", worker, place, count).isFalse();
         if (job.lock != null && from.isPresent() && from.equals(job.lock.from)) {
-            assertThat(simulation.nowMs()).as("%s gets %d from %s, while it has %s", worker, offset, from.get(), job.lock)
+            assertThat(simulation.nowMs()).as("%s gets %s from %s, while it has %s", worker, place, from.get(), job.lock)
                     .isGreaterThanOrEqualTo(job.lock.untilMs - 1);
         }
         job.lock = new Lock(worker, from, sentMs + LOCK_MS);
@@ -69,41 +82,52 @@ final class QueuePromises {
         return lostFetches;
     }
 
-    void sent(long offset, AcknowledgeType type, String worker) {
-        job(offset).mayBeFinished |= type == AcknowledgeType.ACCEPT || type == AcknowledgeType.REJECT;
+    void sent(Place place, AcknowledgeType type, String worker) {
+        job(place).mayBeFinished |= type == AcknowledgeType.ACCEPT || type == AcknowledgeType.REJECT;
         if (type != AcknowledgeType.RENEW) {
-            givesUp(offset, worker);
+            givesUp(place, worker);
         }
     }
 
-    void givesUp(long offset, String worker) {
-        if (holds(offset, worker)) {
-            job(offset).lock = null;
+    void givesUp(Place place, String worker) {
+        if (holds(place, worker)) {
+            job(place).lock = null;
         }
     }
 
-    void confirmed(long offset, int count, AcknowledgeType type, String worker, long sentMs) {
-        var job = job(offset);
+    void confirmed(Place place, int count, AcknowledgeType type, String worker, long sentMs) {
+        var job = job(place);
         if (type == AcknowledgeType.RELEASE) {
             job.releasedCount = count;
             job.releasedAtMs = simulation.nowMs();
         } else if (type != AcknowledgeType.RENEW) {
             job.finishedAtMs = Math.min(job.finishedAtMs, simulation.nowMs());
-        } else if (holds(offset, worker)) {
+        } else if (holds(place, worker)) {
             job.lock = new Lock(worker, job.lock.from, sentMs + LOCK_MS);
         }
     }
 
-    private boolean holds(long offset, String worker) {
-        return job(offset).lock != null && job(offset).lock.worker.equals(worker);
+    private boolean holds(Place place, String worker) {
+        return job(place).lock != null && job(place).lock.worker.equals(worker);
     }
 
-    /** Each record must have been accepted or rejected, or have had all its deliveries. A lost fetch may have been one. */
-    void assertNothingIsSkippedBefore(long endOffset) {
-        LongStream.range(0, endOffset).filter(offset -> !job(offset).mayBeFinished).forEach(offset ->
-                assertThat(job(offset).deliveries + lostFetches - job(offset).lostFetchesBefore)
-                        .as("the deliveries of %d, which nobody has accepted or rejected", offset)
-                        .isGreaterThanOrEqualTo(DELIVERY_LIMIT));
-        assertThat(jobs.values()).as("records at their limit").anyMatch(job -> job.deliveries == DELIVERY_LIMIT);
+    /**
+     * Each job must have been accepted or rejected. Otherwise it must have had all its deliveries, of which a lost fetch may have
+     * been one, and the log must say so.
+     */
+    void assertNothingIsSkipped(Map<Long, Long> jobsByOffset) {
+        jobsByOffset.forEach((offset, number) -> {
+            var job = job(new Place(offset, number));
+            if (!job.mayBeFinished) {
+                assertThat(warnings.sayThatItFailed(partition, offset))
+                        .as("a line about offset %d of %s, which nobody has accepted or rejected", offset, partition).isTrue();
+                assertThat(job.deliveries + lostFetches - job.lostFetchesBefore)
+                        .as("the deliveries of offset %d of %s", offset, partition).isGreaterThanOrEqualTo(DELIVERY_LIMIT);
+            }
+        });
+    }
+
+    boolean hasSeenLastDelivery() {
+        return jobs.values().stream().anyMatch(job -> job.deliveries == DELIVERY_LIMIT);
     }
 }

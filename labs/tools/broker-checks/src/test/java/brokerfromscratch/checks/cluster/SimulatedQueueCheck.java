@@ -1,5 +1,6 @@
 package brokerfromscratch.checks.cluster;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.checks.ShareRequests;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import minibroker.simulator.SeededRuns;
 import minibroker.simulator.SeededRuns.Run;
@@ -16,9 +18,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AlterShareGroupOffsetsResponse;
 import org.apache.kafka.common.requests.DescribeShareGroupOffsetsResponse;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Four {@link SimulatedWorker}s share one partition, while leaders, coordinators and the network fail at random. */
+/** {@link SimulatedWorker}s share partitions, while leaders, coordinators and the network fail at random. */
 @DisplayName("A share group on three brokers in virtual time")
 class SimulatedQueueCheck {
     private static final int SEEDS = 2;
@@ -26,33 +29,72 @@ class SimulatedQueueCheck {
     private static final int WORKERS = 4;
     private static final int SETTLING_MS = 300_000;
 
+    private interface Scenario {
+        void run(Run run, SimulatedCluster cluster, QueueWarnings warnings);
+    }
+
     @Test
     @DisplayName("gets each record until it is finished, with one lock at a time, and never after a confirmed acceptance")
     void keepsItsPromises() {
-        SeededRuns.of("labs/tools/broker-checks", SimulatedQueueCheck.class).check(SEEDS, run -> {
-            var cluster = new SimulatedCluster(run.simulation(), run.random(), 1, node -> {
-                node.set("group.share.min.record.lock.duration.ms", "1000");
-                node.set("group.share.record.lock.duration.ms", "" + QueuePromises.LOCK_MS);
-                node.set("group.share.delivery.count.limit", "" + QueuePromises.DELIVERY_LIMIT);
-                node.set("group.share.partition.max.record.locks", "100");
-            });
-            var promises = new QueuePromises(cluster.simulation);
+        check((run, cluster, warnings) -> {
+            var promises = new QueuePromises(cluster.simulation, SimulatedCluster.PARTITION.toString(), warnings);
             var workers = start(run, cluster, promises);
 
-            var faults = new ClusterFaults(run, cluster);
-            for (int i = 0; i < FAULTS; i++) {
-                cluster.simulation.runFor(run.random().nextInt(run.random().nextBoolean() ? 500 : 10_000));
-                faults.next();
-            }
-            faults.end();
+            fail(run, cluster, () -> {});
             cluster.endLoad();
             workers.forEach(worker -> worker.isUnreliable = false);
 
             cluster.simulation.runUntil(() -> cluster.producer().orElseThrow().acknowledgedCount() == cluster.sent.size(),
                     SETTLING_MS);
             assertThat(startOffsetWithoutLag(cluster)).isEqualTo(cluster.sent.size());
-            promises.assertNothingIsSkippedBefore(cluster.sent.size());
+            promises.assertNothingIsSkipped(LongStream.range(0, cluster.sent.size()).boxed().collect(toMap(n -> n, n -> n)));
+            assertThat(promises.hasSeenLastDelivery()).as("a record reaches its limit").isTrue();
         });
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("skips no job without a line in the log, while an operator adds partitions, recreates the topic and elects")
+    void survivesAnOperator() {
+        check((run, cluster, warnings) -> {
+            var queue = new SimulatedQueue(cluster, 1);
+            var operator = new QueueOperator(run, queue, warnings);
+
+            fail(run, cluster, operator::next);
+            operator.end();
+
+            for (int s = 0; s < SETTLING_MS / 1_000 && queue.lags().stream().anyMatch(lag -> lag != 0); s++) {
+                cluster.simulation.runFor(1_000);
+            }
+            assertThat(queue.lags()).hasSize(operator.partitions()).containsOnly(0L);
+            IntStream.range(0, operator.partitions())
+                    .forEach(partition -> operator.promisesOf(partition).assertNothingIsSkipped(queue.jobsInLog(partition)));
+        });
+    }
+
+    private static void check(Scenario scenario) {
+        SeededRuns.of("labs/tools/broker-checks", SimulatedQueueCheck.class).check(SEEDS, run -> {
+            try (var warnings = new QueueWarnings()) {
+                scenario.run(run, new SimulatedCluster(run.simulation(), run.random(), 1, node -> {
+                    node.set("group.share.min.record.lock.duration.ms", "1000");
+                    node.set("group.share.record.lock.duration.ms", "" + QueuePromises.LOCK_MS);
+                    node.set("group.share.delivery.count.limit", "" + QueuePromises.DELIVERY_LIMIT);
+                    node.set("group.share.partition.max.record.locks", "100");
+                }), warnings);
+            }
+        });
+    }
+
+    private static void fail(Run run, SimulatedCluster cluster, Runnable afterEachThird) {
+        var faults = new ClusterFaults(run, cluster);
+        for (int i = 1; i <= FAULTS; i++) {
+            cluster.simulation.runFor(run.random().nextInt(run.random().nextBoolean() ? 500 : 10_000));
+            faults.next();
+            if (i % 3 == 0) {
+                afterEachThird.run();
+            }
+        }
+        faults.end();
     }
 
     private static List<SimulatedWorker> start(Run run, SimulatedCluster cluster, QueuePromises promises) {

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.checks.ShareRequests;
 import brokerfromscratch.checks.cluster.QueuePromises.Leader;
+import brokerfromscratch.checks.cluster.QueuePromises.Place;
 import brokerfromscratch.testkit.SimClient;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.simulator.SeededRuns.Run;
@@ -34,7 +35,7 @@ final class SimulatedWorker {
     private final SimulatedCluster cluster;
     private final QueuePromises promises;
     private final ShareRequests requests;
-    private final Map<Long, Integer> held = new TreeMap<>();        // delivery counts, by offset
+    private final Map<Place, Integer> held = new TreeMap<>();       // delivery counts
     private ClusterNode broker;
     private SimClient client;
     private int process;
@@ -63,7 +64,15 @@ final class SimulatedWorker {
     }
 
     private void connect() {
-        broker = cluster.nodes.get(Math.max(1, cluster.partition().map(PartitionRecord::leader).orElse(1)) - 1);
+        var leader = cluster.nodes.stream().filter(ClusterNode::isReady)
+                .flatMap(node -> node.broker().image().topic(requests.topicId()).stream())
+                .flatMap(topic -> topic.partition(requests.partition()).stream())
+                .max(Comparator.comparingInt(PartitionRecord::partitionEpoch)).map(PartitionRecord::leader);
+        if (leader.isEmpty()) {                                     // the topic is deleted, or all brokers are down
+            after(5_000, this::connect);
+            return;
+        }
+        broker = cluster.nodes.get(Math.max(1, leader.get()) - 1);
         client = new SimClient(cluster.clients.env(), cluster.clients.loop(), broker.address());
         epoch = 0;
         fetch();
@@ -71,7 +80,7 @@ final class SimulatedWorker {
 
     /** Gives up all records, and closes the connection. */
     private void restart(boolean isNewProcess) {
-        held.keySet().forEach(offset -> promises.givesUp(offset, memberId()));
+        held.keySet().forEach(place -> promises.givesUp(place, memberId()));
         held.clear();
         client.disconnect("it begins again");
         process += isNewProcess ? 1 : 0;
@@ -82,9 +91,10 @@ final class SimulatedWorker {
 
     private void fetch() {
         var isRenewing = oneIn(10);
-        var types = new TreeMap<Long, AcknowledgeType>();
-        held.keySet().stream().filter(offset -> !oneIn(20)).forEach(offset -> types.put(offset, outcome(offset, isRenewing)));
-        types.forEach((offset, type) -> promises.sent(offset, type, memberId()));
+        var types = new TreeMap<Place, AcknowledgeType>();
+        held.keySet().stream().filter(place -> !oneIn(20))
+                .forEach(place -> types.put(place, outcome(place.offset(), isRenewing)));
+        types.forEach((place, type) -> promises.sent(place, type, memberId()));
         var sentMs = cluster.simulation.nowMs();
         var lostFetches = promises.lostFetches();
         var leader = leader();
@@ -97,10 +107,10 @@ final class SimulatedWorker {
                     .findAny().orElse(new PartitionData());
             var isAnswered = data.filter(each -> each.errorCode() == Errors.NONE.code()).isPresent();
             if (isAnswered && answer.acknowledgeErrorCode() == Errors.NONE.code()) {
-                types.forEach((offset, type) -> promises.confirmed(offset, held.get(offset), type, memberId(), sentMs));
+                types.forEach((place, type) -> promises.confirmed(place, held.get(place), type, memberId(), sentMs));
             }
-            held.keySet().removeIf(offset -> types.getOrDefault(offset, AcknowledgeType.RENEW) != AcknowledgeType.RENEW);
-            receive(answer, (offset, count) -> promises.delivered(offset, count, memberId(),
+            held.keySet().removeIf(place -> types.getOrDefault(place, AcknowledgeType.RENEW) != AcknowledgeType.RENEW);
+            receive(answer, (place, count) -> promises.delivered(place, count, memberId(),
                     leader.filter(same -> leader().equals(leader)), sentMs, lostFetches));
             next(isAnswered && answer.errorCode() == Errors.NONE.code());
         });
@@ -114,20 +124,22 @@ final class SimulatedWorker {
                 : oneIn(8) ? AcknowledgeType.REJECT : AcknowledgeType.ACCEPT;
     }
 
-    private ShareFetchRequestData request(Map<Long, AcknowledgeType> types, boolean isRenewing) {
-        var batches = types.keySet().stream().map(offset -> ShareRequests.batch(offset, offset, types.get(offset))).toList();
+    private ShareFetchRequestData request(Map<Place, AcknowledgeType> types, boolean isRenewing) {
+        var batches = types.keySet().stream()
+                .map(place -> ShareRequests.batch(place.offset(), place.offset(), types.get(place))).toList();
         return requests.fetch(memberId(), epoch++, isRenewing ? 0 : 1 + run.random().nextInt(12), batches)
                 .setIsRenewAck(isRenewing).setMaxWaitMs(isRenewing ? 0 : 500).setShareAcquireMode((byte) run.random().nextInt(2));
     }
 
-    private void receive(PartitionData answer, BiConsumer<Long, Integer> report) {
-        var inBatches = new TreeSet<Long>();
-        ShareFetchResponse.recordsOrFail(answer).records().forEach(record -> inBatches.add(record.offset()));
+    private void receive(PartitionData answer, BiConsumer<Place, Integer> report) {
+        var inBatches = new TreeMap<Long, Place>();
+        ShareFetchResponse.recordsOrFail(answer).records().forEach(record ->
+                inBatches.put(record.offset(), new Place(record.offset(), SimulatedQueue.jobOf(record.value()))));
         for (var range : answer.acquiredRecords()) {
             for (var offset = range.firstOffset(); offset <= range.lastOffset(); offset++) {
-                assertThat(inBatches).as("the offsets in the batches of a response").contains(offset);
-                report.accept(offset, (int) range.deliveryCount());
-                held.put(offset, (int) range.deliveryCount());
+                assertThat(inBatches).as("the offsets in the batches of a response").containsKey(offset);
+                report.accept(inBatches.get(offset), (int) range.deliveryCount());
+                held.put(inBatches.get(offset), (int) range.deliveryCount());
             }
         }
     }
@@ -143,7 +155,8 @@ final class SimulatedWorker {
     /** Returns the worker's broker if that regards itself as the leader. */
     private Optional<Leader> leader() {
         return !broker.isReady() ? Optional.empty() : broker.broker().partitions().all().stream()
-                .filter(hosted -> hosted.partition().topicId().equals(requests.topicId()) && hosted.leading())
+                .filter(hosted -> hosted.partition().topicId().equals(requests.topicId()))
+                .filter(hosted -> hosted.partition().partition() == requests.partition() && hosted.leading())
                 .map(hosted -> new Leader(broker.id, hosted.leaderEpoch())).findAny();
     }
 }
