@@ -165,15 +165,16 @@ class QueueSkipsNothingCheck {
     }
 
     @Test
-    @DisplayName("logs the jobs that have had all their deliveries; with a limit of two, the last one is not alone")
+    @DisplayName("logs the jobs that have had all their deliveries, and summarises what exceeds 20 lines in a second")
     void failedJobs() {
         queue.join();
-        queue.write(0, 3);
-        assertThat(work(0, AcknowledgeType.RELEASE)).hasSize(3);
-        assertThat(work(0, AcknowledgeType.RELEASE)).hasSize(3);
+        queue.write(0, 30);
+        assertThat(work(0, AcknowledgeType.RELEASE)).hasSize(30);
+        assertThat(work(0, AcknowledgeType.RELEASE)).as("with a limit of two, the last delivery is not alone").hasSize(30);
+        cluster.simulation.runFor(1_000);
 
-        assertThat(warnings.lines()).containsExactly(
-                "skips 3 of the records at offsets 0 to 2 of jobs-0, because they have reached share.delivery.count.limit");
+        assertThat(warnings.lines()).hasSize(21).endsWith(
+                "skips 10 of the records at offsets 20 to 29 of jobs-0, because they have reached share.delivery.count.limit");
     }
 
     @Test
@@ -253,8 +254,8 @@ class QueueSkipsNothingCheck {
         var fetched = ask(client, requests.fetch("member", 0, 100, List.of()).setMaxWaitMs(3_000));
         var offsets = ShareRequests.acquired(fetched).stream().map(each -> Long.valueOf(each.split("x")[0])).toList();
         if (!offsets.isEmpty()) {
-            var all = ShareRequests.batch(offsets.get(0), offsets.get(offsets.size() - 1), how);
-            var acknowledged = ask(client, requests.acknowledge("member", 1, List.of(all)));
+            var each = offsets.stream().map(offset -> ShareRequests.batch(offset, offset, how)).toList();
+            var acknowledged = ask(client, requests.acknowledge("member", 1, each));
             assertThat(acknowledged.errorCounts()).containsOnlyKeys(Errors.NONE);
         }
         return offsets.stream().map(queue.jobsInLog(partition)::get).toList();
