@@ -2,8 +2,6 @@ package brokerfromscratch.brokers;
 
 import brokerfromscratch.brokers.machine.BrokerFailure;
 import brokerfromscratch.brokers.machine.CleanStop;
-import brokerfromscratch.brokers.node.Node;
-import brokerfromscratch.brokers.node.NodeSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

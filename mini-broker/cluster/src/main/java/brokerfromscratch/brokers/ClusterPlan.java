@@ -1,11 +1,6 @@
 package brokerfromscratch.brokers;
 
 import brokerfromscratch.brokers.machine.Ports;
-import brokerfromscratch.brokers.node.ApacheKafka;
-import brokerfromscratch.brokers.node.Listener;
-import brokerfromscratch.brokers.node.Node;
-import brokerfromscratch.brokers.node.NodeSettings;
-import brokerfromscratch.brokers.node.ThreadNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package brokerfromscratch.brokers;
 
-import brokerfromscratch.brokers.node.NodeSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

@@ -3,7 +3,6 @@ package brokerfromscratch.brokers;
 import brokerfromscratch.brokers.connect.ConnectJars;
 import brokerfromscratch.brokers.connect.ConnectProcess;
 import brokerfromscratch.brokers.machine.Checkout;
-import brokerfromscratch.brokers.node.Listener;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,6 @@ package brokerfromscratch.brokers;
 
 import brokerfromscratch.brokers.connect.ConnectJars;
 import brokerfromscratch.brokers.machine.Ports;
-import brokerfromscratch.brokers.node.Listener;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

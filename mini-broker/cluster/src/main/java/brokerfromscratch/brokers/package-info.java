@@ -9,10 +9,10 @@
  * </pre>
  *
  * <p>This package has what the checks of labs call: the cluster, a broker's process with {@code BrokerJar} and {@code Pause},
- * links, security, and {@code TwoSites}. Released checks import these classes, so they stay here.
+ * nodes, links, security, and {@code TwoSites}. Released checks and promised signatures name these classes, so they stay here.
  *
  * <ul>
- *   <li>It is built on {@code node}, {@code admin}, {@code connect} and {@code machine}, which do not know it.
+ *   <li>It is built on {@code admin}, {@code connect} and {@code machine}, which do not know it.
  *   <li>{@code metrics} and {@code zookeeper} add to a cluster.
  *   <li>Faults of requests are in {@code brokerfromscratch.testkit.faults}.
  * </ul>

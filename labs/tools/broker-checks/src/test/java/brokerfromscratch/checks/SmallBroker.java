@@ -1,6 +1,6 @@
 package brokerfromscratch.checks;
 
-import brokerfromscratch.brokers.node.NodeSettings;
+import brokerfromscratch.brokers.NodeSettings;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package brokerfromscratch.testkit;
 
 import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.ClusterPlan;
-import brokerfromscratch.brokers.node.ThreadNode;
+import brokerfromscratch.brokers.ThreadNode;
 import java.util.Map;
 import java.util.ServiceLoader;
 

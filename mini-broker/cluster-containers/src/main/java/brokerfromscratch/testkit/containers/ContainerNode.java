@@ -1,7 +1,7 @@
 package brokerfromscratch.testkit.containers;
 
-import brokerfromscratch.brokers.node.Node;
-import brokerfromscratch.brokers.node.NodeSettings;
+import brokerfromscratch.brokers.Node;
+import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.testkit.RawConnection;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.ExposedPort;

@@ -1,9 +1,9 @@
 package brokerfromscratch.testkit.outside;
 
+import brokerfromscratch.brokers.ApacheKafka;
+import brokerfromscratch.brokers.Listener;
+import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.brokers.machine.Ports;
-import brokerfromscratch.brokers.node.ApacheKafka;
-import brokerfromscratch.brokers.node.Listener;
-import brokerfromscratch.brokers.node.NodeSettings;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

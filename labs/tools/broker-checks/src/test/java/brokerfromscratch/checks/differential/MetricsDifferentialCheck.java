@@ -3,10 +3,10 @@ package brokerfromscratch.checks.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import brokerfromscratch.brokers.ApacheKafka;
 import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.metrics.Exporter;
 import brokerfromscratch.brokers.metrics.Samples;
-import brokerfromscratch.brokers.node.ApacheKafka;
 import brokerfromscratch.testkit.TemporaryFolders.IfPossible;
 import java.io.File;
 import java.nio.file.Files;

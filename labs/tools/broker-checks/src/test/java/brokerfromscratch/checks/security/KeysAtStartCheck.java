@@ -1,9 +1,9 @@
 package brokerfromscratch.checks.security;
 
 import brokerfromscratch.brokers.Certificates;
+import brokerfromscratch.brokers.Listener;
+import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.brokers.machine.Ports;
-import brokerfromscratch.brokers.node.Listener;
-import brokerfromscratch.brokers.node.NodeSettings;
 import brokerfromscratch.testkit.TemporaryFolders.IfPossible;
 import java.io.IOException;
 import java.nio.file.Files;

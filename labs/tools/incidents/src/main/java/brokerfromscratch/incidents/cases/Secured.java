@@ -5,9 +5,9 @@ import static org.apache.kafka.common.acl.AclOperation.READ;
 import static org.apache.kafka.common.acl.AclOperation.WRITE;
 
 import brokerfromscratch.brokers.Certificates;
+import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.brokers.Security;
 import brokerfromscratch.brokers.machine.OwnerOnly;
-import brokerfromscratch.brokers.node.NodeSettings;
 import brokerfromscratch.incidents.scene.Application;
 import brokerfromscratch.incidents.scene.Scene;
 import brokerfromscratch.incidents.verdict.Stored;

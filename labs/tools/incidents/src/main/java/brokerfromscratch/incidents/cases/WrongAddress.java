@@ -1,9 +1,9 @@
 package brokerfromscratch.incidents.cases;
 
 import brokerfromscratch.brokers.Link;
+import brokerfromscratch.brokers.Listener;
+import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.brokers.machine.Ports;
-import brokerfromscratch.brokers.node.Listener;
-import brokerfromscratch.brokers.node.NodeSettings;
 import brokerfromscratch.incidents.scene.Scene;
 import java.io.UncheckedIOException;
 import java.util.List;

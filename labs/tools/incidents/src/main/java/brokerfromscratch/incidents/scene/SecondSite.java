@@ -2,12 +2,12 @@ package brokerfromscratch.incidents.scene;
 
 import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.Link;
+import brokerfromscratch.brokers.Listener;
+import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.brokers.connect.ConnectJars;
 import brokerfromscratch.brokers.connect.ConnectProcess;
 import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.brokers.metrics.Samples.Sample;
-import brokerfromscratch.brokers.node.Listener;
-import brokerfromscratch.brokers.node.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package brokerfromscratch.incidents.scene;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import brokerfromscratch.brokers.node.NodeSettings;
+import brokerfromscratch.brokers.NodeSettings;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.explore;
 
+import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.brokers.machine.OwnerOnly;
-import brokerfromscratch.brokers.node.NodeSettings;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package brokerfromscratch.lab.explore;
 
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.BrokerJar;
+import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.brokers.TwoSites;
 import brokerfromscratch.brokers.machine.CleanStop;
 import brokerfromscratch.brokers.machine.Ports;
-import brokerfromscratch.brokers.node.NodeSettings;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;

@@ -1,9 +1,9 @@
 package brokerfromscratch.lab.explore;
 
 import brokerfromscratch.brokers.Certificates;
+import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.brokers.Security;
 import brokerfromscratch.brokers.machine.OwnerOnly;
-import brokerfromscratch.brokers.node.NodeSettings;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.explore;
 
+import brokerfromscratch.brokers.ApacheKafka;
 import brokerfromscratch.brokers.TwoSites;
-import brokerfromscratch.brokers.node.ApacheKafka;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.sites.SitesRun;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package brokerfromscratch.lab.sites;
 
+import brokerfromscratch.brokers.ApacheKafka;
 import brokerfromscratch.brokers.TwoSites;
 import brokerfromscratch.brokers.connect.ConnectJars;
-import brokerfromscratch.brokers.node.ApacheKafka;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;

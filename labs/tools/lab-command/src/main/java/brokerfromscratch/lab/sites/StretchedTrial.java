@@ -3,7 +3,7 @@ package brokerfromscratch.lab.sites;
 import brokerfromscratch.brokers.BrokerCleanup;
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.ClusterPlan;
-import brokerfromscratch.brokers.node.Listener;
+import brokerfromscratch.brokers.Listener;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

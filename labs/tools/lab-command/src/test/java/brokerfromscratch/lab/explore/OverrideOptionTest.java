@@ -3,7 +3,7 @@ package brokerfromscratch.lab.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import brokerfromscratch.brokers.node.NodeSettings;
+import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
 import java.io.IOException;

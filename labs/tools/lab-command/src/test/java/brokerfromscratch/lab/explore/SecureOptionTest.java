@@ -2,7 +2,7 @@ package brokerfromscratch.lab.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import brokerfromscratch.brokers.node.NodeSettings;
+import brokerfromscratch.brokers.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

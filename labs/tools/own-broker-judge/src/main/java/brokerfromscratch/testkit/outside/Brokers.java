@@ -2,7 +2,7 @@ package brokerfromscratch.testkit.outside;
 
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.ClusterPlan;
-import brokerfromscratch.brokers.node.Listener;
+import brokerfromscratch.brokers.Listener;
 import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.check.CheckFailure;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package brokerfromscratch.testkit.outside;
 
+import brokerfromscratch.brokers.Node;
+import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.brokers.Pause;
-import brokerfromscratch.brokers.node.Node;
-import brokerfromscratch.brokers.node.NodeSettings;
 import brokerfromscratch.testkit.Patience;
 import java.io.File;
 import java.io.IOException;

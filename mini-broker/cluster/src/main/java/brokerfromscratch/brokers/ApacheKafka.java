@@ -1,4 +1,4 @@
-package brokerfromscratch.brokers.node;
+package brokerfromscratch.brokers;
 
 import brokerfromscratch.brokers.machine.BrokerFailure;
 import java.io.IOException;

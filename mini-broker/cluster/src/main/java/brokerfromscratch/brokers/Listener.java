@@ -1,4 +1,4 @@
-package brokerfromscratch.brokers.node;
+package brokerfromscratch.brokers;
 
 /** The listeners that a node can have, in the order of their ports. */
 public enum Listener {

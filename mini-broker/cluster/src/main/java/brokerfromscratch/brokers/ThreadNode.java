@@ -1,4 +1,4 @@
-package brokerfromscratch.brokers.node;
+package brokerfromscratch.brokers;
 
 import java.io.IOException;
 import java.net.BindException;

@@ -1,11 +1,8 @@
-package brokerfromscratch.brokers.node;
+package brokerfromscratch.brokers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import brokerfromscratch.brokers.BrokerCluster;
-import brokerfromscratch.brokers.ClusterPlan;
-import brokerfromscratch.brokers.Security;
 import brokerfromscratch.brokers.machine.BrokerFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
