@@ -6,6 +6,7 @@ import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterKind;
 import brokerfromscratch.testkit.ClusterTest;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.PublicProtocol;
 import brokerfromscratch.testkit.check.Moment;
 import java.time.Duration;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("An unmodified consumer waits in your purgatory")
 class MomentCheck {
     private static final TopicPartition READINGS = new TopicPartition("readings", 0);
-    private static final int MAX_WAIT_MS = 10_000;
+    private static final int MAX_WAIT_MS = 600_000;          // longer than this check, so only a reading can end the wait
 
     @Test
     @DisplayName("it sends few requests, and gets a new reading long before its time is over")
@@ -43,15 +44,16 @@ class MomentCheck {
             + "Fetch requests that your broker has answered: " + requests + ".");
         assertThat(requests).as("Fetch requests that were answered in a second without new readings").isLessThan(10);
 
+        var wait = Patience.await("the new reading wakes the consumer's Fetch", Duration.ofSeconds(5))
+            .pollInSameThread().pollDelay(Duration.ZERO);
         var began = System.nanoTime();
         producer.send(new ProducerRecord<>("readings", 0, "c-3", "-11.0")).get();
-        var read = consumer.poll(Duration.ofMillis(2 * MAX_WAIT_MS)).iterator().next();
+        var read = wait.until(() -> consumer.poll(Duration.ofSeconds(1)), readings -> !readings.isEmpty()).iterator().next();
         var tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
         System.out.println("Then a reading was sent. " + tookMs + " ms later, the consumer had it: "
             + read.key() + " " + read.value() + ".");
-        System.out.println("Its request could have waited for " + MAX_WAIT_MS / 1_000 + " seconds,"
+        System.out.println("Its request could have waited for " + MAX_WAIT_MS / 60_000 + " minutes,"
             + " but the new reading woke it.");
-        assertThat(tookMs).as("milliseconds until the consumer had the reading").isLessThan(MAX_WAIT_MS / 2);
     }
 
     private static long fetches(Consumer<String, String> consumer) {

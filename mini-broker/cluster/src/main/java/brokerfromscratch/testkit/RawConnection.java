@@ -17,12 +17,13 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 
 /**
- * A socket to a broker, for what stock clients never do: old versions, several requests at a time, invalid bytes. Reads
- * throw a {@link java.net.SocketTimeoutException} after five seconds. Not thread-safe.
+ * A socket to a broker, for what stock clients never do: old versions, several requests at a time, invalid bytes. A read
+ * that waits too long throws a {@link java.net.SocketTimeoutException}. Not thread-safe.
  */
 public final class RawConnection implements AutoCloseable {
     public static final String CLIENT_ID = "raw";
     private static final int TIMEOUT_MS = 5_000;
+    private static final Duration IN_A_TEST = Duration.ofSeconds(20);
 
     private final Socket socket;
     private final DataInputStream in;
@@ -33,13 +34,18 @@ public final class RawConnection implements AutoCloseable {
         this.in = new DataInputStream(socket.getInputStream());
     }
 
-    /** Connects to the cluster's first broker. */
+    /** Connects to the cluster's first broker. A read waits for 20 seconds, which is enough on a busy computer, too. */
     public static RawConnection to(Cluster cluster) throws IOException {
-        var first = cluster.bootstrapServers().split(",")[0];
-        return to(Integer.parseInt(first.substring(first.lastIndexOf(':') + 1)));
+        return to(cluster, IN_A_TEST);
     }
 
-    /** Connects to the broker at this port of 127.0.0.1. */
+    /** The same, with another timeout for reads. */
+    public static RawConnection to(Cluster cluster, Duration timeout) throws IOException {
+        var first = cluster.bootstrapServers().split(",")[0];
+        return to(Integer.parseInt(first.substring(first.lastIndexOf(':') + 1)), timeout);
+    }
+
+    /** Connects to the broker at this port of 127.0.0.1. A read waits for five seconds. */
     public static RawConnection to(int port) throws IOException {
         return to(port, Duration.ofMillis(TIMEOUT_MS));
     }

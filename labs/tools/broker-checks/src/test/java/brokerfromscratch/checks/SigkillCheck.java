@@ -7,13 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterTest;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.PublicProtocol;
 import brokerfromscratch.testkit.RawConnection;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -28,7 +29,6 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.InitProducerIdResponse;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -66,7 +66,7 @@ class SigkillCheck {
         for (int kill = 0; kill < 2; kill++) {
             send(producer, "precious", 2_000, sent);
             var someAcknowledged = sent.get(sent.size() - 1_500);
-            Awaitility.await().until(someAcknowledged::isDone);
+            Patience.await("the acknowledgement of 500 more records").until(someAcknowledged::isDone);
             cluster.kill(broker);
             cluster.restart(broker);
         }
@@ -174,10 +174,11 @@ class SigkillCheck {
         var partition = new TopicPartition("continued", 0);
         clients.admin().deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(40))).all().get();
 
-        var stopped = System.nanoTime();
-        cluster.restart(broker);
-        var took = Duration.ofNanos(System.nanoTime() - stopped);
-        assertThat(took).as("nothing has to be mended").isLessThan(cluster.longestCleanRestart());
+        var restart = CompletableFuture.runAsync(() -> cluster.restart(broker), task -> new Thread(task).start());
+        var isInTime = Patience.atMost(cluster.longestCleanRestart(), restart::isDone);
+        restart.get();
+        assertThat(isInTime).as("a restart without recovery, within what is %d s on an idle computer",
+                cluster.longestCleanRestart().toSeconds()).isTrue();
 
         send(producer, "continued", 10, sent);
         assertThat(sent.get(109).get().offset()).isEqualTo(109);

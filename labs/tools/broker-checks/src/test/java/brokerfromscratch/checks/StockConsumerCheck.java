@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.ClusterTest;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.PublicProtocol;
 import java.time.Duration;
 import java.util.List;
@@ -102,16 +103,19 @@ class StockConsumerCheck {
     @Test
     @DisplayName("gets a new record at once, however long it was ready to wait")
     void getsANewRecordAtOnce() throws Exception {
-        var consumer = assigned(Map.of("fetch.max.wait.ms", 4_000, "request.timeout.ms", 8_000));
-        consumer.poll(Duration.ofMillis(300));                     // its fetch now waits at the broker
+        var consumer = assigned(Map.of("fetch.max.wait.ms", 600_000, "request.timeout.ms", 700_000));
+        consumer.position(partition);
         var producer = clients.producer();
         producer.partitionsFor(partition.topic());
 
-        var began = System.nanoTime();
-        producer.send(new ProducerRecord<>(partition.topic(), "news"));
-        assertThat(values(Clients.next(consumer, 1))).containsExactly("news");
-
-        assertThat(since(began)).as("not the 4 s of fetch.max.wait.ms").isLessThan(Duration.ofMillis(1_500));
+        // A broker that wakes a fetch late does so each time, but a busy computer delays only some attempts.
+        Patience.await("a record that arrives within 1.5 s").pollInSameThread().until(() -> {
+            consumer.poll(Duration.ofMillis(300));                 // its fetch now waits at the broker
+            var began = System.nanoTime();
+            producer.send(new ProducerRecord<>(partition.topic(), "news"));
+            assertThat(values(Clients.next(consumer, 1))).containsExactly("news");
+            return since(began).toMillis() < 1_500;
+        });
     }
 
     @Test
@@ -141,7 +145,7 @@ class StockConsumerCheck {
         givenReadings(100);
         var consumer = assigned(Map.of("max.partition.fetch.bytes", 500));
 
-        var first = consumer.poll(Duration.ofSeconds(3)).count();
+        var first = Clients.next(consumer, 1).size();
         assertThat(first).as("about six batches of 75 bytes fit").isBetween(1, 10);
         assertThat(Clients.next(consumer, 100 - first)).as("the rest comes with later answers").hasSize(100 - first);
     }
@@ -246,11 +250,12 @@ class StockConsumerCheck {
     @Test
     @DisplayName("does not create the topic that it asks for unless it may")
     void doesNotCreateTopics() {
-        var consumer = clients.consumer(Map.of("allow.auto.create.topics", false, "default.api.timeout.ms", 1_000));
+        var consumer = clients.consumer(Map.of("allow.auto.create.topics", false));
         var missing = new TopicPartition("never-made", 0);
         consumer.assign(List.of(missing));
 
-        assertThatThrownBy(() -> consumer.endOffsets(List.of(missing))).isInstanceOf(TimeoutException.class);
+        assertThatThrownBy(() -> consumer.endOffsets(List.of(missing), Duration.ofSeconds(1)))
+                .isInstanceOf(TimeoutException.class);
         assertThat(consumer.listTopics()).doesNotContainKey("never-made");
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterTest;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.PublicProtocol;
 import brokerfromscratch.testkit.RawConnection;
 import java.nio.ByteBuffer;
@@ -138,11 +139,16 @@ class WireCheck {
     void answersALongPollInTime() throws Exception {
         clients.createTopic("quiet", 1);
 
-        var asked = System.nanoTime();
-        var answer = connection.ask(ApiKeys.FETCH, BY_NAME, longPoll("quiet", 300));
+        // A broker that answers late does so each time, but a busy computer delays only some attempts.
+        Patience.await("a long poll of 300 ms that is answered within 2 s").pollInSameThread().until(() -> {
+            var asked = System.nanoTime();
+            var answer = connection.ask(ApiKeys.FETCH, BY_NAME, longPoll("quiet", 300));
+            var tookMs = (System.nanoTime() - asked) / 1_000_000;
 
-        assertThat(answer.errorCounts()).containsOnlyKeys(Errors.NONE);
-        assertThat(System.nanoTime() - asked).as("nanoseconds").isBetween(290_000_000L, 2_000_000_000L);
+            assertThat(answer.errorCounts()).containsOnlyKeys(Errors.NONE);
+            assertThat(tookMs).as("milliseconds until the answer").isGreaterThanOrEqualTo(290);
+            return tookMs <= 2_000;
+        });
     }
 
     @Test

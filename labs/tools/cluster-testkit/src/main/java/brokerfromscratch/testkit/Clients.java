@@ -24,13 +24,14 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Stock Kafka clients for one test, which are all closed together. They differ from the defaults only in their timeouts of 3
- * to 5 seconds instead of minutes, so that a test fails quickly if the broker does not answer.
+ * to 10 seconds instead of minutes, so that a test fails quickly if the broker does not answer.
  */
 public final class Clients implements AutoCloseable {
     private static final int REQUEST_TIMEOUT_MS = 3_000;
@@ -114,16 +115,43 @@ public final class Clients implements AutoCloseable {
         return next(consumer, count);
     }
 
-    /** Reads the next {@code count} records. Returns fewer after the timeout, which is longer on a busy computer. */
+    /**
+     * Reads the next {@code count} records. It waits as long as records arrive, and then for the timeout, which is longer on a
+     * busy computer. It returns fewer records only if the partitions have no more.
+     *
+     * @throws TimeoutException if they have more, or if the broker does not tell where they end
+     */
     public static <K, V> List<ConsumerRecord<K, V>> next(Consumer<K, V> consumer, int count) {
+        return next(consumer, count, Duration.ofMillis(TIMEOUT_MS));
+    }
+
+    static <K, V> List<ConsumerRecord<K, V>> next(Consumer<K, V> consumer, int count, Duration timeout) {
         var records = new ArrayList<ConsumerRecord<K, V>>();
-        Patience.atMost(Duration.ofMillis(TIMEOUT_MS), () -> {
-            if (records.size() < count) {
+        while (records.size() < count) {
+            var before = records.size();
+            var hasMore = Patience.atMost(timeout, () -> {
                 consumer.poll(POLL).forEach(records::add);
+                return records.size() > before;
+            });
+            if (!hasMore) {
+                requireEnd(consumer, "record " + (before + 1) + " of " + count);
+                break;
             }
-            return records.size() >= count;
-        });
+        }
         return records;
+    }
+
+    private static void requireEnd(Consumer<?, ?> consumer, String awaited) {
+        var gaveUp = "gave up waiting for " + awaited + " from " + consumer.assignment();
+        Map<TopicPartition, Long> ends;
+        try {
+            ends = consumer.endOffsets(consumer.assignment(), Duration.ofMillis(REQUEST_TIMEOUT_MS));
+        } catch (TimeoutException e) {
+            throw new TimeoutException(gaveUp + "; the broker does not answer this consumer", e);
+        }
+        if (ends.keySet().stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
+            throw new TimeoutException(gaveUp + "; the consumer has not reached the end offsets " + ends);
+        }
     }
 
     // ---- administration ----

@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 
 /**
  * Waits for a condition. On a busy computer, time counts only as much as a thread gets of a core, because all else is late, too.
@@ -15,6 +17,20 @@ public final class Patience {
     private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private Patience() {
+    }
+
+    /**
+     * Begins a wait of Awaitility, whose usual ten seconds are stretched by how busy the computer is now.
+     *
+     * @param what is waited for; the failure names it
+     */
+    public static ConditionFactory await(String what) {
+        return await(what, Duration.ofSeconds(10));
+    }
+
+    /** The same with another time than ten seconds. */
+    public static ConditionFactory await(String what, Duration onIdleComputer) {
+        return Awaitility.await(what).atMost(Duration.ofMillis((long) (onIdleComputer.toMillis() / shareOfCore())));
     }
 
     /** Returns false if the condition has not become true in what would be this time on an idle computer. */

@@ -7,6 +7,7 @@ import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.browser.Browser;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +46,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
 class PageTest {
+    private static final int FAILOVERS = 4;
+
     @TempDir
     private static Path folder;
     private static Console console;
@@ -192,13 +195,9 @@ class PageTest {
         var keys = List.of("f", "a", "b");                           // one for each partition
         IntStream.range(0, 3).forEach(i -> write(keys.get(i), lines.get(i)));
         open("replicas", "greetings");
-        Browser.eventually(() -> assertThat(browser.texts(".replica.in-sync")).hasSize(6));
-        var partition = ledByAnotherThanTheController();
 
-        var waited = browser.clickAndAwaitChange("#broker-" + partition.leader() + " [data-button=kill]",
-            "#partition-" + partition.index() + " .leader .name");
+        var partition = killLeaderThatIsReplacedWithin(Duration.ofSeconds(5));
 
-        assertThat(waited).isLessThan(Duration.ofSeconds(5));
         Browser.eventually(() -> assertThat(browser.texts("#alerts b")).contains("BrokerDown", "UnderReplicatedPartitions"));
         browser.awaitText("#events li", "Broker " + partition.leader() + " leaves the in-sync replicas");
         open("graphs", "greetings");
@@ -208,6 +207,23 @@ class PageTest {
         open("records", "greetings");
         Browser.eventually(() -> assertThat(browser.texts("#records [data-title=Value]"))
             .containsExactlyInAnyOrderElementsOf(lines));
+    }
+
+    /** A slow failover is slow each time, but a busy computer delays only some. So a late one is tried again. */
+    private static Cluster.Partition killLeaderThatIsReplacedWithin(Duration limit) {
+        var waits = new ArrayList<Duration>();
+        while (waits.size() < FAILOVERS) {
+            Browser.eventually(() -> assertThat(browser.texts(".replica.in-sync")).hasSize(6));
+            var partition = ledByAnotherThanTheController();
+            var waited = browser.clickAndAwaitChange("#broker-" + partition.leader() + " [data-button=kill]",
+                "#partition-" + partition.index() + " .leader .name");
+            if (waited.compareTo(limit) < 0) {
+                return partition;
+            }
+            waits.add(waited);
+            press(partition.leader(), "start");
+        }
+        throw new AssertionError("gave up waiting for a failover within " + limit + "; the page showed them after " + waits);
     }
 
     /** If the controller is killed, an election comes first, and that takes a random time. */

@@ -2,7 +2,6 @@ package brokerfromscratch.checks.differential;
 
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.RawConnection;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.EOFException;
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -40,7 +40,7 @@ final class Talk implements AutoCloseable {
      */
     ObjectNode exchange(RequestHeader header, byte[] frame, boolean silent) throws IOException {
         if (connection == null) {
-            connection = RawConnection.to(cluster);
+            connection = RawConnection.to(cluster, Duration.ofSeconds(5));
         }
         try {
             connection.sendFrame(ByteBuffer.wrap(frame));
