@@ -2,7 +2,11 @@ package minibroker.testing;
 
 import java.time.Duration;
 
-/** Some of the requests that clients will send. Nothing happens to them before one of the last three methods is called. */
+/**
+ * Some of the requests that clients will send. Nothing happens to them before one of the last three methods is called.
+ *
+ * <p>Only this project implements it. A release may add methods.
+ */
 public interface NextRequests {
     /** Counts only the requests of the client with this {@code client.id}. */
     NextRequests from(String clientId);

@@ -10,6 +10,8 @@ import java.util.Map;
  *
  * <p>No class of Kafka appears in this package, because the brokers have their own copy of those classes. So requests and errors
  * are named by strings.
+ *
+ * <p>Only this project implements it. A release may add methods.
  */
 public interface TestCluster extends AutoCloseable {
     /** How long a method waits, unless it is given a timeout. */

@@ -1,5 +1,6 @@
 package brokerfromscratch.proofs;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
@@ -9,6 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ModifierSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
@@ -16,6 +19,9 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * declared one, so it may move to a superclass.
  */
 final class PublicSignatures {
+    /** Follows the name of a type in the line of a method that an implementation must have. */
+    static final String REQUIRES = " requires ";
+
     private PublicSignatures() {}
 
     /** Returns the sorted lines of a class, or of all public classes of a package. */
@@ -37,8 +43,20 @@ final class PublicSignatures {
             supertypes(type).filter(each -> each != Object.class && isPublic(each)).map(each -> "is a " + each.getName()),
             Arrays.stream(type.getConstructors()).map(constructor -> "new" + parameters(constructor)),
             Arrays.stream(type.getMethods()).filter(PublicSignatures::isOurs).map(PublicSignatures::method),
+            required(type).map(method -> REQUIRES.stripLeading() + method.getName() + parameters(method)),
             Arrays.stream(type.getFields()).filter(PublicSignatures::isOurs)
                 .map(field -> field.getName() + typeOf(field, field.getGenericType()))).flatMap(lines -> lines);
+    }
+
+    /** Returns the abstract methods, including protected ones. Of an annotation, these are the elements without a default. */
+    private static Stream<Method> required(Class<?> type) {
+        if (type.isEnum() || type.isSealed() || !Modifier.isAbstract(type.getModifiers())) {
+            return Stream.empty();
+        }
+        return Stream.concat(Arrays.stream(type.getMethods()),
+                ReflectionSupport.streamMethods(type, ModifierSupport::isNotPrivate, HierarchyTraversalMode.BOTTOM_UP))
+            .filter(ModifierSupport::isAbstract)
+            .filter(method -> method.getDeclaringClass() != Annotation.class && method.getDefaultValue() == null);
     }
 
     /** Those of other projects are not followed further, because they differ between versions of the JDK. */
