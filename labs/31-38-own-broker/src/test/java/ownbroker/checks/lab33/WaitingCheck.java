@@ -17,16 +17,13 @@ import ownbroker.checks.Topic;
 @DisplayName("A broker that has nothing new for a consumer")
 class WaitingCheck {
     @Test
-    @DisplayName("holds the Fetch at no cost, until a record arrives or its time is over")
+    @DisplayName("holds the Fetch until a record arrives or its time is over")
     void waits(Brokers brokers, Caller caller) {
         var readings = Topic.create(brokers, caller, "readings", 1);
         readings.write(0, "a");
         var waiting = caller.send(1, Requests.fetch("readings", 1, Requests.NO_LIMIT, 0).setMaxWaitMs(600_000));
         caller.expectSilence("the answer to a Fetch that may wait for ten minutes", waiting, Duration.ofMillis(300),
             "If you answer that there is nothing, the consumer asks again immediately, thousands of times a second.");
-        brokers.await("the CPU time of your program while a Fetch waits", "almost none", () -> isIdle(brokers),
-            () -> "more than a fifth of a core",
-            "Do not look again and again. Sleep until a Produce wakes you, or the time is over.");
 
         caller.answerTo(caller.send(1, Requests.fetch("readings", 1, Requests.NO_LIMIT, 0).setMaxWaitMs(100)),
             "This Fetch may wait for 100 ms, and then gets a response without records. The other one must not block it.");
@@ -37,6 +34,18 @@ class WaitingCheck {
         var answer = caller.answerTo(waiting, "A record has arrived, so the Fetch that waits for it must be woken.");
         caller.expect("the records for the Fetch that has waited", Topic.valuesIn(answer.response(FetchResponseData.class)),
             List.of("b"), "After the wait, read again.");
+    }
+
+    @Test
+    @DisplayName("uses almost no CPU time while the Fetch waits")
+    void idle(Brokers brokers, Caller caller) {
+        Topic.create(brokers, caller, "readings", 1).write(0, "a");
+        caller.send(1, Requests.fetch("readings", 1, Requests.NO_LIMIT, 0).setMaxWaitMs(600_000));
+        brokers.observeFor(Duration.ofMillis(300));
+
+        brokers.await("the CPU time of your program while a Fetch waits", "almost none", () -> isIdle(brokers),
+            () -> "more than a fifth of a core",
+            "Do not look again and again. Sleep until a Produce wakes you, or the time is over.");
     }
 
     @Test

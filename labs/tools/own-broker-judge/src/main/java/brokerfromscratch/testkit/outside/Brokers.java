@@ -129,6 +129,7 @@ public final class Brokers {
         return cluster.dataOf(node);
     }
 
+    /** Returns the CPU time that a node has used. The check is skipped where that cannot be read. */
     public Duration cpuTime(int node) {
         return programs.get(node).cpuTime();
     }

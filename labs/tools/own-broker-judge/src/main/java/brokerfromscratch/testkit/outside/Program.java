@@ -19,6 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Assumptions;
+import org.opentest4j.TestAbortedException;
 
 /** One node of the program that is judged. Its command line gets one more word: the file with its settings. */
 final class Program implements Node {
@@ -139,8 +140,12 @@ final class Program implements Node {
         }
     }
 
+    /** Skips the check if the system does not tell the time. On macOS, Java knows only that of its own process. */
     Duration cpuTime() {
-        return process.info().totalCpuDuration().orElse(Duration.ZERO);
+        var time = process.info().totalCpuDuration();
+        watch();                                    // a program that has ended has no time either
+        return time.orElseThrow(() -> new TestAbortedException(
+            "not judged, because Java cannot read the CPU time of another process on this system"));
     }
 
     /** Skips the check if this program cannot be paused here. */
