@@ -160,7 +160,7 @@ final class Writer {
                 new IntegerDeserializer(), new IntegerDeserializer())) {
             if (!WholeTopic.read(consumer, List.of(partition), Duration.ofSeconds(PATIENCE_SECONDS),
                     record -> copies.merge(record.value(), 1, Integer::sum))) {
-                throw new IllegalStateException("the topic could not be read to its end within " + PATIENCE_SECONDS + " s");
+                throw new IllegalStateException("gave up waiting for the rest of the topic after " + PATIENCE_SECONDS + " s");
             }
         }
         return copies;

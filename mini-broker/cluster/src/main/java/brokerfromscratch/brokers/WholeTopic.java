@@ -2,6 +2,7 @@ package brokerfromscratch.brokers;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -15,20 +16,28 @@ public final class WholeTopic {
     /**
      * Passes on all records that these partitions have when the call begins. The records of each partition are in order.
      *
-     * @return false if the end was not reached within {@code timeout}
+     * @return false if the consumer has not advanced for {@code timeout}
      */
     public static <K, V> boolean read(Consumer<K, V> consumer, List<TopicPartition> partitions, Duration timeout,
             java.util.function.Consumer<ConsumerRecord<K, V>> reader) {
-        var began = System.nanoTime();
         consumer.assign(partitions);
         consumer.seekToBeginning(partitions);
         var ends = consumer.endOffsets(partitions);
-        while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
-            if (System.nanoTime() - began > timeout.toNanos()) {
+        var advancedNanos = System.nanoTime();
+        while (unread(consumer, ends) > 0) {
+            var before = unread(consumer, ends);
+            consumer.poll(POLL).forEach(reader);
+            if (unread(consumer, ends) < before) {
+                advancedNanos = System.nanoTime();
+            } else if (System.nanoTime() - advancedNanos > timeout.toNanos()) {
                 return false;
             }
-            consumer.poll(POLL).forEach(reader);
         }
         return true;
+    }
+
+    /** Records after the ends do not count, or a partition that grows would hide one that stands still. */
+    private static long unread(Consumer<?, ?> consumer, Map<TopicPartition, Long> ends) {
+        return ends.entrySet().stream().mapToLong(end -> Math.max(0, end.getValue() - consumer.position(end.getKey()))).sum();
     }
 }

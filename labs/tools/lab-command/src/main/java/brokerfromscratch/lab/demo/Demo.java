@@ -2,16 +2,17 @@ package brokerfromscratch.lab.demo;
 
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -46,15 +47,17 @@ public final class Demo {
     /**
      * The result at the end.
      *
-     * @param read     the lines in the input topic
-     * @param findings guarantees that the broker has not kept
-     * @param expected the number of occurrences of each word in these lines
-     * @param counted  the number of occurrences that the application has counted
+     * @param read       the lines in the input topic
+     * @param findings   guarantees that the broker has not kept
+     * @param expected   the number of occurrences of each word in these lines
+     * @param counted    the number of occurrences that the application has counted
+     * @param unfinished why the application has not come to the end, if it has not
      */
-    public record Outcome(List<StoredLine> read, List<Finding> findings, WordCount expected, Map<String, Long> counted) {
-        /** Occurrences of words that the application has not counted. */
+    public record Outcome(List<StoredLine> read, List<Finding> findings, WordCount expected, Map<String, Long> counted,
+            Optional<String> unfinished) {
+        /** Occurrences of words that the application has not counted, although it has come to the end. */
         long tooFew() {
-            return expected.countByWord().entrySet().stream()
+            return unfinished.isPresent() ? 0 : expected.countByWord().entrySet().stream()
                 .mapToLong(entry -> Math.max(0, entry.getValue() - counted.getOrDefault(entry.getKey(), 0L))).sum();
         }
 
@@ -64,8 +67,12 @@ public final class Demo {
                 .mapToLong(entry -> Math.max(0, entry.getValue() - expected.countByWord().getOrDefault(entry.getKey(), 0))).sum();
         }
 
-        public boolean isGood() {
-            return findings.isEmpty() && tooFew() == 0 && tooMany() == 0;
+        boolean isBroken() {
+            return !findings.isEmpty() || tooFew() > 0 || tooMany() > 0;
+        }
+
+        public int exitCode() {
+            return isBroken() ? 1 : unfinished.isPresent() ? NotJudged.EXIT_CODE : 0;
         }
     }
 
@@ -77,13 +84,17 @@ public final class Demo {
         var lines = texts.repeatedTo(count);
         terminal.tell("texts", "%d files with %d lines, each sent about %.1f times",
             texts.linesByFile().size(), texts.size(), (double) count / texts.size());
-        try (var application = startApplication(cluster.data().resolveSibling("word-count"));
+        var settings = WordCountApplication.settings(cluster.bootstrapServers(), cluster.data().resolveSibling("word-count"));
+        try (var application = startApplication(settings);
+                var progress = new WordCountProgress(cluster.bootstrapServers(),
+                    settings.getProperty(StreamsConfig.APPLICATION_ID_CONFIG));
                 var counts = new WordCounts(cluster.bootstrapServers(), terminal)) {
             var acknowledged = send(lines);
             var read = Reader.readAll(cluster.bootstrapServers(), WordCountApplication.INPUT, PARTITIONS);
             var expected = new WordCount();
             read.forEach(stored -> expected.add(stored.line().text()));
-            return new Outcome(read, Verifier.verify(lines, acknowledged, read), expected, counts.await(expected.countByWord()));
+            var unfinished = counts.await(expected.countByWord(), application, progress);
+            return new Outcome(read, Verifier.verify(lines, acknowledged, read), expected, counts.counts(), unfinished);
         }
     }
 
@@ -100,17 +111,16 @@ public final class Demo {
         try (var admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, cluster.bootstrapServers()))) {
             var replicas = (short) cluster.brokers().size();
             admin.createTopics(List.of(new NewTopic(WordCountApplication.INPUT, PARTITIONS, replicas),
-                new NewTopic(WordCountApplication.OUTPUT, 1, replicas))).all().get(30, TimeUnit.SECONDS);
+                new NewTopic(WordCountApplication.OUTPUT, 1, replicas))).all().get();
             terminal.tell("topics", "%s with %d partitions, and %s", WordCountApplication.INPUT, PARTITIONS,
                 WordCountApplication.OUTPUT);
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (ExecutionException e) {
             throw new LabException("the topics could not be created: " + e, e);
         }
     }
 
     /** Starts the word count, and returns when it has its partitions, because the broker must be killed while it counts. */
-    private KafkaStreams startApplication(Path stateFolder) throws InterruptedException {
-        var settings = WordCountApplication.settings(cluster.bootstrapServers(), stateFolder);
+    private KafkaStreams startApplication(Properties settings) throws InterruptedException {
         settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
         settings.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 60_000);    // on a busy computer, a restart can take over 10 s
         var streams = new KafkaStreams(wordCount, settings);

@@ -30,8 +30,10 @@ public record DemoReport(Repository repository, BrokerCluster cluster, boolean m
             tellHowToStartAgain();
         }
         terminal.say("");
-        if (!outcome.isGood()) {
+        if (outcome.isBroken()) {
             terminal.say("The broker lost data: see BROKEN above.");
+        } else if (outcome.unfinished().isPresent()) {
+            terminal.say("No line is lost, but the counts were not judged.");
         } else if (!mine) {
             terminal.say("Next, write part of this broker yourself:%n  %s.%n", Course.afterTheDemo());
         }
@@ -58,7 +60,9 @@ public record DemoReport(Repository repository, BrokerCluster cluster, boolean m
         if (outcome.tooMany() > 0) {
             terminal.tell("BROKEN", "%d occurrences of words were counted more than once", outcome.tooMany());
         }
-        if (outcome.tooFew() == 0 && outcome.tooMany() == 0) {
+        if (outcome.unfinished().isPresent()) {
+            terminal.tell("words", "not judged: %s", outcome.unfinished().get());
+        } else if (outcome.tooFew() == 0 && outcome.tooMany() == 0) {
             terminal.tell("words", "the count of each word is exact, compared with a count without Kafka");
         }
     }

@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.demo;
 
 import brokerfromscratch.brokers.WholeTopic;
-import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.NotJudged;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +27,8 @@ final class Reader {
         try (var consumer = new KafkaConsumer<>(Map.<String, Object>of(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers),
                 new StringDeserializer(), new StringDeserializer())) {
             if (!WholeTopic.read(consumer, all, TIMEOUT, record -> lines.add(stored(record)))) {
-                throw new LabException("the topic could not be read to its end within " + TIMEOUT.toSeconds() + " s");
+                throw new NotJudged("the lines were not judged, because the consumer has waited %d s for the rest of the topic"
+                    .formatted(TIMEOUT.toSeconds()));
             }
         }
         return lines;

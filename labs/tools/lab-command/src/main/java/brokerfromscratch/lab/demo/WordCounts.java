@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -13,6 +14,7 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.streams.KafkaStreams;
 import wordcount.WordCountApplication;
 
 /**
@@ -22,13 +24,15 @@ import wordcount.WordCountApplication;
 final class WordCounts implements AutoCloseable {
     private static final long SHOW_EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int SHOWN = 5;
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final long ASK_EVERY_MS = 250;
+    /** Longer than a transaction's timeout and a rebalance after it. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final Map<String, Long> countByWord = new ConcurrentHashMap<>();
     private final Consumer<String, Long> consumer;
     private final Terminal terminal;
     private final Thread thread = new Thread(this::read, "word-counts");
-    private volatile long lastChangeNanos = System.nanoTime();
+    private volatile long position;             // all counts before this offset are in countByWord
     private volatile boolean closing;
 
     WordCounts(String bootstrapServers, Terminal terminal) {
@@ -49,7 +53,7 @@ final class WordCounts implements AutoCloseable {
                 var records = consumer.poll(Duration.ofMillis(100));
                 records.forEach(record -> countByWord.put(record.key(), record.value()));
                 var now = System.nanoTime();
-                lastChangeNanos = records.isEmpty() ? lastChangeNanos : now;
+                records.nextOffsets().values().forEach(next -> position = next.offset());
                 if (!records.isEmpty() && now - shownNanos > SHOW_EVERY_NANOS) {
                     shownNanos = now;
                     terminal.tell("counts", "%s", mostFrequent());
@@ -66,12 +70,39 @@ final class WordCounts implements AutoCloseable {
             .collect(Collectors.joining("   "));
     }
 
-    /** Waits until no word is counted too few times, or until nothing has changed for half a minute. Returns all counts. */
-    Map<String, Long> await(Map<String, Integer> expected) throws InterruptedException {
-        while (expected.entrySet().stream().anyMatch(entry -> countByWord.getOrDefault(entry.getKey(), 0L) < entry.getValue())
-            && System.nanoTime() - lastChangeNanos < TIMEOUT.toNanos()) {
-            TimeUnit.MILLISECONDS.sleep(50);
+    /**
+     * Waits until no word is counted too few times, or until the application has nothing left to count.
+     *
+     * @return what was waited for in vain, if the application has stopped or makes no progress
+     */
+    Optional<String> await(Map<String, Integer> expected, KafkaStreams application, WordCountProgress progress)
+            throws InterruptedException {
+        var fewestLeft = Long.MAX_VALUE;
+        var seen = Map.<String, Long>of();
+        var advancedNanos = System.nanoTime();
+        while (fewestLeft > 0 && isBelow(expected)) {
+            if (!application.state().isRunningOrRebalancing()) {
+                return Optional.of("the word count has stopped before the last line; its state is " + application.state());
+            }
+            if (System.nanoTime() - advancedNanos > PATIENCE.toNanos()) {
+                return Optional.of("gave up waiting for the word count after " + PATIENCE.toSeconds() + " s without progress");
+            }
+            TimeUnit.MILLISECONDS.sleep(ASK_EVERY_MS);
+            var left = progress.recordsLeft(position).orElse(fewestLeft);
+            if (left < fewestLeft || !seen.equals(countByWord)) {
+                advancedNanos = System.nanoTime();
+            }
+            fewestLeft = Math.min(left, fewestLeft);
+            seen = counts();
         }
+        return Optional.empty();
+    }
+
+    private boolean isBelow(Map<String, Integer> expected) {
+        return expected.entrySet().stream().anyMatch(entry -> countByWord.getOrDefault(entry.getKey(), 0L) < entry.getValue());
+    }
+
+    Map<String, Long> counts() {
         return Map.copyOf(countByWord);
     }
 

@@ -109,6 +109,6 @@ public final class DemoCommand implements Callable<Integer> {
             ending.now();
         }
         new DemoReport(repository, cluster, mine, terminal).tell(outcome, keep, (System.nanoTime() - began) / 1e9);
-        return outcome.isGood() ? 0 : 1;
+        return outcome.exitCode();
     }
 }

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,19 @@ class DemoReportTest {
     }
 
     @Test
+    @DisplayName("does not blame the broker for low counts of a word count that has not finished, but still for a lost line")
+    void unfinished() {
+        var slow = outcome(List.of(), Map.of("two", 1L), Optional.of("gave up waiting"));
+        var lost = outcome(List.of(new Finding(Guarantee.NOTHING_LOST, "line 7")), Map.of(), Optional.of("gave up waiting"));
+
+        assertThat(report(slow)).anyMatch(line -> line.contains("not judged: gave up waiting"))
+            .noneMatch(line -> line.contains("BROKEN") || line.contains("lost data") || line.contains("is exact"));
+        assertThat(slow.exitCode()).isEqualTo(3);
+        assertThat(report(lost)).contains("The broker lost data: see BROKEN above.");
+        assertThat(lost.exitCode()).isEqualTo(1);
+    }
+
+    @Test
     @DisplayName("says where the data lies, as one would type it in the repository's folder")
     void places() {
         assertThat(report(List.of())).anyMatch(line -> line.contains(Path.of("target", "demo", "run-1", "data").toString())
@@ -76,14 +90,21 @@ class DemoReportTest {
     }
 
     private static List<String> report(List<Finding> findings, Map<String, Long> counted) {
-        var repository = new Repository(Path.of("somewhere"));
+        return report(outcome(findings, counted, Optional.empty()));
+    }
+
+    private static Demo.Outcome outcome(List<Finding> findings, Map<String, Long> counted, Optional<String> unfinished) {
         var expected = new WordCount();
         READ.forEach(stored -> expected.add(stored.line().text()));
+        return new Demo.Outcome(READ, findings, expected, counted, unfinished);
+    }
+
+    private static List<String> report(Demo.Outcome outcome) {
+        var repository = new Repository(Path.of("somewhere"));
         var out = new ByteArrayOutputStream();
         var terminal = new Terminal(new PrintStream(out, true, StandardCharsets.UTF_8), StandardCharsets.UTF_8);
         var broker = new Broker(repository.demos().resolve("run-1"), BrokerJar.of(repository.brokerJar()));
-        new DemoReport(repository, BrokerCluster.of(broker), false, terminal)
-            .tell(new Demo.Outcome(READ, findings, expected, counted), false, 1.5);
+        new DemoReport(repository, BrokerCluster.of(broker), false, terminal).tell(outcome, false, 1.5);
         return out.toString(StandardCharsets.UTF_8).lines().toList();
     }
 }
