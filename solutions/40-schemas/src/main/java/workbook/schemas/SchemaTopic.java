@@ -13,6 +13,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -83,13 +84,18 @@ final class SchemaTopic implements AutoCloseable {
         }
     }
 
+    /** A long topic may take any time, as long as the consumer advances. */
     private void replayUpTo(long endOffset) {
-        var began = System.nanoTime();
+        var advancedNanos = System.nanoTime();
         while (consumer.position(PARTITION) < endOffset) {
-            if (Duration.ofNanos(System.nanoTime() - began).toMillis() > TIMEOUT_MS) {
-                throw Refusal.Code.STORE_FAILED.because("The topic %s could not be read to its end in time.", Registry.TOPIC);
-            }
+            var position = consumer.position(PARTITION);
             consumer.poll(Duration.ofMillis(100)).forEach(record -> replay.accept(record.key(), record.value()));
+            if (consumer.position(PARTITION) > position) {
+                advancedNanos = System.nanoTime();
+            } else if (Duration.ofNanos(System.nanoTime() - advancedNanos).toMillis() > TIMEOUT_MS) {
+                throw Refusal.Code.STORE_FAILED.because("Gave up waiting for offset %d of the topic %s after %d s.",
+                    position, Registry.TOPIC, TIMEOUT_MS / 1_000);
+            }
         }
     }
 
@@ -97,8 +103,10 @@ final class SchemaTopic implements AutoCloseable {
         if (e instanceof InterruptedException) {
             Thread.currentThread().interrupt();
         }
-        return Refusal.Code.STORE_FAILED.because("The topic %s cannot be used: %s", Registry.TOPIC,
-            (e.getCause() == null ? e : e.getCause()).getMessage());
+        var cause = e.getCause() == null ? e : e.getCause();
+        return Refusal.Code.STORE_FAILED.because(cause instanceof TimeoutException
+            ? "Gave up waiting for the brokers of the topic %s: %s" : "The topic %s cannot be used: %s", Registry.TOPIC,
+            cause.getMessage());
     }
 
     @Override
