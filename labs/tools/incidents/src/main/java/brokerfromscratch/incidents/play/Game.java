@@ -5,6 +5,7 @@ import brokerfromscratch.incidents.scene.Measurements;
 import brokerfromscratch.incidents.scene.Scene;
 import brokerfromscratch.incidents.scene.Service;
 import brokerfromscratch.incidents.verdict.Verdict;
+import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
@@ -79,7 +80,7 @@ final class Game implements Mailbox.Commands {
         var rest = words.subList(1, words.size());
         switch (command) {
             case "check" -> {
-                return check(terminal) ? 0 : 1;
+                return check(terminal);
             }
             case "status" -> status(terminal);
             case "metrics" -> metrics(rest, terminal);
@@ -171,16 +172,22 @@ final class Game implements Mailbox.Commands {
         story.hint(number, terminal);
     }
 
-    private boolean check(Terminal terminal) throws InterruptedException {
+    /** Returns the exit code. */
+    private int check(Terminal terminal) throws InterruptedException {
         terminal.say("Watching the cluster for up to %d seconds ...", Verdict.LONGEST_WATCH.toSeconds());
         var verdict = Verdict.of(scene, incident);
         terminal.say("");
-        verdict.findings().forEach(finding -> terminal.say("  %-6s %s", finding.holds() ? "ok" : "NOT OK", finding.text()));
+        verdict.findings().forEach(finding -> terminal.say("  %-6s %s",
+            finding.holds() ? "ok" : finding.isJudged() ? "NOT OK" : "?", finding.text()));
         terminal.say("");
+        if (!verdict.isJudged()) {
+            terminal.say("Not judged: the cluster answers too slowly, perhaps because the computer is busy. Ask again.");
+            return NotJudged.EXIT_CODE;
+        }
         if (!verdict.isRepaired()) {
             repairedAfterMinutes.set(0);
             terminal.say(story.filled("Not repaired yet. After a change, wait a moment and ask again. Or: {lab} incident hint"));
-            return false;
+            return 1;
         }
         repairedAfterMinutes.compareAndSet(0, Math.max(1, age().toMinutes()));
         terminal.say("Repaired after %d min, with %s. %s", repairedAfterMinutes.get(),
@@ -196,6 +203,6 @@ final class Game implements Mailbox.Commands {
             terminal.say("You can go on and ask again, or start anew with --seed %d, and try for less.", scene.names().seed());
         }
         terminal.say(story.filled("When you want to read what has happened: {lab} incident debrief"));
-        return true;
+        return 0;
     }
 }

@@ -15,13 +15,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Predicate;
 
 /**
  * Proves that an incident is red at first, and green after a repair, with the cost that this repair is known to have. The metric
  * of its debrief must show the problem, and be normal again after the repair of the hints.
  */
 record Proof(Path folder, Path brokerJar, Terminal terminal) {
-    private static final int VERDICTS_AFTER_REPAIR = 5;       // on a busy machine, a repair takes its time
+    private static final int MOST_VERDICTS = 5;               // on a busy machine, a repair takes its time
     private static final String LOGS = ". The logs are in ";
 
     /** Tries each repair on a cluster of its own, and with another seed. Returns how many have failed, and keeps their files. */
@@ -49,14 +50,14 @@ record Proof(Path folder, Path brokerJar, Terminal terminal) {
         Folders.empty(folder);
         try (var scene = new Scene(folder, Names.of(seed), 0, brokerJar, Duration.ZERO)) {
             incident.stage(scene);
-            var before = Verdict.of(scene, incident);
+            var before = verdict(scene, incident, Verdict::isJudged);
             require(!before.isRepaired(), "it is green without a repair", before);
             before.findings().stream().filter(finding -> !finding.holds()).forEach(finding -> say("red", finding.text()));
             var metric = Texts.of(incident).metric();
             scene.await(metric.name() + " shows the problem", () -> highest(metric, scene) > metric.above());
             say("metric", "%s is %,.0f".formatted(metric.name(), highest(metric, scene)));
             repair.steps().apply(scene);
-            var after = verdictAfterRepair(scene, incident);
+            var after = verdict(scene, incident, Verdict::isRepaired);
             require(after.isRepaired(), "it is still red", after);
             say("green", after.costs().isEmpty() ? "Nothing was lost." : String.join(" ", after.costs()));
             after.stillWrong().forEach(wrong -> say("remains", wrong));
@@ -82,11 +83,12 @@ record Proof(Path folder, Path brokerJar, Terminal terminal) {
             .mapToDouble(Sample::value).max().orElse(Double.NaN);
     }
 
-    private static Verdict verdictAfterRepair(Scene scene, Incident incident) throws InterruptedException {
+    private Verdict verdict(Scene scene, Incident incident, Predicate<Verdict> isFinal) throws InterruptedException {
         var verdict = Verdict.of(scene, incident);
-        for (int asked = 1; asked < VERDICTS_AFTER_REPAIR && !verdict.isRepaired(); asked++) {
+        for (int asked = 1; asked < MOST_VERDICTS && !isFinal.test(verdict); asked++) {
             verdict = Verdict.of(scene, incident);
         }
+        require(verdict.isJudged(), "gave up waiting for a verdict", verdict);
         return verdict;
     }
 

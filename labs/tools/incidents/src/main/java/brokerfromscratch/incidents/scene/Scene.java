@@ -129,7 +129,7 @@ public final class Scene implements AutoCloseable {
         }
         write(names.history(), Duration.ofMinutes(80), Duration.ofMinutes(20));
         for (var subscriber : subscribers()) {
-            await(subscriber.name() + " has committed all readings", () -> Lag.of(admin(), subscriber).total() == 0);
+            awaitZero(subscriber.name() + " has committed all readings", () -> Lag.of(admin(), subscriber).total());
         }
     }
 
@@ -152,16 +152,27 @@ public final class Scene implements AutoCloseable {
 
     private void write(int readings, Duration from, Duration to) throws InterruptedException {
         var end = fleet.addPast(readings, from, to);
-        await("the gateway has written all readings", () -> fleet.acknowledged().nextClearBit(0) >= end);
+        awaitZero("the gateway has written all readings", () -> Math.max(0L, end - fleet.acknowledged().nextClearBit(0)));
     }
 
     /** Waits until a condition holds. An exception counts as "not yet". */
     public void await(String what, Callable<Boolean> condition) throws InterruptedException {
+        awaitZero(what, () -> condition.call() ? 0L : 1L);
+    }
+
+    /** Waits until nothing is left of some work, for as long as it shrinks. */
+    private void awaitZero(String what, Callable<Long> work) throws InterruptedException {
         var lastFailure = "";
+        var least = Long.MAX_VALUE;
         for (var began = System.nanoTime(); System.nanoTime() - began < PATIENCE.toNanos(); TimeUnit.MILLISECONDS.sleep(250)) {
             try {
-                if (condition.call()) {
+                long left = work.call();
+                if (left == 0) {
                     return;
+                }
+                if (left < least) {
+                    least = left;
+                    began = System.nanoTime();
                 }
             } catch (InterruptedException e) {
                 throw e;

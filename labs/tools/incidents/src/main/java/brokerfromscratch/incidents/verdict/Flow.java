@@ -63,7 +63,7 @@ final class Flow {
         var now = System.nanoTime() / 1_000_000;
         lags.put(now, lag);
         if (now - lags.firstKey() < SHORTEST_WATCH_MS) {
-            return new Finding(false, name + " could not be watched for long enough. Ask again.");
+            return Finding.notJudged(name + " could not be watched for long enough.");
         }
         var growth = growthByMember(lags.firstEntry().getValue(), lags.floorEntry(now - ON_TIME_MS).getValue(), lag);
         var behind = "%s is %,d records behind, and ".formatted(name, lag.total());

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.TimeoutException;
 
 /**
  * The result of watching a cluster for some seconds.
@@ -61,10 +62,15 @@ public record Verdict(List<Finding> findings, List<String> costs, List<String> s
                 return new Verdict(findings, Costs.of(scene, rules, remains.leaderless()), remains.all());
             }
         } catch (ExecutionException | KafkaException e) {
-            findings.add(new Finding(false, "The cluster does not answer a question about the topic or a group: "
-                + (e.getCause() == null ? e : e.getCause()).getMessage()));
+            findings.add(unanswered(e.getCause() == null ? e : e.getCause()));
         }
         return red(findings);
+    }
+
+    static Finding unanswered(Throwable cause) {
+        return cause instanceof TimeoutException
+            ? Finding.notJudged("Gave up waiting for an answer about the topic or a group: " + cause.getMessage())
+            : new Finding(false, "The cluster does not answer a question about the topic or a group: " + cause.getMessage());
     }
 
     private static Verdict red(List<Finding> findings) {
@@ -73,5 +79,10 @@ public record Verdict(List<Finding> findings, List<String> costs, List<String> s
 
     public boolean isRepaired() {
         return findings.stream().allMatch(Finding::holds);
+    }
+
+    /** Returns false if only waits that ran out keep the incident from being repaired. */
+    public boolean isJudged() {
+        return isRepaired() || findings.stream().anyMatch(finding -> finding.isJudged() && !finding.holds());
     }
 }
