@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterTest;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.PublicProtocol;
 import brokerfromscratch.testkit.check.Moment;
 import brokerfromscratch.testkit.streams.ApplicationProcess;
@@ -17,6 +18,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +31,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Your word count, on your broker")
 class MomentCheck {
     private static final int LINES = 100;
-    /** On a busy machine, an instance needs that long to start. */
+    /** Long enough for the start of an instance. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     /** Kafka Streams saves its offsets at this interval. */
     private static final String COMMITS_NOTHING = "commit.interval.ms=600000";
@@ -107,23 +109,32 @@ class MomentCheck {
     }
 
     private void awaitFirst(ApplicationProcess first, Consumer<String, Long> output) {
-        await(output, 2 * LINES);
-        assertThat(counts.get("be")).as("the count of \"be\" in instance 1. Its errors:%n%s", first.errors()).isEqualTo(2L * LINES);
+        try {
+            await(output, 2 * LINES);
+        } catch (TimeoutException e) {
+            throw new TimeoutException("%s. The errors of instance 1:%n%s".formatted(e.getMessage(), first.errors()));
+        }
+        assertThat(counts.get("be")).as("the count of \"be\" in instance 1").isEqualTo(2L * LINES);
     }
 
     /**
      * Reads counts until "be" has at least the expected one, and nothing more arrives for half a second. Gives up if nothing
-     * changes for {@link #PATIENCE}.
+     * changes for {@link #PATIENCE}, which is longer on a busy computer.
      */
     private void await(Consumer<String, Long> output, long expected) {
-        var changed = System.nanoTime();
-        var quiet = false;
-        while (!(quiet && counts.getOrDefault("be", 0L) >= expected) && System.nanoTime() - changed < PATIENCE.toNanos()) {
-            var changes = output.poll(Duration.ofMillis(500));
-            quiet = changes.isEmpty();
-            changed = quiet ? changed : System.nanoTime();
-            changes.forEach(change -> counts.put(change.key(), change.value()));
+        while (readCounts(output) || counts.getOrDefault("be", 0L) < expected) {
+            if (counts.getOrDefault("be", 0L) < expected && !Patience.atMost(PATIENCE, () -> readCounts(output))) {
+                throw new TimeoutException("gave up waiting for the count %d of \"be\"; the counts stay at %s"
+                    .formatted(expected, counts));
+            }
         }
+    }
+
+    /** Returns false if no count has arrived for half a second. */
+    private boolean readCounts(Consumer<String, Long> output) {
+        var changes = output.poll(Duration.ofMillis(500));
+        changes.forEach(change -> counts.put(change.key(), change.value()));
+        return !changes.isEmpty();
     }
 
     private static Map<String, Long> changelog(Cluster cluster) {

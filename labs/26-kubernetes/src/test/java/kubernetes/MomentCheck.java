@@ -2,7 +2,7 @@ package kubernetes;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
-import brokerfromscratch.testkit.Clients;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.check.Moment;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +34,7 @@ class MomentCheck {
                 send(producer, 100);
                 pods.delete(pod);
                 pods.begin(pod);
-                Awaitility.await().until(() -> {
+                Patience.await("the restarted pod is ready").until(() -> {
                     send(producer, 1);
                     return probes.isReady(port -> pods.answers(restarted, port));
                 });

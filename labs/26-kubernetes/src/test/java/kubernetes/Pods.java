@@ -2,6 +2,7 @@ package kubernetes;
 
 import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.testkit.Clients;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.TemporaryFolders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +24,6 @@ import java.util.stream.IntStream;
 import minibroker.BrokerConfig;
 import minibroker.EmbeddedBroker;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.awaitility.Awaitility;
 
 /**
  * Three brokers in place of the pods mini-broker-0 to mini-broker-2. This is no Kubernetes: it takes from the manifest what a new
@@ -174,7 +174,7 @@ final class Pods implements AutoCloseable {
 
     /** Waits until a port is open. */
     void await(int pod, int port) {
-        Awaitility.await().until(() -> answers(pod, port));
+        Patience.await("the pod opens its port").until(() -> answers(pod, port));
     }
 
     Clients clients() {

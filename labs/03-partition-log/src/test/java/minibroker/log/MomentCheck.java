@@ -20,6 +20,7 @@ import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -78,6 +79,6 @@ class MomentCheck {
             }
             waiting.poll(Duration.ofMillis(100));
         }
-        throw new AssertionError("no file was deleted, although the log has more than retention.bytes");
+        throw new TimeoutException("gave up waiting for the deletion of a file; the log has more than retention.bytes");
     }
 }

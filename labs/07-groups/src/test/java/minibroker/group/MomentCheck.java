@@ -1,11 +1,11 @@
 package minibroker.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.ClusterKind;
 import brokerfromscratch.testkit.ClusterTest;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.PublicProtocol;
 import brokerfromscratch.testkit.check.Moment;
 import java.time.Duration;
@@ -57,7 +57,7 @@ class MomentCheck {
         System.out.println("m1 is gone, and has not told the broker.");
         awaitShares("Your group has noticed after %.1f s".formatted(awaitRemoval(began) / 1e9), 3);
 
-        await().until(() -> {
+        Patience.await("each reading is read").until(() -> {
             poll();
             return missing.isEmpty();
         });
@@ -67,7 +67,7 @@ class MomentCheck {
     /** Lets the monitors work until another generation begins; returns after how many nanoseconds. */
     private long awaitRemoval(long began) {
         var before = generation();
-        await().until(() -> {
+        Patience.await("the group removes m1").until(() -> {
             work();
             return generation() > before;
         });
@@ -81,7 +81,7 @@ class MomentCheck {
     }
 
     private void awaitShares(String what, int share) {
-        await().until(() -> {
+        Patience.await("each monitor has its share").until(() -> {
             work();
             return monitors.values().stream().allMatch(monitor -> monitor.assignment().size() == share);
         });

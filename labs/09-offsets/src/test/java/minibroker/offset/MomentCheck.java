@@ -1,13 +1,13 @@
 package minibroker.offset;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterKind;
 import brokerfromscratch.testkit.ClusterTest;
 import brokerfromscratch.testkit.MiniBrokerOnly;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.check.Moment;
 import java.util.List;
 import java.util.Map;
@@ -40,10 +40,11 @@ class MomentCheck {
         monitor(clients, "none");
 
         cluster.restart(YOURS);
-        await().until(() -> clients.inSyncReplicas(OffsetSettings.TOPIC, 0).size() == 3);
-        await().ignoreExceptionsMatching(failure -> failure.getCause() instanceof PreferredLeaderNotAvailableException)
+        Patience.await("three replicas are in sync").until(() -> clients.inSyncReplicas(OffsetSettings.TOPIC, 0).size() == 3);
+        Patience.await("broker 1 can be elected")
+            .ignoreExceptionsMatching(failure -> failure.getCause() instanceof PreferredLeaderNotAvailableException)
             .untilAsserted(() -> clients.electFirstReplica(OffsetSettings.TOPIC, 0));     // the asked broker can be behind
-        await().until(() -> clients.leader(OffsetSettings.TOPIC, 0) == YOURS);
+        Patience.await("broker 1 leads").until(() -> clients.leader(OffsetSettings.TOPIC, 0) == YOURS);
         System.out.println("Broker 1 has returned with an empty memory, and is the coordinator again.");
         monitor(clients, "none");
         System.out.println(sent + " readings were sent, and each was read once.");

@@ -1,13 +1,13 @@
 package minibroker.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterKind;
 import brokerfromscratch.testkit.ClusterTest;
 import brokerfromscratch.testkit.MiniBrokerOnly;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.check.Moment;
 import java.util.List;
 import java.util.Map;
@@ -40,12 +40,12 @@ class MomentCheck {
         var killed = System.nanoTime();
         System.out.println("Broker 2 is killed, and the producer continues.");
         send(producer);
-        await().until(() -> clients.leader(READINGS.topic(), 0) == 1);
+        Patience.await("broker 1 leads").until(() -> clients.leader(READINGS.topic(), 0) == 1);
         show(clients, "After %.1f s, the next %d are acknowledged. Your class decides now when a reading is safe."
             .formatted((System.nanoTime() - killed) / 1e9, READINGS_AT_ONCE));
 
         cluster.restart(2);
-        await().until(() -> clients.inSyncReplicas(READINGS.topic(), 0).size() == 3);
+        Patience.await("three replicas are in sync").until(() -> clients.inSyncReplicas(READINGS.topic(), 0).size() == 3);
         send(producer);
         show(clients, "Broker 2 runs again, has copied what it had missed, and your class has proposed to add it.");
 

@@ -1,13 +1,13 @@
 package minibroker.epoch;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterKind;
 import brokerfromscratch.testkit.ClusterTest;
 import brokerfromscratch.testkit.MiniBrokerOnly;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.check.Moment;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +78,7 @@ class MomentCheck {
         send(producer);
         cluster.kill(leader);
         System.out.printf("Broker %d, the leader, is killed while a producer sends.%n", leader);
-        await().until(() -> !List.of(leader, -1).contains(clients.leader(READINGS.topic(), 0)));
+        Patience.await("another broker leads").until(() -> !List.of(leader, -1).contains(clients.leader(READINGS.topic(), 0)));
         sendAll(producer);
         System.out.printf("  Now broker %d leads, and %d readings are acknowledged.%n", clients.leader(READINGS.topic(), 0),
             acknowledged.size());
@@ -86,6 +86,6 @@ class MomentCheck {
 
     private static void restart(int broker, Cluster cluster, Clients clients) throws Exception {
         cluster.restart(broker);
-        await().until(() -> clients.inSyncReplicas(READINGS.topic(), 0).size() == 3);
+        Patience.await("three replicas are in sync").until(() -> clients.inSyncReplicas(READINGS.topic(), 0).size() == 3);
     }
 }

@@ -1,13 +1,13 @@
 package minibroker.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterKind;
 import brokerfromscratch.testkit.ClusterTest;
 import brokerfromscratch.testkit.MiniBrokerOnly;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.check.Moment;
 import java.util.List;
 import java.util.Map;
@@ -37,11 +37,12 @@ class MomentCheck {
         cluster.kill(first);
         producer.send(new ProducerRecord<>(TOPIC, "meanwhile")).get();
         System.out.printf("After %.1f s, the producer gets its next acknowledgement.%n", (System.nanoTime() - killed) / 1e9);
-        var next = await().until(() -> clients.leader(TOPIC, 0), leader -> leader != first && leader > 0);
+        var next = Patience.await("another broker leads")
+            .until(() -> clients.leader(TOPIC, 0), leader -> leader != first && leader > 0);
         System.out.printf("Your controller has fenced broker %d, and elected broker %d.%n", first, next);
 
         cluster.restart(first);
-        await().ignoreExceptions().until(() -> {
+        Patience.await("the first leader leads again").ignoreExceptions().until(() -> {
             if (clients.leader(TOPIC, 0) == first) {
                 return true;
             }

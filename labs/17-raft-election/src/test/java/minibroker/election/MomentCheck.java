@@ -1,13 +1,13 @@
 package minibroker.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterKind;
 import brokerfromscratch.testkit.ClusterTest;
 import brokerfromscratch.testkit.MiniBrokerOnly;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.check.Moment;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,8 @@ class MomentCheck {
 
         var killed = System.nanoTime();
         cluster.kill(first.leaderId());
-        await().ignoreExceptions().until(() -> quorum(admin).leaderId() != first.leaderId() && quorum(admin).leaderId() > 0);
+        Patience.await("another controller is elected")
+            .ignoreExceptions().until(() -> quorum(admin).leaderId() != first.leaderId() && quorum(admin).leaderId() > 0);
         var second = quorum(admin);
         System.out.printf("Broker %d is killed. After %.1f s, broker %d is the controller, elected in epoch %d.%n",
             first.leaderId(), (System.nanoTime() - killed) / 1e9, second.leaderId(), second.leaderEpoch());

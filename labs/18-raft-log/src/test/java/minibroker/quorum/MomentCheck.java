@@ -1,13 +1,13 @@
 package minibroker.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterKind;
 import brokerfromscratch.testkit.ClusterTest;
 import brokerfromscratch.testkit.MiniBrokerOnly;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.check.Moment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +39,8 @@ class MomentCheck {
         var admin = clients.admin();
         var ships = IntStream.rangeClosed(1, SHIPS).mapToObj(number -> "ship-" + number).toList();
         admin.createTopics(ships.stream().map(name -> new NewTopic(name, Map.of(0, List.of(third)))).toList()).all().get();
-        var taken = await().until(() -> snapshots(cluster, leader), names -> !names.isEmpty());
+        var taken = Patience.await("the leader takes a snapshot")
+            .until(() -> snapshots(cluster, leader), names -> !names.isEmpty());
         System.out.printf("A stock Admin creates %d topics, and two of three nodes commit them.%n", SHIPS);
         System.out.println("The leader replaces the beginning of its log with a snapshot: " + taken);
 
@@ -48,9 +49,11 @@ class MomentCheck {
         System.out.printf("Node %d starts with nothing, and loads it: %s%n", replaced, snapshots(cluster, replaced));
 
         cluster.kill(leader);
-        await().ignoreExceptions().until(() -> List.of(replaced, third).contains(clients.controller()));
+        Patience.await("another controller is elected")
+            .ignoreExceptions().until(() -> List.of(replaced, third).contains(clients.controller()));
         clients.createTopic("alarms", 1, List.of(replaced));
-        await().untilAsserted(() -> assertThat(admin.listTopics().names().get()).containsAll(ships).contains("alarms"));
+        Patience.await("all topics are listed")
+            .untilAsserted(() -> assertThat(admin.listTopics().names().get()).containsAll(ships).contains("alarms"));
         System.out.printf("Node %d is killed. Nodes %d and %d have all %d topics, and commit one more.%n",
             leader, replaced, third, SHIPS);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.InJvmCluster;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.check.Moment;
 import java.time.Duration;
 import java.util.List;
@@ -86,7 +87,8 @@ class MomentCheck {
 
         /** Processes the next record, and returns its value. The transaction stays open. */
         String process() {
-            var input = consumer.poll(Duration.ofSeconds(10));
+            var input = Patience.await("the monitor gets the record after its committed offset").pollInSameThread()
+                .pollDelay(Duration.ZERO).until(() -> consumer.poll(Duration.ofSeconds(1)), records -> !records.isEmpty());
             assertThat(input).as("the next record after the committed offset").hasSize(1);
             var container = input.iterator().next().value();
             producer.beginTransaction();

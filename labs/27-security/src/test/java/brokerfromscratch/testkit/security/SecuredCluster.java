@@ -1,12 +1,11 @@
 package brokerfromscratch.testkit.security;
 
-import static org.awaitility.Awaitility.await;
-
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.Certificates;
 import brokerfromscratch.brokers.Security;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.ClusterKind;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.TemporaryFolders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,7 +87,7 @@ public final class SecuredCluster implements AutoCloseable {
             new ResourcePattern(acl.resourceType(), acl.name(), acl.patternType()),
             new AccessControlEntry(acl.user(), acl.host(), acl.operation(), acl.permission()))).toList();
         admin.createAcls(bindings).all().get();
-        await().pollInterval(Duration.ofMillis(20)).pollInSameThread()
+        Patience.await("the broker lists the new ACLs").pollInterval(Duration.ofMillis(20)).pollInSameThread()
             .until(() -> admin.describeAcls(AclBindingFilter.ANY).values().get().containsAll(bindings));
     }
 

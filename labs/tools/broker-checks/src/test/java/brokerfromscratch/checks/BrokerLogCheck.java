@@ -2,6 +2,7 @@ package brokerfromscratch.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.RawConnection;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -9,7 +10,6 @@ import java.util.List;
 import org.apache.kafka.common.message.DescribeClientQuotasRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +26,7 @@ class BrokerLogCheck {
             assertThat(response.errorCounts()).containsKey(Errors.UNSUPPORTED_VERSION);
 
             client.sendBytes(ByteBuffer.allocate(15).putInt(11).putShort((short) 999).putShort((short) 3).array());
-            Awaitility.await().until(() -> broker.linesWith("api key 999 v3") == 1);
+            Patience.await("the log names the request").until(() -> broker.linesWith("api key 999 v3") == 1);
             assertThat(broker.words()).doesNotContain("\tat ");
         }
     }

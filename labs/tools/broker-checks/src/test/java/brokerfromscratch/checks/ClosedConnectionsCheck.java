@@ -3,6 +3,7 @@ package brokerfromscratch.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.testkit.Clients;
+import brokerfromscratch.testkit.Patience;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -51,7 +51,7 @@ class ClosedConnectionsCheck {
         for (int i = 0; i < 100; i++) {
             sendUntilClosed(new byte[] {-1, -1, -1, -1});
         }
-        Awaitility.await().until(() -> broker.linesWith(LINE) >= 10);
+        Patience.await("the log has ten such lines").until(() -> broker.linesWith(LINE) >= 10);
         assertThat(broker.words()).contains("a frame announces 1195725856 bytes", "not a request that this broker understands");
         assertThat(broker.linesWith(LINE)).as(broker.words()).isLessThanOrEqualTo(20);      // a minute may end meanwhile
     }
@@ -73,7 +73,7 @@ class ClosedConnectionsCheck {
             reset.getOutputStream().write(0);
         }
         sendUntilClosed(new byte[] {-1, -1, -1, -1});                  // the broker has seen all others go before this one
-        Awaitility.await().until(() -> broker.linesWith(LINE) > 0);
+        Patience.await("the log has such a line").until(() -> broker.linesWith(LINE) > 0);
         assertThat(broker.linesWith(LINE)).as(broker.words()).isEqualTo(1);
     }
 

@@ -3,12 +3,12 @@ package brokerfromscratch.checks;
 import static brokerfromscratch.testkit.ClusterKind.IN_JVM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterTest;
 import brokerfromscratch.testkit.MiniBrokerOnly;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.PublicProtocol;
 import brokerfromscratch.testkit.RawConnection;
 import java.nio.ByteBuffer;
@@ -123,7 +123,7 @@ class ConsumerGroupCheck {
         var neverLost = new HashSet<>(first.assignment());
 
         var members = List.of(first, member(settings));
-        await().until(() -> {
+        Patience.await("each member has three partitions").until(() -> {
             var shares = shares(members);
             neverLost.retainAll(first.assignment());
             return shares.equals(List.of(3, 3));
@@ -178,7 +178,8 @@ class ConsumerGroupCheck {
         var generation = member.groupMetadata().generationId();
 
         var huge = member(Map.of("partition.assignment.strategy", HugeAssignor.class.getName()));
-        await().untilAsserted(() -> assertThatThrownBy(() -> huge.poll(Duration.ofMillis(10)))
+        Patience.await("the assignment is rejected")
+                .untilAsserted(() -> assertThatThrownBy(() -> huge.poll(Duration.ofMillis(10)))
                 .isInstanceOf(KafkaException.class).hasMessageContaining(Errors.MESSAGE_TOO_LARGE.message()));
 
         awaitShares(List.of(member), PARTITIONS);
@@ -241,10 +242,11 @@ class ConsumerGroupCheck {
         admin.alterConsumerGroupOffsets(topic, Map.of(partition(0), new OffsetAndMetadata(7))).all().get();
 
         admin.deleteTopics(List.of(topic)).all().get();
-        await().untilAsserted(() -> assertThat(admin.listTopics().names().get()).doesNotContain(topic));
+        Patience.await("the topic is deleted")
+                .untilAsserted(() -> assertThat(admin.listTopics().names().get()).doesNotContain(topic));
         clients.createTopic(topic, PARTITIONS);
 
-        await().untilAsserted(() ->
+        Patience.await("the offsets are deleted").untilAsserted(() ->
                 assertThat(admin.listConsumerGroupOffsets(topic).partitionsToOffsetAndMetadata().get()).isEmpty());
     }
 
@@ -304,7 +306,7 @@ class ConsumerGroupCheck {
 
     /** Waits until all partitions are assigned, each once, and the members have so many of them, in any order. */
     private void awaitShares(List<Consumer<String, String>> members, Integer... shares) {
-        await().untilAsserted(() -> {
+        Patience.await("each member has its share").untilAsserted(() -> {
             assertThat(shares(members)).containsExactly(shares);
             assertThat(members.stream().flatMap(member -> member.assignment().stream()).collect(Collectors.toSet()))
                     .containsExactlyInAnyOrderElementsOf(IntStream.range(0, PARTITIONS).mapToObj(this::partition).toList());

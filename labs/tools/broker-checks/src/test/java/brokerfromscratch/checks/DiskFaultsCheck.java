@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import brokerfromscratch.testkit.Clients;
+import brokerfromscratch.testkit.Patience;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -113,7 +114,8 @@ class DiskFaultsCheck {
             assertGivesUpAt(clients, 0, 3);                    // the file went to the socket unseen: the consumer's own check
             assertGivesUpAt(clients, 4, 4);                    // to find this one the broker must walk over the damage
         }
-        Awaitility.await().untilAsserted(() ->                 // another thread reads what the process prints
+        Patience.await("the output of the broker is read")
+                .untilAsserted(() ->                 // another thread reads what the process prints
                 assertThat(broker.words()).contains("00000000000000000000.log is damaged", "at position"));
 
         broker.kill();

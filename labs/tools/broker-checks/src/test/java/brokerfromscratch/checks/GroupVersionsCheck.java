@@ -2,11 +2,11 @@ package brokerfromscratch.checks;
 
 import static brokerfromscratch.testkit.ClusterKind.IN_JVM;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterTest;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.PublicProtocol;
 import brokerfromscratch.testkit.RawConnection;
 import java.nio.charset.StandardCharsets;
@@ -133,14 +133,15 @@ class GroupVersionsCheck {
         var version = version(ApiKeys.FIND_COORDINATOR, life);
         var request = version < 4 ? new FindCoordinatorRequestData().setKey(group)
                 : new FindCoordinatorRequestData().setCoordinatorKeys(List.of(group));
-        await().until(() -> ((FindCoordinatorResponse) connection.ask(ApiKeys.FIND_COORDINATOR, version, request))
+        Patience.await("the group has a coordinator")
+                .until(() -> ((FindCoordinatorResponse) connection.ask(ApiKeys.FIND_COORDINATOR, version, request))
                 .errorCounts().containsKey(Errors.NONE));
     }
 
     /** Kafka's coordinator may need a moment to notice that it is one. */
     private JoinGroupResponseData join(int life, String group, String memberId) {
         var notYet = Set.of(Errors.NOT_COORDINATOR.code(), Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
-        return await().pollDelay(Duration.ZERO)
+        return Patience.await("the member has joined").pollDelay(Duration.ZERO)
                 .until(() -> tryToJoin(life, group, memberId), answer -> !notYet.contains(answer.errorCode()));
     }
 

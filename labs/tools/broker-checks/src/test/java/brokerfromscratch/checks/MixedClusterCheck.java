@@ -1,13 +1,13 @@
 package brokerfromscratch.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterKind;
 import brokerfromscratch.testkit.ClusterTest;
 import brokerfromscratch.testkit.MiniBrokerOnly;
+import brokerfromscratch.testkit.Patience;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -42,10 +42,11 @@ class MixedClusterCheck {
         assertThat(clients.controller()).isIn(2, 3);
 
         cluster.restart(1);
-        await().until(() -> clients.inSyncReplicas("readings", 0).equals(List.of(1, 2, 3)));
-        await().ignoreExceptionsMatching(failure -> failure.getCause() instanceof PreferredLeaderNotAvailableException)
+        Patience.await("three replicas are in sync").until(() -> clients.inSyncReplicas("readings", 0).equals(List.of(1, 2, 3)));
+        Patience.await("broker 1 can be elected")
+                .ignoreExceptionsMatching(failure -> failure.getCause() instanceof PreferredLeaderNotAvailableException)
             .untilAsserted(() -> clients.electFirstReplica("readings", 0));     // the asked broker can be behind
-        await().until(() -> clients.leader("readings", 0) == 1);
+        Patience.await("broker 1 leads").until(() -> clients.leader("readings", 0) == 1);
         producer.send(new ProducerRecord<>("readings", "after")).get();
         assertThat(clients.read(new TopicPartition("readings", 0), 3)).extracting(record -> record.value())
             .containsExactly("before", "meanwhile", "after");

@@ -1,11 +1,11 @@
 package brokerfromscratch.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterKind;
+import brokerfromscratch.testkit.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ class OpenFilesCheck {
             }
             for (var id : cluster.brokerIds()) {
                 var data = cluster.dataOf(id);
-                await().ignoreExceptions().until(() -> filesIn(data).contains(".checkpoint"));
+                Patience.await("a checkpoint is written").ignoreExceptions().until(() -> filesIn(data).contains(".checkpoint"));
                 assertThat(openFilesIn(data).toString()).contains("readings-0", "__cluster_metadata-0");
                 cluster.kill(id);
                 assertThat(openFilesIn(data)).isEmpty();
@@ -62,7 +62,8 @@ class OpenFilesCheck {
                 "log.cleaner.io.max.bytes.per.second", "500000"))) {
             var data = cluster.dataOf(1);
             fillSegments(cluster);
-            await().pollInterval(Duration.ofMillis(5)).until(() -> openFilesIn(data).toString().contains("cleaned"));
+            Patience.await("the cleaner has opened a file")
+                    .pollInterval(Duration.ofMillis(5)).until(() -> openFilesIn(data).toString().contains("cleaned"));
             cluster.kill(1);
             assertThat(openFilesIn(data)).isEmpty();
             assertThat(filesIn(data)).contains("cleaned").doesNotContain("cleanshutdown");
@@ -75,7 +76,7 @@ class OpenFilesCheck {
         try (var cluster = ClusterKind.IN_JVM.start(Map.of("log.cleaner.backoff.ms", "10"))) {
             var data = cluster.dataOf(1);
             fillSegments(cluster);
-            await().until(() -> openFilesIn(data).toString().contains(".deleted"));
+            Patience.await("a deleted segment is open").until(() -> openFilesIn(data).toString().contains(".deleted"));
             cluster.stop(1);
             assertThat(openFilesIn(data)).isEmpty();
         }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.Pause;
+import brokerfromscratch.testkit.Patience;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -63,7 +64,8 @@ class PauseCheck {
         broker = new Broker(folder, Pause.allowedIn(BrokerJar.of(Path.of(System.getProperty("mini-broker.jar")))));
         broker.start();
         broker.pause();
-        try (var socket = await().until(this::unansweredRequest, Objects::nonNull)) {       // a signal needs a moment
+        try (var socket = Patience.await("a request stays unanswered")
+                .until(this::unansweredRequest, Objects::nonNull)) {       // a signal needs a moment
             broker.resume();
             socket.setSoTimeout(30_000);
             assertThat(socket.getInputStream().read()).isNotNegative();
@@ -85,7 +87,7 @@ class PauseCheck {
     void killedBySomebodyElse() throws IOException {
         pauseSomething();
         ProcessHandle.of(broker.pid()).orElseThrow().destroyForcibly();
-        await().until(() -> watchersOf(broker.pid()).isEmpty());
+        Patience.await("the watcher has ended").until(() -> watchersOf(broker.pid()).isEmpty());
     }
 
     @ParameterizedTest(name = "the watcher has got SIG{0} before")

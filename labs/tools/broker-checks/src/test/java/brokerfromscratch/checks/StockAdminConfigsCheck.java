@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.ClusterTest;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.PublicProtocol;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,6 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -184,7 +183,7 @@ class StockAdminConfigsCheck {
 
     /** A change is decided by the controller; the broker that we ask may hear of it a moment later. */
     private void awaitValue(String topic, String name, String value) {
-        Awaitility.await().atMost(Duration.ofSeconds(3))
+        Patience.await("the broker has the new value")
                 .untilAsserted(() -> assertThat(describe(topic(topic)).get(name).value()).isEqualTo(value));
     }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterTest;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.PublicProtocol;
 import brokerfromscratch.testkit.RawConnection;
 import java.time.Duration;
@@ -151,7 +152,8 @@ class TransactionVersionsCheck {
         expect(Errors.NONE, 3, producer.add(partition, 3));
         var aborted = new ListTransactionsRequestData().setStateFilters(List.of("CompleteAbort"))
                 .setProducerIdFilters(List.of(producer.id()));
-        await().until(() -> !((ListTransactionsResponse) expect(Errors.NONE, 0, aborted)).data().transactionStates().isEmpty());
+        Patience.await("the transaction is aborted")
+                .until(() -> !((ListTransactionsResponse) expect(Errors.NONE, 0, aborted)).data().transactionStates().isEmpty());
 
         expect(Errors.INVALID_PRODUCER_EPOCH, 12, producer.produce(partition, 0, "a"));
         expect(Errors.PRODUCER_FENCED, 4, producer.end(true));
@@ -187,7 +189,8 @@ class TransactionVersionsCheck {
     /** Sends the request until the answer is final. If it does not have this version yet, its newest one is used. */
     private AbstractResponse expect(Errors error, int version, ApiMessage request) {
         var api = ApiKeys.forId(request.apiKey());
-        var response = await().pollInSameThread().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10)).until(
+        var response = await("an answer that is final").atMost(Duration.ofMinutes(1))
+                .pollInSameThread().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10)).until(
                 () -> connection.ask(api, (short) Math.min(version, api.latestVersion(false)), request),
                 answer -> !NOT_YET.contains(TransactionRequests.errorOf(answer)));
         all.assertThat(TransactionRequests.errorOf(response)).as("version %d of %s", version, request).isEqualTo(error);

@@ -1,10 +1,10 @@
 package brokerfromscratch.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.ClusterTest;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.PublicProtocol;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
@@ -21,6 +21,7 @@ class TransactionalIdExpiryCheck {
     void expires(Clients clients) {
         clients.producer(Map.of("transactional.id", "idle")).initTransactions();
         var admin = clients.admin();
-        await().untilAsserted(() -> assertThat(admin.listTransactions().all().get()).isEmpty());
+        Patience.await("the transactional id has expired")
+                .untilAsserted(() -> assertThat(admin.listTransactions().all().get()).isEmpty());
     }
 }

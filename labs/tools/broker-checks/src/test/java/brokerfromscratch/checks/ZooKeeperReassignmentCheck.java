@@ -1,9 +1,9 @@
 package brokerfromscratch.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.testkit.Clients;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.zookeeper.TemporaryZooKeeper;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ class ZooKeeperReassignmentCheck {
         try (var one = start(1, "a"); var two = start(2, "a"); var three = start(3, "b");
                 var clients = Clients.of("127.0.0.1:" + one.port())) {
             var admin = clients.admin();
-            await().until(() -> admin.describeCluster().nodes().get().size() == 3);
+            Patience.await("three brokers have registered").until(() -> admin.describeCluster().nodes().get().size() == 3);
             clients.createTopic(new NewTopic("spread", 6, (short) 2));
 
             assertThat(admin.describeTopics(List.of("spread")).allTopicNames().get().get("spread").partitions()).hasSize(6)

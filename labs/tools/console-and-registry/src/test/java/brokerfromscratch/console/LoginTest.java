@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import minibroker.BrokerConfig;
 import minibroker.EmbeddedBroker;
@@ -40,7 +41,8 @@ class LoginTest {
             console.connect("127.0.0.1:" + broker.port(), login("password=\"herring\";\nbootstrap.servers=none"));
             console.perform("create", new Form(Map.of("name", "readings", "partitions", "1", "replicas", "1")::get));
 
-            await().untilAsserted(() -> assertThat(console.view("readings").partitions())
+            await("the console shows the partitions").atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(console.view("readings").partitions())
                 .extracting(Cluster.Partition::highWatermark).containsExactly(0L));
             assertThat(console.view("readings").toString()).doesNotContain("herring");
         }

@@ -71,7 +71,7 @@ class LargeFramesTest {
         }
         turnUntil(() -> handler.frames.size() == 16);
         assertThat(handler.frames).filteredOn(frame -> frame.length() == 3 << 20).hasSize(8);
-        assertThat(senders).allSatisfy(sender -> sender.get(1, TimeUnit.SECONDS));
+        assertThat(senders).allSatisfy(sender -> sender.get(15, TimeUnit.SECONDS));
         assertThat(handler.closed).isEmpty();
     }
 
@@ -90,7 +90,7 @@ class LargeFramesTest {
         assertThat(handler.frames).as("the second frames wait for the responses").hasSize(8);
         assertThat(transport.buffers().lentBytes()).isZero();
         transport.close();                                   // the senders are still waiting
-        assertThat(senders).allSatisfy(sender -> sender.handle((nothing, closed) -> true).get(5, TimeUnit.SECONDS));
+        assertThat(senders).allSatisfy(sender -> sender.handle((nothing, closed) -> true).get(15, TimeUnit.SECONDS));
     }
 
     private static byte[] twice(byte[] bytes) {

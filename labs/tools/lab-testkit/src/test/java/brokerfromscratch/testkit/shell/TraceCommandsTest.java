@@ -6,9 +6,9 @@ import static brokerfromscratch.testkit.shell.TraceCommands.trace;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.testkit.Clients;
+import brokerfromscratch.testkit.Patience;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -76,15 +76,15 @@ class TraceCommandsTest {
             Clients.next(consumer, 1);
             var sent = consumer.metrics().values().stream()
                 .filter(metric -> metric.metricName().name().equals("heartbeat-total")).findFirst().orElseThrow();
-            await().until(() -> (double) sent.metricValue() >= 2);
+            Patience.await("two requests are sent").until(() -> (double) sent.metricValue() >= 2);
             assertThat(text()).contains("JoinGroup", "readings-0: offsets 0-0, high watermark 1")
                 .doesNotContain("Heartbeat", "ApiVersions", "nothing");
 
             trace("heartbeats");
-            await().until(() -> text().contains("Heartbeat"));
+            Patience.await("a heartbeat is traced").until(() -> text().contains("Heartbeat"));
             trace();
             FaultCommands.next("Heartbeat").failWith("REBALANCE_IN_PROGRESS");
-            await().until(() -> text().contains("< 1  REBALANCE_IN_PROGRESS"));
+            Patience.await("the rebalance is traced").until(() -> text().contains("< 1  REBALANCE_IN_PROGRESS"));
         }
     }
 
@@ -111,7 +111,8 @@ class TraceCommandsTest {
         try (var worker = new KafkaShareConsumer<>(Map.of("bootstrap.servers", broker.host() + ":" + broker.port(),
                 "group.id", "workers", "fetch.max.wait.ms", 50), new StringDeserializer(), new StringDeserializer())) {
             worker.subscribe(List.of("readings"));
-            await().pollInSameThread().until(() -> !worker.poll(Duration.ofMillis(100)).isEmpty());
+            Patience.await("the worker has a record")
+                .pollInSameThread().until(() -> !worker.poll(Duration.ofMillis(100)).isEmpty());
             worker.commitSync();
         }
 
