@@ -1,5 +1,6 @@
 package ownbroker.checks.lab33;
 
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.outside.Brokers;
 import brokerfromscratch.testkit.outside.Caller;
@@ -85,9 +86,10 @@ class WaitingCheck {
         caller.answerTo(two.get(1), "The second Fetch gets its response after the first one.");
     }
 
+    /** On a busy computer, even a program that spins gets only a part of a core. */
     private static boolean isIdle(Brokers brokers) {
         var before = brokers.cpuTime(1);
         brokers.observeFor(Duration.ofMillis(500));
-        return brokers.cpuTime(1).minus(before).toMillis() < 100;
+        return brokers.cpuTime(1).minus(before).toMillis() < 100 * Patience.shareOfCore();
     }
 }

@@ -63,7 +63,8 @@ public final class Patience {
         return true;
     }
 
-    private static double shareOfCore() {
+    /** Calculates for a moment, and returns which part of that time this thread was running. */
+    public static double shareOfCore() {
         var threads = ManagementFactory.getThreadMXBean();
         var began = System.nanoTime();
         var cpuBefore = threads.getCurrentThreadCpuTime();
