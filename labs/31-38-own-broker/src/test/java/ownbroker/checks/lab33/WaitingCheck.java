@@ -1,5 +1,6 @@
 package ownbroker.checks.lab33;
 
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.check.Step;
 import brokerfromscratch.testkit.outside.Brokers;
 import brokerfromscratch.testkit.outside.Caller;
@@ -17,16 +18,13 @@ import ownbroker.checks.Topic;
 @DisplayName("A broker that has nothing new for a consumer")
 class WaitingCheck {
     @Test
-    @DisplayName("holds the Fetch at no cost, until a record arrives or its time is over")
+    @DisplayName("holds the Fetch until a record arrives or its time is over")
     void waits(Brokers brokers, Caller caller) {
         var readings = Topic.create(brokers, caller, "readings", 1);
         readings.write(0, "a");
         var waiting = caller.send(1, Requests.fetch("readings", 1, Requests.NO_LIMIT, 0).setMaxWaitMs(600_000));
         caller.expectSilence("the answer to a Fetch that may wait for ten minutes", waiting, Duration.ofMillis(300),
             "If you answer that there is nothing, the consumer asks again immediately, thousands of times a second.");
-        brokers.await("the CPU time of your program while a Fetch waits", "almost none", () -> isIdle(brokers),
-            () -> "more than a fifth of a core",
-            "Do not look again and again. Sleep until a Produce wakes you, or the time is over.");
 
         caller.answerTo(caller.send(1, Requests.fetch("readings", 1, Requests.NO_LIMIT, 0).setMaxWaitMs(100)),
             "This Fetch may wait for 100 ms, and then gets a response without records. The other one must not block it.");
@@ -37,6 +35,18 @@ class WaitingCheck {
         var answer = caller.answerTo(waiting, "A record has arrived, so the Fetch that waits for it must be woken.");
         caller.expect("the records for the Fetch that has waited", Topic.valuesIn(answer.response(FetchResponseData.class)),
             List.of("b"), "After the wait, read again.");
+    }
+
+    @Test
+    @DisplayName("uses almost no CPU time while the Fetch waits")
+    void idle(Brokers brokers, Caller caller) {
+        Topic.create(brokers, caller, "readings", 1).write(0, "a");
+        caller.send(1, Requests.fetch("readings", 1, Requests.NO_LIMIT, 0).setMaxWaitMs(600_000));
+        brokers.observeFor(Duration.ofMillis(300));
+
+        brokers.await("the CPU time of your program while a Fetch waits", "almost none", () -> isIdle(brokers),
+            () -> "more than a fifth of a core",
+            "Do not look again and again. Sleep until a Produce wakes you, or the time is over.");
     }
 
     @Test
@@ -76,9 +86,10 @@ class WaitingCheck {
         caller.answerTo(two.get(1), "The second Fetch gets its response after the first one.");
     }
 
+    /** On a busy computer, even a program that spins gets only a part of a core. */
     private static boolean isIdle(Brokers brokers) {
         var before = brokers.cpuTime(1);
         brokers.observeFor(Duration.ofMillis(500));
-        return brokers.cpuTime(1).minus(before).toMillis() < 100;
+        return brokers.cpuTime(1).minus(before).toMillis() < 100 * Patience.shareOfCore();
     }
 }

@@ -2,7 +2,7 @@ package brokerfromscratch.testkit.outside;
 
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.ClusterPlan;
-import brokerfromscratch.brokers.node.Listener;
+import brokerfromscratch.brokers.Listener;
 import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.check.CheckFailure;
 import java.io.IOException;
@@ -129,6 +129,7 @@ public final class Brokers {
         return cluster.dataOf(node);
     }
 
+    /** Returns the CPU time that a node has used. The check is skipped where that cannot be read. */
     public Duration cpuTime(int node) {
         return programs.get(node).cpuTime();
     }
