@@ -11,7 +11,7 @@ final class Epub {
     private static final Map<String, Object> ATTRIBUTES = Map.of(
         "doctype", "book",
         "toc", "",
-        "toclevels", "1",
+        "toclevels", "2",                                 // unlike in the PDF, the parts count as a level
         "chapter-signifier", "",
         "idprefix", "@",                                  // each page sets its own value
         "imagesdir", "pictures",                          // also the folder inside of the EPUB, so it must be relative
