@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -57,6 +58,24 @@ class ManualLinksCheck {
             .filter(path -> !NOT_IN_THE_REPOSITORY.matcher(path).find() && !Files.exists(ROOT.resolve(path)));
 
         assertThat(missing).isEmpty();
+    }
+
+    @Test
+    @DisplayName("is at most two links away from the README")
+    void reachable() throws IOException {
+        var reached = new ArrayList<Path>();
+        for (var page : linkedFrom(ROOT.resolve("README.md"))) {
+            reached.add(page);
+            reached.addAll(linkedFrom(page));
+        }
+
+        assertThat(pages()).isSubsetOf(reached);
+    }
+
+    private static List<Path> linkedFrom(Path page) throws IOException {
+        return LINK.matcher(Files.readString(page)).results().map(link -> link.group(1))
+            .filter(file -> file.endsWith(".md") || file.endsWith(".adoc"))
+            .map(file -> page.resolveSibling(file).normalize()).toList();
     }
 
     /** A code host makes an anchor of each heading: in lower case, without punctuation, and with hyphens for blanks. */
