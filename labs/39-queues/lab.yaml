@@ -10,7 +10,7 @@ steps:
   - number: 1
     title: Remember the records in flight
     kind: core
-    minutes: 55
+    minutes: 75
     file: InFlightRecords.java
     member: state
     yours: true
@@ -58,8 +58,8 @@ steps:
 
   - number: 3
     title: Reject a late write
-    kind: core
-    minutes: 20
+    kind: stretch
+    minutes: 45
     file: WriteFencing.java
     member: error
     hints:
