@@ -20,8 +20,9 @@ steps:
           in a value that is JSON, or has only three bytes?
       - level: idea
         text: |
-          Handle null first. write: a buffer five bytes longer than Avro's, with put, putInt and put. read: test the length and
-          the first byte, get the writer's schema for the int at position 1, and decode the rest with both schemas.
+          Both methods return null for null. write: the byte 0, the id in four bytes, and then Avro's bytes. read: throw if
+          there are fewer than five bytes, or the first is not 0. Only then get the writer's schema for the int at position 1,
+          and decode the rest with both schemas.
       - level: code
         text: |
           ByteBuffer.allocate(5 + avro.length).put((byte) 0).putInt(schemaId).put(avro).array()
@@ -43,12 +44,14 @@ steps:
       - level: idea
         text: |
           A level makes two independent choices. One is the versions: all, or only the last one, if there is any. The other is
-          the direction: the candidate reads (BACKWARD), the old version reads (FORWARD), or both (FULL). Collect all problems.
+          the direction: the candidate reads (BACKWARD), the old version reads (FORWARD), both (FULL), or neither (NONE).
+          Collect all problems.
       - level: code
         text: |
           var first = level.isTransitive() ? 0 : Math.max(0, history.size() - 1);
           for (var old : history.subList(first, history.size())) {
               // BACKWARD and FULL, also the transitive ones: whenReading(candidate, old)
+              // FORWARD and FULL, also the transitive ones: whenReading(old, candidate)
           }
 
   - number: 3
