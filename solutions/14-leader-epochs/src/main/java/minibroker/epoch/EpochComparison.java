@@ -53,7 +53,7 @@ public final class EpochComparison implements DerivedStateFactory, FetchAnnotato
     }
 
     /** Returns the epochs in the log of a partition on this broker. */
-    public LeaderEpochs of(TopicIdPartition partition) {
+    LeaderEpochs of(TopicIdPartition partition) {
         return states.get(partition).epochs();
     }
 

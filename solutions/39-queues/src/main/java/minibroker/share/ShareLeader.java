@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import minibroker.epoch.EpochComparison;
+import minibroker.epoch.HostedEpochs;
 import minibroker.epoch.LeaderEpochs;
 import minibroker.fetch.Purgatory;
 import minibroker.metadata.MetadataImage;
@@ -195,7 +196,7 @@ public final class ShareLeader implements PartitionListener {
     }
 
     LeaderEpochs epochs(TopicIdPartition partition) {
-        return epochs.of(partition);
+        return HostedEpochs.of(epochs, partition);
     }
 
     ShareStore store() {
