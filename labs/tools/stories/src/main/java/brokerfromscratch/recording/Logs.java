@@ -13,9 +13,10 @@ import java.util.stream.Collectors;
  * @param promise  the word for a record that must never be lost, such as "acknowledged"
  * @param promised these records
  * @param columns  how many records of each log the picture shows; if there are more, these are the last ones
+ * @param actors   the machines without a copy of the log; the same ones in all scenes of a recording
  */
-public record Logs(String noun, List<Node> nodes, List<Message> messages, String promise, List<Promised> promised, int columns)
-        implements Scene {
+public record Logs(String noun, List<Node> nodes, List<Message> messages, String promise, List<Promised> promised, int columns,
+        List<Actor> actors) implements Scene {
     /** The high watermark of a node that has none. */
     public static final int NO_MARK = -1;
 
@@ -23,7 +24,21 @@ public record Logs(String noun, List<Node> nodes, List<Message> messages, String
     private static final int MOST_COLUMNS = 8;
 
     public Logs(String noun, List<Node> nodes, List<Message> messages, String promise, List<Promised> promised) {
-        this(noun, nodes, messages, promise, promised, FEWEST_COLUMNS);
+        this(noun, nodes, messages, promise, promised, FEWEST_COLUMNS, List.of());
+    }
+
+    /**
+     * A producer, a consumer or a controller.
+     *
+     * @param lines what it knows or waits for, in at most 23 letters each; equally many in all scenes, so some may be empty
+     */
+    public record Actor(String name, List<String> lines) {
+        /** The name of the actor from which new records come. */
+        public static final String PRODUCER = "producer";
+
+        public Actor(String name, String... lines) {
+            this(name, List.of(lines));
+        }
     }
 
     /** What a node is at the moment. A follower that is {@code IN_SYNC} must have all promised records. */
@@ -57,9 +72,15 @@ public record Logs(String noun, List<Node> nodes, List<Message> messages, String
         }
     }
 
+    public Logs with(Actor... others) {
+        return new Logs(noun, nodes, messages, promise, promised, columns, List.of(others));
+    }
+
     @Override
     public List<String> facts() {
         var facts = new ArrayList<String>();
+        actors.forEach(actor -> actor.lines().stream().filter(line -> !line.isEmpty())
+            .forEach(line -> facts.add(actor.name() + ": " + line)));
         nodes.forEach(node -> factsOf(node).forEach(fact -> facts.add(node.id() + " " + fact)));
         messages.forEach(message -> facts.add(message.toString()));
         facts.add(promise + ": " + listed(promised.stream().map(Promised::value).toList()));
@@ -115,7 +136,8 @@ public record Logs(String noun, List<Node> nodes, List<Message> messages, String
     @Override
     public Scene among(List<Scene> all) {
         var longest = all.stream().mapToInt(scene -> ((Logs) scene).longestLog()).max().orElse(0);
-        return new Logs(noun, nodes, messages, promise, promised, Math.max(FEWEST_COLUMNS, Math.min(longest, MOST_COLUMNS)));
+        return new Logs(noun, nodes, messages, promise, promised, Math.max(FEWEST_COLUMNS, Math.min(longest, MOST_COLUMNS)),
+            actors);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package brokerfromscratch.recording;
 
+import brokerfromscratch.recording.Logs.Actor;
 import brokerfromscratch.recording.Logs.Entry;
 import brokerfromscratch.recording.Logs.Node;
 import brokerfromscratch.recording.Logs.Promised;
@@ -9,6 +10,8 @@ import brokerfromscratch.recording.Logs.Role;
  * Draws {@link Logs}. All looks come from {@code scene.css}.
  *
  * <pre>
+ *   ┌ producer       ┐  ┌ controller    ┐        the actors, two in a row
+ *   └ waits for x    ┘  └ in sync: 1, 2 ┘
  *          offset    0     1     2
  *   ┌ broker 1     [ x ] [   ] [   ]    ●  ┐     a card for each node
  *   └ leader       │ high watermark 0   │  ┘
@@ -19,7 +22,9 @@ import brokerfromscratch.recording.Logs.Role;
  * </pre>
  */
 final class LogsPicture {
-    private static final int TOP = 22;
+    private static final int OFFSETS = 22;                 // the height of their row
+    private static final int LINE = 17;
+    private static final int ACTOR_GAP = 10;
     private static final int CARD = 70;
     private static final int GAP = 30;
     private static final int LOG_LEFT = 110;
@@ -32,6 +37,7 @@ final class LogsPicture {
     private final Logs before;
     private final int width;
     private final int first;                               // the offset in the first column
+    private final int actorHeight;
     private final Markup svg = new Markup();
 
     LogsPicture(Logs now, Logs before) {
@@ -39,20 +45,39 @@ final class LogsPicture {
         this.before = before;
         this.width = 360 + COLUMN * (now.columns() - Logs.FEWEST_COLUMNS);
         this.first = Math.max(0, now.longestLog() - now.columns());
+        this.actorHeight = 32 + LINE * now.actors().stream().mapToInt(actor -> actor.lines().size()).max().orElse(0);
     }
 
     String svg() {
         var bottom = top(now.nodes().size()) + CARD;
         svg.scene(width, bottom + 42, "Each " + now.noun() + " by its number: " + String.join(". ", now.facts()));
-        svg.add("<text class='soft end' x='%d' y='13'>offset</text>", LOG_LEFT - 8);
+        now.actors().forEach(this::actor);
+        svg.add("<text class='soft end' x='%d' y='%d'>offset</text>", LOG_LEFT - 8, top(1) - 9);
         for (int offset = first; offset < first + now.columns(); offset++) {
-            svg.add("<text class='soft middle' x='%d' y='13'>%d</text>", left(offset) + 29, offset);
+            svg.add("<text class='soft middle' x='%d' y='%d'>%d</text>", left(offset) + 29, top(1) - 9, offset);
         }
         now.nodes().forEach(this::node);
         now.messages().forEach(this::message);
         svg.add("<text class='soft end' x='%d' y='%d'>%s</text>", LOG_LEFT - 8, bottom + 29, now.promise());
         now.promised().stream().filter(each -> isShown(each.entry())).forEach(promised -> promised(promised, bottom + 11));
         return svg.raw("</svg>").toString();
+    }
+
+    private void actor(Actor actor) {
+        var index = now.actors().indexOf(actor);
+        var old = before.actors().get(index);
+        var isAlone = index % 2 == 0 && index == now.actors().size() - 1;
+        var cardWidth = isAlone ? width - 8 : (width - 8 - ACTOR_GAP) / 2;
+        svg.part(actor.name(), "actor", actorLeft(index), actorTop(index)).raw(">")
+            .add(old.equals(actor) ? "" : "<rect class='halo' x='-4' y='-4' width='%d' height='%d' rx='13'/>",
+                cardWidth + 8, actorHeight + 8)
+            .add("<rect class='card' width='%d' height='%d' rx='9'/>", cardWidth, actorHeight)
+            .add("<text class='name' x='10' y='21'>%s</text>", actor.name());
+        for (int row = 0; row < actor.lines().size(); row++) {
+            var line = actor.lines().get(row);
+            svg.add("<text class='%s' x='10' y='%d'>%s</text>", old.lines().contains(line) ? "soft" : "news", 39 + LINE * row, line);
+        }
+        svg.raw("</g>");
     }
 
     private void node(Node node) {
@@ -89,17 +114,19 @@ final class LogsPicture {
         svg.raw("</g>");
     }
 
-    /** A record that is copied comes from the leader's log, and one that is written from above. */
+    /** A record that is copied comes from the leader's log, and one that is written from the producer, or from above. */
     private void entry(Node node, Entry entry, boolean isNew) {
         var isLost = now.promised().contains(new Promised(entry, true))
             || now.missingIn(node).stream().anyMatch(missing -> missing.offset() == entry.offset());
         var isOnDisk = entry.offset() < node.log().size() - node.notOnDisk();
         var source = now.nodes().stream().filter(other -> other != node && other.role() == Role.LEADER)
-            .filter(leader -> leader.log().contains(entry)).map(leader -> top(leader.id()) + 8).findFirst();
+            .filter(leader -> leader.log().contains(entry)).map(leader -> left(entry.offset()) + " " + (top(leader.id()) + 8))
+            .findFirst().or(() -> now.actors().stream().filter(actor -> actor.name().equals(Actor.PRODUCER)).findFirst()
+                .map(now.actors()::indexOf).map(index -> actorLeft(index) + 100 + " " + actorTop(index)));
         svg.part(key(node, entry), "entry epoch-" + entry.epoch() % 4
             + when(entry.offset() < node.highWatermark(), "committed") + when(isLost, "lost") + when(!isOnDisk, "unforced")
             + when(node.role() == Role.KILLED, "faded"), left(entry.offset()), top(node.id()) + 8);
-        svg.add(" data-from='%d %d'>", left(entry.offset()), source.orElse(top(node.id()) - 16));
+        svg.add(" data-from='%s'>", source.orElse(left(entry.offset()) + " " + (top(node.id()) - 16)));
         if (isNew) {
             svg.raw("<rect class='halo' x='-4' y='-4' width='66' height='47' rx='8'/>");
         }
@@ -174,8 +201,17 @@ final class LogsPicture {
         return applies ? " " + word : "";
     }
 
-    private static int top(int node) {
-        return TOP + (node - 1) * (CARD + GAP);
+    private int actorLeft(int index) {
+        return 4 + index % 2 * (width - 8 + ACTOR_GAP) / 2;
+    }
+
+    private int actorTop(int index) {
+        return 4 + index / 2 * (actorHeight + ACTOR_GAP);
+    }
+
+    private int top(int node) {
+        var actorRows = (now.actors().size() + 1) / 2;
+        return actorRows * (actorHeight + ACTOR_GAP) + OFFSETS + (node - 1) * (CARD + GAP);
     }
 
     private boolean isShown(Entry entry) {
