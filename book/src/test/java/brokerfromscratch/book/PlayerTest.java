@@ -131,7 +131,7 @@ class PlayerTest {
     }
 
     @Test
-    @DisplayName("stops playing at the question, judges the answer, and shows the same step with the other rule")
+    @DisplayName("stops playing at the question, explains the answer, and shows the same step with the other rule")
     void question() {
         var player = browser.open(SITE.resolve(CHAPTER_14), ".player").get(0);
         player.sendKeys(Keys.END, Keys.LEFT, Keys.LEFT, Keys.LEFT, Keys.LEFT, Keys.SPACE);
@@ -139,7 +139,8 @@ class PlayerTest {
         assertThat(part(player, ".play").getAccessibleName()).isEqualTo("Play");
 
         part(player, ".now button").click();
-        assertThat(part(player, ".spoken").getDomProperty("textContent")).contains("Not what you expected", "Broker 3 removes");
+        assertThat(part(player, ".spoken").getDomProperty("textContent")).contains("is not right here", "Broker 3 removes");
+        assertThat(part(player, ".now .why").getText()).contains("It keeps x", "its own high watermark is still 0");
         assertThat(part(player, ".screen svg").getAccessibleName()).contains("3 has nothing");
 
         part(player, ".rules [aria-pressed=false]").click();

@@ -1,10 +1,13 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.book.scenes.Members.Activity;
+import brokerfromscratch.recording.Choice;
 import brokerfromscratch.recording.Recorder;
 import brokerfromscratch.recording.Recording;
 import brokerfromscratch.recording.Recording.Run;
-import java.util.List;
 import minibroker.assignment.CooperativeStrategy;
 import minibroker.assignment.RangeStrategy;
 
@@ -12,7 +15,6 @@ import minibroker.assignment.RangeStrategy;
 final class BusyMember {
     private static final String TITLE = "Who has to stop while m2 is busy?";
     private static final String QUESTION = "`m1` learns about the change from its next heartbeat. What does it stop reading?";
-    private static final List<String> CHOICES = List.of("Nothing", "Partition 2", "All three");
 
     private BusyMember() {}
 
@@ -33,19 +35,22 @@ final class BusyMember {
         return recorder;
     }
 
-    private static Recorder begin(ClassicMembers group, int answer) {
+    private static Recorder begin(ClassicMembers group, Choice... choices) {
         var recorder = begin(group);
         group.start(3);
         recorder.step("`m3` asks to join. It gets no answer until the other two have joined again.",
             "m3 sends JoinGroup; m3 gets nothing");
-        recorder.ask(QUESTION, CHOICES, answer);
+        recorder.ask(QUESTION, choices);
         group.heartbeat(1);
         return recorder;
     }
 
     private static Run eager() {
         var group = new ClassicMembers(3, new RangeStrategy());
-        var recorder = begin(group, 2);
+        var recorder = begin(group,
+            wrong("Nothing", "That is the cooperative way. An eager member gives up its partitions before it joins."),
+            wrong("Partition 2", "Only that one will move, but the new assignment does not exist yet."),
+            right("All three", "So the leader can give any partition to anybody, and none gets two readers."));
         recorder.step("`m1` does not know which partitions it will keep, so it gives up all three.",
             "m1 gets join again; no reader: 0 1 2");
         group.join(1);
@@ -66,7 +71,10 @@ final class BusyMember {
 
     private static Run cooperative() {
         var group = new ClassicMembers(3, new CooperativeStrategy());
-        var recorder = begin(group, 0);
+        var recorder = begin(group,
+            right("Nothing", "It stops only when an assignment leaves out one of its partitions."),
+            wrong("Partition 2", "It will, but later: the heartbeat does not say which partition has to move."),
+            wrong("All three", "That is the eager way. A cooperative member keeps its partitions while it joins."));
         recorder.step("`m1` must join again, but it goes on reading.", "m1 gets join again; m1 owns 0 1 2");
         group.join(1);
         recorder.step("Its request tells the leader which partitions it still owns.", "m1 sends JoinGroup I own 0 1 2");
@@ -95,7 +103,10 @@ final class BusyMember {
         group.start(3);
         recorder.still("`m3` joins, and is answered immediately. Its target, dashed, is 2 and 5, but both still have an owner.",
             "m3 gets epoch 6 read nothing; m3 has the target 2 5; no reader: nothing");
-        recorder.ask(QUESTION, CHOICES, 1);
+        recorder.ask(QUESTION,
+            wrong("Nothing", "In this protocol, the response to the heartbeat already has the new assignment."),
+            right("Partition 2", "It is the only one of the three that is not in the target of `m1`."),
+            wrong("All three", "Partitions 0 and 1 are still in its target, so it has no reason to stop them."));
         group.heartbeat(1);
         recorder.still("`m1` stops reading partition 2. The coordinator cannot know that yet, so `m1` stays in epoch 5.",
             "m1 gets epoch 5 read 0 1; no reader: 2");

@@ -1,5 +1,8 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.recording.Recorder;
 import brokerfromscratch.recording.Recording;
 import brokerfromscratch.recording.Recording.Run;
@@ -38,7 +41,8 @@ final class CrashedSwap {
         recorder.still("The broker removes the first old file, and is killed again. This time, the new file is in `swap`.",
             "limits-0/: the broker is killed; limits-0/ has 3.log 6.log; swap/ has 0.log 3.retired; " + oneIsRemoved);
         recorder.ask("The log is neither the old one nor the new one. What does the broker do on restart?",
-            List.of("It undoes the swap", "It finishes the swap"), 1);
+            wrong("It undoes the swap", "It cannot rely on the old files any more. It can rely on those in `swap`."),
+            right("It finishes the swap", "The name `swap` proves that the new files are complete, and on the disk."));
         folder.restart();
         recorder.step("It finds `swap`, so it resumes the swap. It removes the other old file, which `3.retired` names.",
             "limits-0/ has 6.log; removed has 0.log.deleted 3.log.deleted");

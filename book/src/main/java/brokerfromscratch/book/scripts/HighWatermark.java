@@ -1,9 +1,11 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.recording.Recorder;
 import brokerfromscratch.recording.Recording;
 import brokerfromscratch.testkit.replication.ReplicatedPartition;
-import java.util.List;
 
 /** Chapter 13: the high watermark waits for all in-sync replicas, and only for them. */
 final class HighWatermark {
@@ -26,7 +28,10 @@ final class HighWatermark {
         brokers.pass(1_000);
         recorder.still("A second later, two brokers have `y`. But the leader still waits for broker 3, so `y` is not committed.",
             "1 has x0 y0; 2 has x0 y0; 1 has high watermark 1; acknowledged: x");
-        recorder.ask("Broker 3 stays silent. What happens to `y`?", List.of("It waits", "It is removed", "It is committed"), 2);
+        recorder.ask("Broker 3 never comes back. What happens to `y` in the end?",
+            wrong("It waits for ever", "It does wait, but only while broker 3 is on the list, and the list can change."),
+            wrong("It is removed", "A leader never removes a record because a follower lacks it."),
+            right("It is committed", "It needs all in-sync replicas, not all replicas. So first, the list must change."));
         recorder.still("After some seconds, broker 3 is removed from the in-sync replicas. All others have `y`: it is committed.",
             "3 is not in sync; 1 has high watermark 2; acknowledged: x y");
         return new Recording("Two readings are committed", recorder.run(""));

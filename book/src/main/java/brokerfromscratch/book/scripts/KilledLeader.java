@@ -1,9 +1,11 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.recording.Recorder;
 import brokerfromscratch.recording.Recording;
 import brokerfromscratch.testkit.replication.ReplicatedPartition;
-import java.util.List;
 
 /** The front page: what is acknowledged survives its leader, and what is not may disappear. */
 final class KilledLeader {
@@ -29,7 +31,10 @@ final class KilledLeader {
         brokers.send("z");
         recorder.still("The new leader stores `z`, at the offset where broker 1 has `y`. Broker 3 copies it.",
             "1 has x0 y0; 2 has x0 z1; 3 has x0 z1; acknowledged: x z");
-        recorder.ask("Broker 1 comes back. What happens to `y`?", List.of("All copy it", "It follows z", "It is removed"), 2);
+        recorder.ask("Broker 1 comes back. What happens to `y`?",
+            wrong("All copy it", "Only the leader is copied, and it has acknowledged `z` at that offset."),
+            wrong("It follows z", "A broker never moves a record. Only the producer can send `y` again."),
+            right("It is removed", "No promise is broken, because the producer was never told that `y` is safe."));
         brokers.restart(1);
         recorder.still("Broker 1 finds that its log differs from the leader's, and removes `y`, which was never acknowledged.",
             "1 follows; 1 has x0; acknowledged: x z");

@@ -1,9 +1,11 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.book.scenes.Members.Activity;
 import brokerfromscratch.recording.Recorder;
 import brokerfromscratch.recording.Recording;
-import java.util.List;
 import minibroker.assignment.RangeStrategy;
 
 /** Chapter 07: a member sleeps through a rebalance, and is fenced. */
@@ -32,7 +34,8 @@ final class LateMember {
         recorder.still("`m1` wakes up, and goes on with the readings that it had fetched. Three partitions have two readers.",
             "m1 is reading; m2 is reading; two owners: 0 1 2");
         recorder.ask("`m1` has finished these readings, and commits their offsets. Does the coordinator store them?",
-            List.of("Yes", "No"), 1);
+            wrong("Yes", "The work is done, but `m2` may be further by now. The commit could set it back."),
+            right("No", "The commit names its member and generation, so the coordinator sees that it is too late."));
         group.commit(1);
         recorder.still("The commit is rejected, because `m1` is not in the current generation. So `m1` drops its partitions.",
             "m1 sends commit generation 1; m1 gets unknown member; m1 owns nothing; two owners: nothing");

@@ -1,15 +1,16 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.recording.Recorder;
 import brokerfromscratch.recording.Recording;
 import brokerfromscratch.recording.Recording.Run;
 import java.time.Duration;
-import java.util.List;
 
 /** Chapter 23: two warm readings arrive after a newer one. */
 final class LateReading {
     private static final String QUESTION = "Now the ship sends an older reading: -9 degrees at 10:20. Where does it count?";
-    private static final List<String> CHOICES = List.of("In hour 10", "In hour 12", "Nowhere");
 
     private LateReading() {}
 
@@ -26,7 +27,10 @@ final class LateReading {
             hours.send("12:20", -18, "12:20");
             recorder.step("The ship is back, and sends its newest reading first. By the clock, hour 10 is over.",
                 "the clock is 12:20; hour 12 has 12:20; hour 10 is closed at 11:00");
-            recorder.ask(QUESTION, CHOICES, 1);
+            recorder.ask(QUESTION,
+                wrong("In hour 10", "That is where it belongs, but this program ignores the time in the reading."),
+                right("In hour 12", "This program looks only at its own clock."),
+                wrong("Nowhere", "By the clock, no reading is ever late: the current hour is always open."));
             hours.send("10:20", -9, "12:21");
             recorder.step("It arrives at 12:21, so it makes hour 12 warmer.",
                 "the clock is 12:21; hour 12 has 12:20 10:20; hour 12 has the average -13.5");
@@ -44,7 +48,10 @@ final class LateReading {
             var recorder = begin(hours, "11:10");
             recorder.step("The ship is back, and sends its newest reading first. Stream time jumps to 12:20, and closes hour 10.",
                 "stream time is 12:20; hour 12 has 12:20; hour 10 is closed at 11:10");
-            recorder.ask(QUESTION, CHOICES, 2);
+            recorder.ask(QUESTION,
+                wrong("In hour 10", "That is where it belongs, but the grace period of hour 10 ended at 11:10."),
+                wrong("In hour 12", "The time in the reading chooses the window, not the time of its arrival."),
+                right("Nowhere", "Stream time is 12:20, and hour 10 took readings only until 11:10."));
             hours.send("10:20", -9, "12:21");
             recorder.still("The reading of 10:20 belongs to a window that is closed, so it is dropped, without an error.",
                 "hour 10 is closed at 11:10; dropped: 10:20");
@@ -62,7 +69,10 @@ final class LateReading {
             var recorder = begin(hours, "14:00");
             recorder.step("The ship is back, and sends its newest reading first. Stream time jumps to 12:20.",
                 "stream time is 12:20; hour 12 has 12:20; hour 10 is open until 14:00");
-            recorder.ask(QUESTION, CHOICES, 0);
+            recorder.ask(QUESTION,
+                right("In hour 10", "Stream time is 12:20, and hour 10 takes readings until 14:00."),
+                wrong("In hour 12", "The time in the reading chooses the window, not the time of its arrival."),
+                wrong("Nowhere", "It would be dropped after the grace period, but that lasts until 14:00."));
             hours.send("10:20", -9, "12:21");
             recorder.still("Hour 10 is still open, so the reading of 10:20 corrects its average.",
                 "hour 10 has 10:00 10:20; hour 10 has the average -13.5");

@@ -1,10 +1,12 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.recording.Recorder;
 import brokerfromscratch.recording.Recording;
 import brokerfromscratch.recording.Recording.Run;
 import brokerfromscratch.testkit.replication.ReplicatedPartition;
-import java.util.List;
 
 /** Chapter 14: the three events of {@code lab break 14}. */
 final class LostReading {
@@ -31,8 +33,16 @@ final class LostReading {
         brokers.kill(1);
         recorder.step("Broker 1 is killed before its next answer can bring them the new high watermark.",
             "1 is killed; 2 has high watermark 0; 3 has high watermark 0");
-        recorder.ask("Broker 2 will be the new leader. What does broker 3 do with `x` when it learns that?",
-            List.of("It keeps x", "It removes x"), isNaive ? 1 : 0);
+        var question = "Broker 2 will be the new leader. What does broker 3 do with `x` when it learns that?";
+        if (isNaive) {
+            recorder.ask(question,
+                wrong("It keeps x", "That would be right, but it cannot know: its own high watermark is still 0."),
+                right("It removes x", "For all that it knows, `x` is not committed, and the new leader may lack it."));
+        } else {
+            recorder.ask(question,
+                right("It keeps x", "It removes a record only when the leader has said that their logs differ."),
+                wrong("It removes x", "That was the rule of lab 13. Now its high watermark does not matter."));
+        }
         if (isNaive) {
             lose(brokers, recorder);
         } else {

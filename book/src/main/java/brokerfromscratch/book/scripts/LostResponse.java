@@ -1,9 +1,11 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.recording.Recorder;
 import brokerfromscratch.recording.Recording;
 import brokerfromscratch.recording.Recording.Run;
-import java.util.List;
 
 /** Chapter 20: the three alarms of {@code lab break 20}, without and with sequence numbers. */
 final class LostResponse {
@@ -33,8 +35,18 @@ final class LostResponse {
         producer.send("b");
         recorder.step("The producer cannot know whether the request was lost, or only the response. So it sends `b` again.",
             request);
-        recorder.ask("What does the broker do with this request?",
-            List.of("It stores b again", "It returns an error", "It repeats its answer"), isNaive ? 0 : 2);
+        var question = "What does the broker do with this request?";
+        if (isNaive) {
+            recorder.ask(question,
+                right("It stores b again", "Nothing in the request says that it is a retry."),
+                wrong("It returns an error", "It sees nothing wrong: a producer may send two equal alarms."),
+                wrong("It repeats its answer", "For that, it would have to recognise the request, which has no number."));
+        } else {
+            recorder.ask(question,
+                wrong("It stores b again", "It remembers that number 1 of this producer is in the log already."),
+                wrong("It returns an error", "Then the producer would report a failure, although `b` is stored."),
+                right("It repeats its answer", "The producer gets exactly what the lost response would have told it."));
+        }
         producer.arrive();
         producer.receiveResponse();
         if (isNaive) {

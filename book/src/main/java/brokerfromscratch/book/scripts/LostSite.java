@@ -1,9 +1,11 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.recording.Recorder;
 import brokerfromscratch.recording.Recording;
 import brokerfromscratch.recording.Recording.Run;
-import java.util.List;
 
 /** Chapter 29: east is lost, and the monitor and the ship move to west. */
 final class LostSite {
@@ -59,7 +61,9 @@ final class LostSite {
 
     private static void skip(Fleet fleet, Recorder recorder) {
         recorder.ask("The monitor continues at west, with the same offset. Which reading does it get first?",
-            List.of("a2", "a3", "a4"), 2);
+            wrong("a2", "That is where a translated offset leads. At west, `a2` has offset 1."),
+            wrong("a3", "It needs `a3`, but that has offset 3 only at east. At west, it has 2."),
+            right("a4", "The copy began at offset 0, so each reading has a smaller offset there."));
         fleet.moveWithSameOffset();
         recorder.step("At west, offset 3 is `a4`. The monitor skips `a3`, without an error.",
             "the monitor is at 3 in east.readings at west; east.readings at west has a1@0 a2@1 a3@2 a4@3; skipped: a3");
@@ -69,7 +73,9 @@ final class LostSite {
 
     private static void repeat(Fleet fleet, Recorder recorder) {
         recorder.ask("The monitor knows only its offset and the sync, and must skip nothing. Where does it continue at west?",
-            List.of("At a2", "At a3", "At a4"), 0);
+            right("At a2", "To read one again is the price for skipping none."),
+            wrong("At a3", "That would be ideal, and you can see it. But the monitor cannot know that no offsets were left out."),
+            wrong("At a4", "That is its old offset, 3. It would skip `a3`."));
         fleet.moveWithTranslation();
         recorder.still("The sync proves only that the monitor has read `a1`. So it continues after that, at `a2`.",
             "the monitor is at 1 in east.readings at west; east.readings at west has a1@0 a2@1 a3@2 a4@3; skipped: nothing");

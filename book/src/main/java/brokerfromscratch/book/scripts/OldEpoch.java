@@ -1,15 +1,16 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.recording.Recorder;
 import brokerfromscratch.recording.Recording;
 import brokerfromscratch.recording.Recording.Run;
 import brokerfromscratch.testkit.quorum.QuorumByHand;
-import java.util.List;
 
 /** Chapter 18: a majority has a record of an old epoch. These are the moves of {@code lab break 18}. */
 final class OldEpoch {
     private static final String QUESTION = "Node 3 lacks the record `a`, and starts an election. Can it win?";
-    private static final List<String> CHOICES = List.of("Yes, it wins", "No, it gets no vote");
 
     private OldEpoch() {}
 
@@ -39,7 +40,9 @@ final class OldEpoch {
         recorder.still("Node 2 fetches `a`. Two of three nodes have it, "
             + (isNaive ? "so the leader commits it, and tells its client." : "but the leader still commits nothing."),
             "2 has *1 a1; committed: " + (isNaive ? "* a" : "nothing"));
-        recorder.ask(QUESTION, CHOICES, 0);
+        recorder.ask(QUESTION,
+            right("Yes, it wins", "A voter compares the last epochs first: node 3 has 2, and node 2 only 1."),
+            wrong("No, it gets no vote", "Node 1 refuses. But the log of node 2 ends with epoch 1, and that of node 3 with 2."));
         nodes.elect(3);
         recorder.still("Node 2 votes for node 3, which now leads without `a`. "
             + (isNaive ? "A committed record is lost." : "But `a` was never committed, so no client relies on it."),
@@ -61,7 +64,9 @@ final class OldEpoch {
         nodes.fetch(2);
         recorder.still("Node 2 fetches once more. Now a majority has a record of epoch 3, and the leader commits all three.",
             "2 has *1 a1 *3; 1 has high watermark 3; committed: * a *");
-        recorder.ask(QUESTION, CHOICES, 1);
+        recorder.ask(QUESTION,
+            wrong("Yes, it wins", "It could before this fetch. Now the log of node 2 ends with epoch 3, too."),
+            right("No, it gets no vote", "Every majority now includes a node with a record of epoch 3."));
         nodes.elect(3);
         recorder.still("Node 3 gets no vote, because both other logs end with a later epoch. No leader can be without `a`.",
             "1 to 3: no vote; 2 to 3: no vote; 1 leads epoch 3; lost: nothing");

@@ -1,5 +1,8 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.book.scenes.Card;
 import brokerfromscratch.book.scenes.Card.Cell;
 import brokerfromscratch.book.scenes.Card.Mark;
@@ -52,7 +55,10 @@ final class SharedJobs implements Stage {
         acknowledge("bob", Type.ACCEPT);
         recorder.still("bob accepts `b` and `c`. ann still works on `a`, so the start offset cannot move.",
             "calls-0: b (accepted) is final; calls-0: c (accepted) is final; ann has a; calls-0: start offset 0");
-        recorder.ask("bob asks for two more jobs. Which does he get?", List.of("d and e", "Only d", "a and d"), 1);
+        recorder.ask("bob asks for two more jobs. Which does he get?",
+            wrong("d and e", "Both are free, but the window ends four records after the start offset."),
+            right("Only d", "The slow `a` holds the window in place."),
+            wrong("a and d", "`a` is not finished, but ann still has its lock."));
         fetch("bob", 2);
         recorder.step("Only `d`, because `e` is beyond the window.", "bob has d; calls-0: end of the window 4");
         acknowledge("bob", Type.RELEASE);
@@ -66,7 +72,9 @@ final class SharedJobs implements Stage {
         fetch("bob", 2);
         recorder.still("bob has given up on `d`. Then ann's lock expires, and he gets `a`. Now both work on the same job.",
             "calls-0: d (archived) is void; bob: a (count 2) is open; ann: a (no lock) is wrong; calls-0: a (bob) is open");
-        recorder.ask("ann is done, and accepts `a`. What does the leader do?", List.of("It finishes a", "It refuses"), 1);
+        recorder.ask("ann is done, and accepts `a`. What does the leader do?",
+            wrong("It finishes a", "The work is done, but only the holder of the lock can finish a record."),
+            right("It refuses", "Her lock has expired. A queue delivers a job at least once, not exactly once."));
         acknowledge("ann", Type.ACCEPT);
         recorder.step("It refuses, because the lock is bob's. But ann has made her call.",
             "to ann: refused; calls-0: a (bob) is open");

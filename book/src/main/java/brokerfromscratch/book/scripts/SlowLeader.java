@@ -1,10 +1,12 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.recording.Recorder;
 import brokerfromscratch.recording.Recording;
 import brokerfromscratch.recording.Recording.Run;
 import brokerfromscratch.testkit.controller.ClusterByHand;
-import java.util.List;
 
 /** Chapter 15: the moves of {@code lab break 15}, and then the old leader continues. */
 final class SlowLeader {
@@ -30,8 +32,18 @@ final class SlowLeader {
         brokers.resume(2);
         recorder.still("Broker 2 continues, and is available again. It has not copied anything yet.",
             "2 follows; 2 is not in sync; 2 has nothing");
-        recorder.ask("Ten more seconds pass, and broker 1 is still silent. Who leads then?",
-            List.of("Still 1", "Broker 2", "Broker 3"), isNaive ? 1 : 2);
+        var question = "Ten more seconds pass, and broker 1 is still silent. Who leads then?";
+        if (isNaive) {
+            recorder.ask(question,
+                wrong("Still 1", "It is alive, but the controller sees only its silence, which exceeds the limit."),
+                right("Broker 2", "This controller does not look at its list of in-sync replicas."),
+                wrong("Broker 3", "That would be the good choice. But this controller takes the first that is available."));
+        } else {
+            recorder.ask(question,
+                wrong("Still 1", "It is alive, but the controller sees only its silence, which exceeds the limit."),
+                wrong("Broker 2", "It is available, but it is not on the list, so it may lack acknowledged readings."),
+                right("Broker 3", "It is the only one that is both available and in sync."));
+        }
         brokers.seconds(10);
         if (isNaive) {
             lose(brokers, recorder);

@@ -1,5 +1,8 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.book.scenes.Card;
 import brokerfromscratch.book.scenes.Card.Cell;
 import brokerfromscratch.book.scenes.Card.Mark;
@@ -52,8 +55,18 @@ final class StableOffset implements Stage {
         recorder.still("B commits `y`. A's transaction is still open, so the last stable offset does not move.",
             "alarms-0: y (from B) is final; alarms-0: x (from A) is open; alarms-0: last stable offset 0");
         var isNaive = isolation == IsolationLevel.READ_UNCOMMITTED;
-        recorder.ask("A consumer with `" + isolation + "` fetches from offset 0. What does it get?",
-            List.of("x and y", "Only y", "Nothing"), isNaive ? 0 : 2);
+        var question = "A consumer with `" + isolation + "` fetches from offset 0. What does it get?";
+        if (isNaive) {
+            recorder.ask(question,
+                right("x and y", "This consumer does not care whether a transaction is open."),
+                wrong("Only y", "Only `y` is committed, but this consumer does not look at transactions."),
+                wrong("Nothing", "The last stable offset limits only consumers with `read_committed`."));
+        } else {
+            recorder.ask(question,
+                wrong("x and y", "A can still abort `x`, and a delivery cannot be taken back."),
+                wrong("Only y", "`y` is committed. But records are delivered in order, and `x` may still be committed, too."),
+                right("Nothing", "The open `x` is at offset 0, and nothing may overtake it."));
+        }
         consumer.fetch();
         if (isNaive) {
             readAll();

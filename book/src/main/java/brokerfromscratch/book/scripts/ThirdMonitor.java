@@ -1,10 +1,12 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.book.scenes.Members.Activity;
 import brokerfromscratch.recording.Recorder;
 import brokerfromscratch.recording.Recording;
 import brokerfromscratch.recording.Recording.Run;
-import java.util.List;
 import minibroker.assignment.RangeStrategy;
 
 /** Chapter 07: the events of {@code lab break 07}, with the list and with a coordinator. */
@@ -25,7 +27,8 @@ final class ThirdMonitor {
         recorder.step("`m3` adds itself to the list, and takes its share immediately. Partitions 2 and 5 have two readers.",
             "the list has m1 m2 m3; m3 owns 2 5; two owners: 2 5");
         recorder.ask("`m1` is the first to learn about `m3`. Does each partition still have a reader after that?",
-            List.of("Yes", "No"), 1);
+            wrong("Yes", "Each list covers all partitions, but only if all monitors use the same one."),
+            right("No", "Shares that come from different lists do not fit together."));
         group.readList(1);
         recorder.still("`m1` follows the new list, and `m2` the old one. Both leave partition 4 to the other.",
             "m1 knows m1 m2 m3; m2 knows m1 m2; no reader: 4");
@@ -53,8 +56,10 @@ final class ThirdMonitor {
         group.start(3);
         recorder.step("`m3` asks to join. The coordinator does not answer yet, so `m3` reads nothing.",
             "m3 sends JoinGroup; m3 gets nothing; m3 owns nothing");
-        recorder.ask("`m1` is the first to learn about `m3`. Which of its partitions does it give up?",
-            List.of("None", "One, for m3", "All three"), 2);
+        recorder.ask("`m1` is the first to learn about `m3`. Which of its partitions does it give up immediately?",
+            wrong("None", "The next chapter allows that. Here, a member stops reading before it joins again."),
+            wrong("One, for m3", "In the end, it has one fewer. But now it cannot know which one will move."),
+            right("All three", "The new assignment does not exist yet, and any partition may move."));
         group.heartbeat(1);
         recorder.step("The answer to its heartbeat tells `m1` to join again. So it stops reading all its partitions.",
             "m1 gets join again; m1 owns nothing; no reader: 0 1 2");

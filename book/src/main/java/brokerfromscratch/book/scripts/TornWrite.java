@@ -1,10 +1,12 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.recording.Recorder;
 import brokerfromscratch.recording.Recording;
 import brokerfromscratch.recording.Recording.Run;
 import java.io.IOException;
-import java.util.List;
 
 /** Chapter 02: the power fails during a write, and the broker goes on with or without recovery. */
 final class TornWrite {
@@ -43,8 +45,18 @@ final class TornWrite {
         file.read();
         file.read();
         recorder.step("A reader walks from header to header. It gets `a` and `b`.", "read: a b; reader at 100: valid");
-        recorder.ask("The reader goes on at byte 200. Whose bytes does it take for the next batch?",
-            List.of("Only c", "c and d", "Only d"), isNaive ? 1 : 2);
+        var question = "The reader goes on at byte 200. Whose bytes does it take for the next batch?";
+        if (isNaive) {
+            recorder.ask(question,
+                wrong("Only c", "Only 75 bytes of `c` are there, but the reader trusts the header, which says 100."),
+                right("c and d", "The header at 200 says 100 bytes, and nothing marks where `c` was torn."),
+                wrong("Only d", "The reader cannot know that `d` begins at 275. It finds the header of `c`."));
+        } else {
+            recorder.ask(question,
+                wrong("Only c", "The recovery has removed all of `c`, with its header."),
+                wrong("c and d", "That happens without recovery. Here, the torn bytes were cut off first."),
+                right("Only d", "The recovery has left only complete batches in the file."));
+        }
         file.read();
         if (isNaive) {
             lose(file, recorder);

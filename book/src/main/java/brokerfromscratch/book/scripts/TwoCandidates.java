@@ -1,11 +1,13 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.recording.Recorder;
 import brokerfromscratch.recording.Recording;
 import brokerfromscratch.recording.Recording.Run;
 import brokerfromscratch.testkit.election.VotersByHand;
 import brokerfromscratch.testkit.election.VotersByHand.Listener;
-import java.util.List;
 
 /** Chapter 17: one broker decides between two candidates of the same epoch. */
 final class TwoCandidates {
@@ -32,8 +34,16 @@ final class TwoCandidates {
         brokers.deliver(3, 1);
         recorder.still("With the vote of broker 3, broker 1 has won. The news is on its way.",
             "3 voted for 1; winners of epoch 1: 1; 1 to 2: I won; 1 to 3: I won");
-        recorder.ask("The request of broker 2 reaches broker 3 before that news. What is the answer?",
-            List.of("A vote", "No vote"), isNaive ? 0 : 1);
+        var question = "The request of broker 2 reaches broker 3 before that news. What is the answer?";
+        if (isNaive) {
+            recorder.ask(question,
+                right("A vote", "The naive rule does not remember a vote."),
+                wrong("No vote", "That would be safe. But the naive rule does not look at its earlier vote."));
+        } else {
+            recorder.ask(question,
+                wrong("A vote", "It knows of no controller yet, but it remembers its vote for broker 1."),
+                right("No vote", "With one vote for each broker and epoch, there cannot be two majorities."));
+        }
         brokers.deliver(2, 3);
         recorder.still(isNaive ? "Broker 3 knows of no controller yet, so it votes again."
             : "Broker 3 has already voted in this epoch, so it refuses.",

@@ -1,5 +1,8 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.book.scenes.Card;
 import brokerfromscratch.book.scenes.Card.Cell;
 import brokerfromscratch.book.scenes.Card.State;
@@ -22,6 +25,7 @@ import org.apache.kafka.common.IsolationLevel;
 /** Chapter 06: the two readings of {@code lab break 06}, for a consumer that sleeps, and for one whose Fetch waits. */
 final class WaitingFetch implements Stage {
     private static final String TOPIC = "readings";
+    private static final String QUESTION = "When does the consumer get `x`?";
     private static final int END_MS = 1_100;
 
     private final Simulation simulation = new Simulation(6);
@@ -49,7 +53,10 @@ final class WaitingFetch implements Stage {
             "to consumer: nothing new; time: 2 ms; consumer: sleeps until 352 ms");
         recorder.still("At 120 ms, the reading `x` is written. The broker has no request that it could answer.",
             "time: 120 ms; readings-0 has x; broker has nothing");
-        ask(1);
+        recorder.ask(QUESTION,
+            wrong("Now", "A broker only answers requests, and the consumer has none open."),
+            right("At about 350 ms", "Nothing can happen until the consumer asks again."),
+            wrong("At about 500 ms", "The consumer asks earlier: it sleeps only until 352 ms."));
         recorder.step("The consumer wakes up, and asks again. `x` arrives 234 ms late.", "consumer: x (234 ms late) is final");
         recorder.step("It sleeps again, and then sends its third Fetch.", "time: 704 ms; from consumer: Fetch from 1");
         recorder.step("There is nothing new, so it goes back to sleep.",
@@ -67,7 +74,10 @@ final class WaitingFetch implements Stage {
             "broker: Fetch from 0 (in the purgatory until 501 ms) is open");
         recorder.step("At 120 ms, the reading `x` is written. The request is still in the purgatory.",
             "time: 120 ms; readings-0 has x; broker has Fetch from 0");
-        ask(0);
+        recorder.ask(QUESTION,
+            right("Now", "The broker has an open request, so it need not wait for the consumer."),
+            wrong("At about 350 ms", "This consumer does not sleep. Its request is at the broker already."),
+            wrong("At about 500 ms", "The timer is only the limit, in case nothing is written."));
         recorder.still("The write wakes the request, and the broker answers it. The consumer has `x` after 1 ms.",
             "consumer: x (1 ms late) is final; broker has nothing");
         recorder.step("The consumer does not sleep. It asks again immediately, and this request waits, too.",
@@ -79,10 +89,6 @@ final class WaitingFetch implements Stage {
         recorder.still("Both readings have arrived after 1 ms, and three requests were enough.",
             "consumer: x (1 ms late) is final; consumer: y (1 ms late) is final; broker: 3 requests so far");
         return recorder.run("The Fetch waits");
-    }
-
-    private void ask(int answer) {
-        recorder.ask("When does the consumer get `x`?", List.of("Now", "At about 350 ms", "At about 500 ms"), answer);
     }
 
     @Override

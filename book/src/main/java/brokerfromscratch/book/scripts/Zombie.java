@@ -1,12 +1,16 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.recording.Recorder;
 import brokerfromscratch.recording.Recording;
 import brokerfromscratch.recording.Recording.Run;
-import java.util.List;
 
 /** Chapter 21: the two monitors of {@code lab break 21}, without and with transactions. */
 final class Zombie {
+    private static final String QUESTION = "A was not dead. It wakes up, and tries to write its ticket. Is the ticket stored?";
+
     private Zombie() {}
 
     static Recording recording() {
@@ -30,7 +34,9 @@ final class Zombie {
         recorder.step("B does the unfinished work again, and begins with the alarm.", "alarms-0: alarm (from B) is final");
         monitors.send("B", "ticket");
         recorder.step("B sends the ticket, and is done.", "tickets-0: ticket (from B) is final");
-        ask(recorder, 0);
+        recorder.ask(QUESTION,
+            right("Yes", "To the broker, A and B are two unrelated producers."),
+            wrong("No", "Idempotence does not help: it finds only the retries of one producer, and B is another."));
         monitors.send("A", "ticket");
         recorder.step("Nobody knows that A was replaced, so its ticket is stored.", "tickets-0: ticket (from A) is final");
         recorder.still("B has done the work again, and A has woken up. One warm container has two alarms and two tickets.",
@@ -62,7 +68,9 @@ final class Zombie {
         monitors.commit("B");
         recorder.still("After its alarm, B sends the ticket, and commits. The coordinator stores `PREPARE_COMMIT`: this decides.",
             "tickets-0 has ticket; coordinator: PREPARE_COMMIT (alarms-0, tickets-0) is final");
-        ask(recorder, 1);
+        recorder.ask(QUESTION,
+            wrong("Yes", "A does not know that it was replaced. But the coordinator does: the epoch is 2 now."),
+            right("No", "Only the newest epoch of a transactional id may write."));
         monitors.send("A", "ticket");
         recorder.still("A wakes up, and sends its ticket. It still has epoch 0, so the coordinator rejects it.",
             "to monitor A: PRODUCER_FENCED; monitor A: fenced, epoch 0; tickets-0 has ticket");
@@ -71,10 +79,5 @@ final class Zombie {
             "coordinator has COMPLETE_COMMIT; alarms-0 has alarm ABORT alarm COMMIT; tickets-0 has ticket COMMIT; "
                 + "alarms-0: alarms that count: 1; tickets-0: tickets that count: 1");
         return recorder.run("With transactions");
-    }
-
-    private static void ask(Recorder recorder, int answer) {
-        recorder.ask("A was not dead. It wakes up, and sends its ticket. What happens to it?",
-            List.of("It is stored", "It is rejected"), answer);
     }
 }

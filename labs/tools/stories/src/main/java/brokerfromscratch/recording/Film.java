@@ -69,7 +69,7 @@ public final class Film {
     public Recording recording(String title) {
         var scenes = moments.stream().map(Moment::scene).toList();
         var steps = IntStream.range(0, moments.size()).mapToObj(step -> new Step(scenes.get(step).among(scenes),
-            moments.get(step).sentence(), List.of(), "", step == decisiveStep() || step == decisiveStep() - 1)).toList();
+            moments.get(step).sentence(), List.of(), step == decisiveStep() || step == decisiveStep() - 1)).toList();
         return new Recording(isShortened ? title + " (a part of a long run)" : title, new Run("", steps));
     }
 }

@@ -14,7 +14,8 @@ import java.util.List;
  *     figcaption
  *     div.run [data-rule]                   for each rule
  *       ol > li [.still]                    for each step
- *         svg  p  [ul > li [data-right]]    the picture, the sentence, and the choices of a question
+ *         svg  p                            the picture and the sentence
+ *         [ul > li [data-right] > b  span]  each choice of a question, and its explanation
  * </pre>
  */
 public final class PlayerHtml {
@@ -52,16 +53,20 @@ public final class PlayerHtml {
 
     private static void step(Markup html, Run run, int index, boolean isStill) {
         var step = run.steps().get(index);
-        var sentence = new Markup().add("%s", step.sentence()).toString().replaceAll("`(.*?)`", "<code>$1</code>");
         html.raw(isStill ? "<li class='still'>" : "<li>").raw(run.svg(index))
-            .add("<p data-step='%d'>", index + 1).raw(sentence + "</p>");
+            .add("<p data-step='%d'>", index + 1).raw(withCode(step.sentence()) + "</p>");
         if (step.isQuestion()) {
             html.raw("<ul>");
             for (var choice : step.choices()) {
-                html.add(choice.equals(step.answer()) ? "<li data-right>%s</li>" : "<li>%s</li>", choice);
+                html.raw(choice.isRight() ? "<li data-right>" : "<li>").add("<b>%s</b> ", choice.text())
+                    .raw("<span>" + withCode(choice.why()) + "</span></li>");
             }
             html.raw("</ul>");
         }
         html.raw("</li>\n");
+    }
+
+    private static String withCode(String sentence) {
+        return new Markup().add("%s", sentence).toString().replaceAll("`(.*?)`", "<code>$1</code>");
     }
 }

@@ -37,12 +37,21 @@ public final class Recorder {
             throw new IllegalStateException("the code does not do what step %d says: %s%n  not true  %s%n  true      %s"
                 .formatted(steps.size() + 1, sentence, String.join("; ", wrong), String.join("; ", scene.facts())));
         }
-        steps.add(new Step(scene, sentence, List.of(), "", isStill));
+        steps.add(new Step(scene, sentence, List.of(), isStill));
     }
 
-    /** Stops the player with a question about the next step, whose claim must prove the answer. */
-    public void ask(String question, List<String> choices, int answer) {
-        steps.add(new Step(steps.get(steps.size() - 1).scene(), question, choices, choices.get(answer), false));
+    /**
+     * Stops the player with a question about the next steps, whose claims must prove the answer.
+     *
+     * @throws IllegalArgumentException if no choice is right, or one has no explanation of its own
+     */
+    public void ask(String question, Choice... choices) {
+        var all = List.of(choices);
+        var explanations = all.stream().map(Choice::why).filter(why -> !why.isBlank()).distinct().count();
+        if (explanations < all.size() || all.stream().noneMatch(Choice::isRight)) {
+            throw new IllegalArgumentException("a question needs a right choice, and an explanation for each choice: " + question);
+        }
+        steps.add(new Step(steps.get(steps.size() - 1).scene(), question, all, false));
     }
 
     public Run run(String rule) {

@@ -23,10 +23,9 @@ public record Recording(String title, List<Run> runs) {
      * answers it.
      *
      * @param sentence plain text, with names between backticks
-     * @param answer   one of the choices, or empty
      * @param isStill  true if it is also shown where nothing can move
      */
-    public record Step(Scene scene, String sentence, List<String> choices, String answer, boolean isStill) {
+    public record Step(Scene scene, String sentence, List<Choice> choices, boolean isStill) {
         public boolean isQuestion() {
             return !choices.isEmpty();
         }

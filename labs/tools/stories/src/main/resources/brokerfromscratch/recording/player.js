@@ -6,7 +6,7 @@
  * @typedef {object} Step
  * @property {SVGSVGElement} picture
  * @property {HTMLElement} sentence
- * @property {{text: string, isRight: boolean}[]} choices empty unless the step is a question
+ * @property {{text: string, isRight: boolean, why: HTMLElement}[]} choices empty unless the step is a question
  *
  * @typedef {{rule: string, steps: Step[]}} Run
  */
@@ -26,7 +26,7 @@ const PLAYER = `
     <button class="back" aria-label="Back"><svg viewBox="0 0 16 16" aria-hidden="true"><path d="M10 3L5 8l5 5"/></svg></button>
     <button class="next">Next<svg viewBox="0 0 16 16" aria-hidden="true"><path d="M6 3l5 5-5 5"/></svg></button>
   </div>
-  <div class="status" aria-hidden="true"><span class="count"></span> <b class="verdict"></b></div>
+  <div class="status" aria-hidden="true"><span class="count"></span></div>
   <div class="words"></div>
   <div class="spoken" aria-live="polite"></div>`;
 
@@ -72,7 +72,7 @@ class Player {
    */
   wordsOf(run, step) {
     const {sentence, choices} = this.runs[run].steps[step];
-    const buttons = choices.map(choice => button(choice.text, () => this.answer(choice)));
+    const buttons = choices.map(choice => this.buttonOf(choice, run, step + 1));
     if (step === this.last && run + 1 < this.runs.length) {
       buttons.push(button('Now with the other rule', () => this.go(Math.max(0, this.fork - 1), run + 1), 'again'));
     }
@@ -96,19 +96,29 @@ class Player {
     });
   }
 
-  /** @param {Step['choices'][0]} choice */
-  answer(choice) {
-    this.go(this.step + 1, this.run, choice.isRight ? 'You were right.' : 'Not what you expected:');
+  /**
+   * Returns the button of a choice. It leads to the next step, whose words then begin with the choice's explanation.
+   * @param {Step['choices'][0]} choice
+   * @param {number} run
+   * @param {number} next
+   */
+  buttonOf({text, isRight, why}, run, next) {
+    const words = this.wordsOf(run, next);
+    const verdict = element('b', '', `“${text}” is ${isRight ? 'right' : 'not right here'}.`);
+    words.prepend(element('p', isRight ? 'why right' : 'why', verdict, ' ', ...why.cloneNode(true).childNodes, ' '));
+    this.part('.words').append(words);
+    return button(text, () => this.go(next, run, words));
   }
 
   /**
    * Shows the step that the reader has asked for.
    * @param {number} step
+   * @param {HTMLElement} [words] in place of those of the step
    */
-  go(step, run = this.run, verdict = '') {
+  go(step, run = this.run, words) {
     this.pause();
     if (step >= 0 && step <= this.last && (step !== this.step || run !== this.run)) {
-      this.show(step, run, verdict);
+      this.show(step, run, words);
     }
   }
 
@@ -154,14 +164,14 @@ class Player {
    * @param {number} step
    * @param {number} run
    */
-  show(step, run, verdict = '') {
-    const {picture, sentence} = this.runs[run].steps[step];
-    const before = this.words[this.run][this.step];
+  show(step, run, words = this.words[run][step]) {
+    const {picture} = this.runs[run].steps[step];
+    const before = this.root.querySelector('.words > .now') ?? words;
     if (before.contains(document.activeElement)) {
       this.root.focus({preventScroll: true});               // that button is about to be hidden
     }
     before.classList.remove('now');
-    this.words[run][step].classList.add('now');
+    words.classList.add('now');
     changePicture(this.part('.screen'), /** @type {SVGSVGElement} */ (picture.cloneNode(true)), step === this.step + 1);
     this.run = run;
     this.step = step;
@@ -169,8 +179,7 @@ class Player {
     this.slider.value = String(step);
     this.slider.ariaValueText = `${step + 1} of ${this.last + 1}`;
     this.part('.count').textContent = this.slider.ariaValueText;
-    this.part('.verdict').textContent = verdict;
-    this.part('.spoken').textContent = `${verdict} ${sentence.textContent}`;
+    this.part('.spoken').textContent = [...words.querySelectorAll('p')].map(each => each.textContent).join('');
     this.part('.back').ariaDisabled = String(step === 0);
     this.part('.next').ariaDisabled = String(step === this.last);
     for (const [index, each] of this.switches.entries()) {
@@ -257,7 +266,8 @@ function readRun(run) {
   const steps = [...run.querySelectorAll(':scope > ol > li')].map(step => ({
     picture: /** @type {SVGSVGElement} */ (step.querySelector('svg')),
     sentence: find(step, 'p'),
-    choices: [...step.querySelectorAll('li')].map(li => ({text: li.textContent, isRight: li.hasAttribute('data-right')})),
+    choices: [...step.querySelectorAll('li')].map(li =>
+      ({text: find(li, 'b').textContent, isRight: li.hasAttribute('data-right'), why: find(li, 'span')})),
   }));
   return {rule: run.getAttribute('data-rule') ?? '', steps};
 }

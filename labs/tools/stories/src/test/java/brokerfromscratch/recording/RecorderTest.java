@@ -28,6 +28,19 @@ class RecorderTest {
     }
 
     @Test
+    @DisplayName("takes no question without a right choice, or without an explanation for each choice")
+    void choices() {
+        var recorder = new Recorder(wanted -> scene);
+        recorder.step("Before.", "1 has x1");
+        var yes = Choice.right("Yes", "It is on the disk.");
+
+        for (var other : List.of(Choice.wrong("No", ""), Choice.wrong("No", yes.why()))) {
+            assertThatThrownBy(() -> recorder.ask("Is it safe?", yes, other)).hasMessageContaining("for each choice: Is it safe?");
+        }
+        assertThatThrownBy(() -> recorder.ask("Is it safe?", Choice.wrong("No", "It is."))).hasMessageContaining("a right choice");
+    }
+
+    @Test
     @DisplayName("has the stills that two rules have in common only once")
     void stills() {
         var recording = new Recording("Two rules", run(leaderWith()), run(leaderWith(X)));
