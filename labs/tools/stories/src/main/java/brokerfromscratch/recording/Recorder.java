@@ -49,7 +49,7 @@ public final class Recorder {
         var all = List.of(choices);
         var explanations = all.stream().map(Choice::why).filter(why -> !why.isBlank()).distinct().count();
         if (explanations < all.size() || all.stream().noneMatch(Choice::isRight)) {
-            throw new IllegalArgumentException("a question needs a right choice, and an explanation for each choice: " + question);
+            throw new IllegalArgumentException("a question needs a right choice, and a reason for each choice: " + question);
         }
         steps.add(new Step(steps.get(steps.size() - 1).scene(), question, all, false));
     }

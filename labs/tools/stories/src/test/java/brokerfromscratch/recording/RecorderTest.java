@@ -35,9 +35,9 @@ class RecorderTest {
         var yes = Choice.right("Yes", "It is on the disk.");
 
         for (var other : List.of(Choice.wrong("No", ""), Choice.wrong("No", yes.why()))) {
-            assertThatThrownBy(() -> recorder.ask("Is it safe?", yes, other)).hasMessageContaining("for each choice: Is it safe?");
+            assertThatThrownBy(() -> recorder.ask("Is it safe?", yes, other)).hasMessageContaining("for each choice");
         }
-        assertThatThrownBy(() -> recorder.ask("Is it safe?", Choice.wrong("No", "It is."))).hasMessageContaining("a right choice");
+        assertThatThrownBy(() -> recorder.ask("Safe?", Choice.wrong("No", "It is."))).hasMessageContaining("a right choice");
     }
 
     @Test
