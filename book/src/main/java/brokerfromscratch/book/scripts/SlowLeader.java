@@ -20,15 +20,17 @@ final class SlowLeader {
         var brokers = new ClusterByHand(isNaive);
         var recorder = new Recorder(wanted -> brokers.scene());
         brokers.pause(2);
-        recorder.step("Broker 1 leads. Broker 2 falls silent.", "1 leads epoch 0; 2 is silent; 2 follows");
+        recorder.step("Broker 1 leads. Broker 2 falls silent, and the controller counts the seconds.",
+            "1 leads epoch 0; 2 follows; controller: silent: 2 for 0 s; controller: leader: 1, in sync: 1, 2, 3");
         brokers.seconds(10);
-        recorder.step("Ten seconds later, the controller fences broker 2. Readings no longer wait for it.", "2 is fenced");
+        recorder.step("Ten seconds are too long. The controller fences broker 2, so it is no longer in sync.",
+            "2 is fenced; controller: silent: 2 for 10 s; controller: leader: 1, in sync: 1, 3");
         brokers.send("a");
         recorder.still("Brokers 1 and 3 store the reading `a`, and it is acknowledged.",
             "1 has a0; 2 has nothing; 3 has a0; acknowledged: a");
         brokers.pause(1);
         recorder.step("A long garbage collection stops the leader. To the controller, slow and dead look the same.",
-            "1 leads epoch 0; 1 is silent");
+            "1 leads epoch 0; controller: silent: 1 for 0 s, 2 for 10 s");
         brokers.resume(2);
         recorder.still("Broker 2 continues, and is available again. It has not copied anything yet.",
             "2 follows; 2 is not in sync; 2 has nothing");
@@ -54,8 +56,8 @@ final class SlowLeader {
     }
 
     private static void lose(ClusterByHand brokers, Recorder recorder) {
-        recorder.still("Broker 1 is fenced. Broker 2 is the first available replica, so it leads, without `a`.",
-            "1 is fenced; 2 leads epoch 1; 2 has nothing; lost: a");
+        recorder.still("The controller fences broker 1, and elects the first available replica: broker 2, which lacks `a`.",
+            "controller: silent: 1 for 10 s; 1 is fenced; 2 leads epoch 1; 2 has nothing; lost: a");
         brokers.resume(1);
         recorder.step("Broker 1 was only slow, and continues. But its epoch is over, so it is a follower now.",
             "1 follows; 1 has a0; 2 leads epoch 1");
@@ -66,8 +68,8 @@ final class SlowLeader {
     }
 
     private static void keep(ClusterByHand brokers, Recorder recorder) {
-        recorder.still("Broker 1 is fenced. Broker 2 is not in sync, so broker 3 leads, and it has `a`.",
-            "1 is fenced; 2 is not in sync; 3 leads epoch 1; 3 has a0; lost: nothing");
+        recorder.still("The controller fences broker 1, and elects from its list of in-sync replicas: broker 3, which has `a`.",
+            "controller: leader: 3, in sync: 3; 1 is fenced; 2 is not in sync; 3 leads epoch 1; 3 has a0; lost: nothing");
         brokers.resume(1);
         recorder.step("Broker 1 was only slow, and continues. But its epoch is over, so it is a follower now.",
             "1 follows; 1 has a0; 3 leads epoch 1");

@@ -1,6 +1,7 @@
 package brokerfromscratch.testkit.controller;
 
 import brokerfromscratch.recording.Logs;
+import brokerfromscratch.recording.Logs.Actor;
 import brokerfromscratch.recording.Logs.Entry;
 import brokerfromscratch.recording.Logs.Node;
 import brokerfromscratch.recording.Logs.Promised;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import minibroker.controller.BrokerRegistration;
 import minibroker.controller.BrokerSessions;
 import minibroker.controller.Controller;
@@ -181,10 +183,23 @@ public final class ClusterByHand {
         return !logs.getOrDefault(partition().leader(), acknowledged).contains(entry);
     }
 
-    /** Returns the brokers as a picture. */
+    /** Returns the controller and the brokers as a picture. */
     public Logs scene() {
         return new Logs("broker", BROKERS.stream().map(this::node).toList(), List.of(), "acknowledged",
-                acknowledged.stream().map(entry -> new Promised(entry, isLost(entry))).toList());
+                acknowledged.stream().map(entry -> new Promised(entry, isLost(entry))).toList()).with(controller());
+    }
+
+    private Actor controller() {
+        var silent = pausedForMs.entrySet().stream().map(each -> each.getKey() + " for " + each.getValue() / 1_000 + " s");
+        var leader = Stream.of(partition().leader()).filter(BROKERS::contains);
+        return new Actor("controller",
+                "leader: " + listed(leader) + ", in sync: " + listed(partition().isr().stream()),
+                "silent: " + listed(silent),
+                "fences after " + TIMEOUT_MS / 1_000 + " s, elects the first " + (isNaive ? "available" : "in sync"));
+    }
+
+    private static String listed(Stream<?> items) {
+        return items.map(String::valueOf).reduce((first, second) -> first + ", " + second).orElse("nobody");
     }
 
     private Node node(int id) {
