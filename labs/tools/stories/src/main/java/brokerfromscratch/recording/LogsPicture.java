@@ -59,7 +59,8 @@ final class LogsPicture {
         now.nodes().forEach(this::node);
         now.messages().forEach(this::message);
         svg.add("<text class='soft end' x='%d' y='%d'>%s</text>", LOG_LEFT - 8, bottom + 29, now.promise());
-        now.promised().stream().filter(each -> isShown(each.entry())).forEach(promised -> promised(promised, bottom + 11));
+        now.promised().stream().filter(each -> isShown(each.entry()) && !hidesLoss(each))
+            .forEach(promised -> promised(promised, bottom + 11));
         return svg.raw("</svg>").toString();
     }
 
@@ -75,7 +76,8 @@ final class LogsPicture {
             .add("<text class='name' x='10' y='21'>%s</text>", actor.name());
         for (int row = 0; row < actor.lines().size(); row++) {
             var line = actor.lines().get(row);
-            svg.add("<text class='%s' x='10' y='%d'>%s</text>", old.lines().contains(line) ? "soft" : "news", 39 + LINE * row, line);
+            svg.add("<text class='%s' x='10' y='%d'>%s</text>", old.lines().contains(line) ? "soft" : "news",
+                39 + LINE * row, line);
         }
         svg.raw("</g>");
     }
@@ -183,6 +185,12 @@ final class LogsPicture {
         svg.part("label " + message, "message", x, top(isTaken ? lower - 1 : lower) - GAP / 2);
         svg.add(" data-from='%d %d'><rect x='%d' y='-11' width='%d' height='22' rx='11'/>", x, start, 14 - label, label)
             .add("<text class='middle' x='%d' y='4.5'>%s</text></g>", 14 - label / 2, message.text());
+    }
+
+    /** Returns true if a record has taken the offset of a lost one, which must stay in sight. */
+    private boolean hidesLoss(Promised promised) {
+        return !promised.isLost()
+            && now.promised().stream().anyMatch(other -> other.isLost() && other.entry().offset() == promised.entry().offset());
     }
 
     private void promised(Promised promised, int y) {
