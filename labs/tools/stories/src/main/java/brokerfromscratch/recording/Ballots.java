@@ -2,19 +2,33 @@ package brokerfromscratch.recording;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
  * A scene of three brokers in one election.
  *
  * @param messages those that are on their way, at most one in each direction
+ * @param timers   by broker, the milliseconds until it begins an election; none for a broker whose timer is not shown
  */
-public record Ballots(int epoch, List<Voter> voters, List<Message> messages) implements Scene {
+public record Ballots(int epoch, List<Voter> voters, List<Message> messages, Map<Integer, Integer> timers) implements Scene {
+    public Ballots(int epoch, List<Voter> voters, List<Message> messages) {
+        this(epoch, voters, messages, Map.of());
+    }
+
     /** @param votedFor the brokers that it has voted for, in this order */
     public record Voter(int id, boolean hasWon, List<Integer> votedFor) {
         String role() {
             return hasWon ? "controller" : votedFor.contains(id) ? "candidate" : "voter";
         }
+    }
+
+    public Ballots with(Map<Integer, Integer> timersMs) {
+        return new Ballots(epoch, voters, messages, Map.copyOf(timersMs));
+    }
+
+    String timerOf(int id) {
+        return timers.get(id) / 1_000 + "." + timers.get(id) % 1_000 / 100 + " s";
     }
 
     List<Integer> winners() {
@@ -27,6 +41,9 @@ public record Ballots(int epoch, List<Voter> voters, List<Message> messages) imp
         for (var voter : voters) {
             facts.add(voter.id() + " is a " + voter.role());
             facts.add(voter.id() + " voted for " + listed(voter.votedFor()));
+            if (timers.containsKey(voter.id())) {
+                facts.add(voter.id() + " has a timer of " + timerOf(voter.id()));
+            }
         }
         messages.forEach(message -> facts.add(message.toString()));
         facts.add("winners of epoch " + epoch + ": " + listed(winners()));

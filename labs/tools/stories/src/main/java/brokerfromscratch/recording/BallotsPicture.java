@@ -10,6 +10,8 @@ final class BallotsPicture {
 
     private record Lane(Point start, Point end) {}
 
+    private static final int FULL_TIMER_MS = 2_000;
+    private static final int TIMER_RADIUS = 12;
     private static final List<Point> CARDS = List.of(new Point(4, 4), new Point(244, 4), new Point(124, 216));
     private static final Map<String, Lane> LANES = Map.of(
         "1 to 2", new Lane(new Point(122, 34), new Point(238, 34)),
@@ -31,6 +33,7 @@ final class BallotsPicture {
     String svg() {
         svg.scene(364, "Each broker by its number: " + String.join(". ", now.facts()));
         now.voters().forEach(voter -> card(voter, before.voters().get(voter.id() - 1)));
+        now.voters().stream().map(Voter::id).filter(now.timers()::containsKey).forEach(this::timer);
         now.messages().forEach(this::message);
         svg.add("<text class='soft end' x='150' y='349'>winners of epoch %d</text>", now.epoch());
         for (int id : now.winners()) {
@@ -58,6 +61,19 @@ final class BallotsPicture {
                 .raw("<rect class='cell' width='28' height='26' rx='5'/>")
                 .add("<text class='value middle' x='14' y='19'>%d</text></g>", candidate);
         }
+    }
+
+    /** The filled part of a clock's face is the time that is left. It has a halo when the timer has been set anew. */
+    private void timer(int id) {
+        var at = CARDS.get(id - 1);
+        int leftMs = now.timers().get(id);
+        var angle = 2 * Math.PI * Math.min(leftMs, FULL_TIMER_MS - 1) / FULL_TIMER_MS;
+        svg.part("timer " + id, "timer", at.x() + 93, at.y() + 62).raw(">")
+            .add(leftMs > before.timers().getOrDefault(id, 0) ? "<circle class='halo' r='%d'/>" : "", TIMER_RADIUS + 4)
+            .add("<circle class='face' r='%d'/>", TIMER_RADIUS)
+            .add("<path d='M0 0V-%1$dA%1$d %1$d 0 %2$d 1 %3$.2f %4$.2fz'/>", TIMER_RADIUS, angle > Math.PI ? 1 : 0,
+                TIMER_RADIUS * Math.sin(angle), -TIMER_RADIUS * Math.cos(angle))
+            .add("<text class='end' x='15' y='30'>%s</text></g>", now.timerOf(id));
     }
 
     private void message(Message message) {
