@@ -27,6 +27,7 @@ final class CardsPicture {
     private static final int LINE = 17;
     private static final int GAP = 11;
     private static final int ARROW = 40;
+    private static final int LANE = 20;                    // beside the parts, for an arrow that goes around one
     private static final int BOLD_FROM = 70;               // a narrower cell has no room for a bold word
 
     /** A card with its place, and what was there in the step before. */
@@ -58,16 +59,23 @@ final class CardsPicture {
 
     CardsPicture(Cards now, Cards before) {
         this.now = now;
+        now.above().forEach(card -> cards.add(new Placed(card, before.all().get(0), 4, 4, WIDTH)));
+        var clientsTop = belowGap();
         for (var client : now.clients()) {
             var pitch = (WIDTH + GAP) / now.clients().size();
-            cards.add(new Placed(client, before.all().get(cards.size()), 4 + cards.size() * pitch, 4, pitch - GAP));
+            var x = 4 + now.clients().indexOf(client) * pitch;
+            cards.add(new Placed(client, before.all().get(cards.size()), x, clientsTop, pitch - GAP));
         }
-        var y = cards.isEmpty() ? 4 : cards.get(0).bottom() + ARROW;
+        var y = belowGap();
         for (var part : now.parts()) {
-            var placed = new Placed(part, before.all().get(cards.size()), 4, y, WIDTH);
+            var placed = new Placed(part, before.all().get(cards.size()), 4, y, now.above().isEmpty() ? WIDTH : WIDTH - LANE);
             cards.add(placed);
             y = placed.bottom() + GAP;
         }
+    }
+
+    private int belowGap() {
+        return cards.isEmpty() ? 4 : cards.get(cards.size() - 1).bottom() + ARROW;
     }
 
     int height() {
@@ -132,8 +140,13 @@ final class CardsPicture {
             .add("<text class='middle' x='%d' y='33'>%s</text></g>", width / 2, cell.note());
     }
 
-    /** A new cell comes from another card that had the same value before, or else from above. */
+    /** A new cell comes from its sender, from a card that had the same value before, or else from the coordinator or above. */
     private String origin(Placed placed, Cell cell) {
+        for (var client : cards) {
+            if (now.arrows().contains(new Arrow(client.card().name(), Way.REQUEST, cell.value(), placed.card().name()))) {
+                return client.x() + " " + client.y();
+            }
+        }
         for (var other : cards) {
             for (var source : other.old().cells()) {
                 if (other != placed && source.value().equals(cell.value())) {
@@ -141,7 +154,8 @@ final class CardsPicture {
                 }
             }
         }
-        return (placed.x() + placed.left(cell.column())) + " " + (placed.y() + placed.cellsTop() - 24);
+        var source = now.above().isEmpty() ? placed : cards.get(0);
+        return (placed.x() + placed.left(cell.column())) + " " + (source.y() + source.cellsTop() - 24);
     }
 
     /** The label is on the side that has more room. A line is broken where the labels of the marks above it are. */
@@ -155,11 +169,15 @@ final class CardsPicture {
                 mark.toString());
     }
 
+    /** An arrow to a part that is not the first goes around the others, along the right edge. */
     private void arrow(Placed client, Arrow arrow) {
+        var first = cards.get(now.above().size() + now.clients().size());
+        var peer = cards.stream().filter(each -> each.card().name().equals(arrow.peer())).findFirst().orElse(first);
         var x = client.x() + client.width() - 14;
-        var isDown = arrow.way() == Way.REQUEST;
+        var gapTop = peer.y() < client.y() ? peer.bottom() : client.bottom();
+        var isDown = arrow.way() == Way.REQUEST == peer.y() > client.y();
         var isLost = arrow.way() == Way.LOST_RESPONSE;
-        var start = client.bottom() + (isDown ? 0 : ARROW);
+        var start = gapTop + (isDown ? 0 : ARROW);
         var length = isDown ? ARROW : -ARROW;
         var head = isDown ? -9 : 9;
         var width = 7 * arrow.text().length() + 2 * (int) arrow.text().chars().filter(Character::isUpperCase).count() + 16;
@@ -168,10 +186,15 @@ final class CardsPicture {
         svg.part("arrow " + key, isLost ? "arrow wrong" : "arrow", x, start).raw("><circle r='3.5'/>");
         if (isLost) {
             svg.raw("<path d='M0 0V-20m-6 -6l12 12m0 -12l-12 12'/></g>");
+        } else if (peer.y() > first.y()) {
+            var edge = peer.x() + peer.width() - x;
+            var depth = peer.y() + peer.height() / 2 - start;
+            svg.add("<path class='bent' d='M0 0V%dH%dV%dH%d'/><path class='tip' d='M%d %dl9 -5v10z'/></g>",
+                ARROW / 2, edge + LANE - 2, depth, edge + 9, edge, depth);
         } else {
             svg.add("<path d='M0 0V%d'/><path class='tip' d='M0 %dl-5 %dh10z'/></g>", length + head, length, head);
         }
-        svg.part("label " + key, isLost ? "message wrong" : "message", x - 11, client.bottom() + ARROW / 2)
+        svg.part("label " + key, isLost ? "message wrong" : "message", x - 11, gapTop + ARROW / 2)
             .add(" data-from='%d %d'><rect x='%d' y='-11' width='%d' height='22' rx='11'/>", x - 11, start, -width, width)
             .add("<text class='middle' x='%d' y='4.5'>%s</text></g>", -width / 2, arrow.text());
     }

@@ -28,6 +28,7 @@ import org.apache.kafka.common.protocol.Errors;
  * requests, and the script says when the markers are written.
  */
 final class Monitors implements Stage {
+    private static final String COORDINATOR = "coordinator";
     private static final int PRODUCER_ID = 7;              // of their transactional id
 
     private final OneBroker broker = new OneBroker(new Simulation(21), "alarms", "tickets");
@@ -35,7 +36,7 @@ final class Monitors implements Stage {
     private final Map<String, String> doing = new TreeMap<>();
     private final Map<String, Integer> epochs = new TreeMap<>();
     private Transaction transaction = Transaction.NEW;
-    private List<Arrow> lastMessage = List.of();
+    private final Map<String, Arrow> lastMessages = new TreeMap<>();      // the coordinator's, and each kind of record
 
     Monitors(boolean isTransactional) {
         this.isTransactional = isTransactional;
@@ -55,18 +56,22 @@ final class Monitors implements Stage {
 
     /** Sends an alarm or a ticket to the topic for it. Each monitor does that once, so the sequence number is 0. */
     void send(String monitor, String value) {
-        var topic = value + "s";
         var batch = BatchBuilder.startingAt(0);
         doing.put(monitor, "runs");
         if (!isTransactional) {
-            broker.write(topic, batch.producer(monitor.charAt(0), (short) 0, 0), monitor, value);
+            write(monitor, value, batch.producer(monitor.charAt(0), (short) 0, 0));
             return;
         }
         int epoch = epochs.get(monitor);
-        var partition = new TopicPartition(topic, 0);
+        var partition = new TopicPartition(value + "s", 0);
         if (accepts(monitor, "add " + partition, TransactionStateMachine.add(transaction, epoch, List.of(partition)))) {
-            broker.write(topic, batch.producer(PRODUCER_ID, (short) epoch, 0).transactional(), monitor, value);
+            write(monitor, value, batch.producer(PRODUCER_ID, (short) epoch, 0).transactional());
         }
+    }
+
+    private void write(String monitor, String value, BatchBuilder batch) {
+        broker.write(value + "s", batch, monitor, value);
+        lastMessages.put(value, new Arrow("monitor " + monitor, Way.REQUEST, value, value + "s-0"));
     }
 
     void commit(String monitor) {
@@ -94,14 +99,14 @@ final class Monitors implements Stage {
     }
 
     private void show(String monitor, Way way, String text) {
-        lastMessage = List.of(new Arrow("monitor " + monitor, way, text));
+        lastMessages.put(COORDINATOR, new Arrow("monitor " + monitor, way, text, COORDINATOR));
     }
 
     @Override
     public Scene next(Predicate<Scene> isWanted) {
-        var scene = new Cards(List.of(monitor("A"), monitor("B")),
-            List.of(coordinator(), partition("alarms"), partition("tickets")), lastMessage);
-        lastMessage = List.of();
+        var scene = new Cards(List.of(coordinator()), List.of(monitor("A"), monitor("B")),
+            List.of(partition("alarms"), partition("tickets")), List.copyOf(lastMessages.values()));
+        lastMessages.clear();
         return scene;
     }
 
@@ -113,12 +118,12 @@ final class Monitors implements Stage {
 
     private Card coordinator() {
         if (!isTransactional) {
-            return Card.of("coordinator", "not used", 1, List.of()).downIf(true);
+            return Card.of(COORDINATOR, "not used", 1, List.of()).downIf(true);
         }
         var state = transaction.state();
         var list = transaction.partitions().stream().map(TopicPartition::toString).collect(Collectors.joining(", "));
         var isDecided = state != TransactionState.EMPTY && state != TransactionState.ONGOING;
-        return Card.of("coordinator", "epoch " + transaction.epoch(), 1, List.of(new Cell("state", 0, state.name(),
+        return Card.of(COORDINATOR, "epoch " + transaction.epoch(), 1, List.of(new Cell("state", 0, state.name(),
             list.isEmpty() ? "no partitions" : list, 2, isDecided ? State.FINAL : State.OPEN)));
     }
 

@@ -49,10 +49,11 @@ final class Zombie {
         var recorder = new Recorder(monitors);
         monitors.start("A");
         recorder.step("Monitor A starts, and gets epoch 0 from the coordinator. It must write one alarm and one ticket.",
-            "to monitor A: epoch 0; coordinator has EMPTY");
+            "to monitor A from coordinator: epoch 0; coordinator has EMPTY");
         monitors.send("A", "alarm");
-        recorder.still("A sends the alarm. Before it is stored, the coordinator adds the partition to its list.",
-            "coordinator: ONGOING (alarms-0) is open; alarms-0: alarm (epoch 0) is open");
+        recorder.still("A asks the coordinator to add `alarms-0` to its list. Then it sends the alarm directly there.",
+            "from monitor A to coordinator: add alarms-0; from monitor A to alarms-0: alarm; "
+                + "coordinator: ONGOING (alarms-0) is open; alarms-0: alarm (epoch 0) is open");
         monitors.freeze("A");
         recorder.step("A freezes before the ticket. Its alarm is in the log, but does not count yet.",
             "monitor A: frozen, epoch 0; alarms-0 has alarm; alarms-0: alarms that count: 0");
@@ -62,18 +63,18 @@ final class Zombie {
         monitors.writeMarkers();
         monitors.start("B");
         monitors.send("B", "alarm");
-        recorder.step("A marker cancels A's alarm. Then B gets epoch 2, and sends the alarm again.",
+        recorder.step("The coordinator cancels A's alarm with a marker. Then B gets epoch 2, and sends the alarm again.",
             "alarms-0 has alarm ABORT alarm; alarms-0: alarm (epoch 0) is void; alarms-0: alarm (epoch 2) is open");
         monitors.send("B", "ticket");
         monitors.commit("B");
         recorder.still("After its alarm, B sends the ticket, and commits. The coordinator stores `PREPARE_COMMIT`: this decides.",
-            "tickets-0 has ticket; coordinator: PREPARE_COMMIT (alarms-0, tickets-0) is final");
+            "from monitor B to tickets-0: ticket; coordinator: PREPARE_COMMIT (alarms-0, tickets-0) is final");
         recorder.ask(QUESTION,
             wrong("Yes", "A does not know that it was replaced. But the coordinator does: the epoch is 2 now."),
             right("No", "Only the newest epoch of a transactional id may write."));
         monitors.send("A", "ticket");
-        recorder.still("A wakes up, and sends its ticket. It still has epoch 0, so the coordinator rejects it.",
-            "to monitor A: PRODUCER_FENCED; monitor A: fenced, epoch 0; tickets-0 has ticket");
+        recorder.still("A wakes up, and asks to add `tickets-0`. It has epoch 0, so it is fenced, and its ticket is never sent.",
+            "to monitor A from coordinator: PRODUCER_FENCED; monitor A: fenced, epoch 0; tickets-0 has ticket");
         monitors.writeMarkers();
         recorder.still("The coordinator writes a marker to each partition on its list. One alarm and one ticket count.",
             "coordinator has COMPLETE_COMMIT; alarms-0 has alarm ABORT alarm COMMIT; tickets-0 has ticket COMMIT; "
