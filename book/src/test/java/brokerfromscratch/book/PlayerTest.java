@@ -58,13 +58,13 @@ class PlayerTest {
             "alarms that count: 1 tickets-0 tickets that count: 1 COMPLETE_COMMIT"))),
         entry("chapters/22-read-committed.html", List.of(List.of("x aborted y read z read",
             "x skipped y read offsets 0 to 2, skip A from 0"))),
-        entry("chapters/39-queues.html", List.of(List.of("d finished e count 0 start offset 4"))),
+        entry("chapters/39-queues.html", List.of(List.of("c accepted d archived e count 0 start offset 4"))),
         entry("index.html",
             List.of(List.of("broker 3 follower x epoch 0 z epoch 1 high watermark 1 Fetch from 2, last epoch 1"))),
-        entry(CHAPTER_14, List.of(List.of("broker 3 leader of epoch 2 high watermark 0 acknowledged x lost",
-            "broker 3 leader of epoch 2 x epoch 0 high watermark 1"))),
+        entry(CHAPTER_14, List.of(List.of("z epoch 2 high watermark 1 Fetch from 1 Fetch from 1 acknowledged x lost",
+            "broker 1 follower x epoch 0 z epoch 2 high watermark 2"))),
         entry("chapters/13-replication.html",
-            List.of(List.of("cut off x epoch 0 high watermark 0 Fetch from 2 acknowledged x y"))),
+            List.of(List.of("producer has sent x, y waits for nothing controller leader: 1 in sync: 1, 2 offset"))),
         entry("chapters/15-controller.html", List.of(List.of("broker 3 follower a gone acknowledged a lost",
             "broker 3 leader of epoch 1 a epoch 0 acknowledged a"))),
         entry("chapters/17-raft-election.html", List.of(List.of("winners of epoch 1 broker 1 broker 2", "broker 2 candidate"))),
@@ -134,7 +134,7 @@ class PlayerTest {
     @DisplayName("stops playing at the question, explains the answer, and shows the same step with the other rule")
     void question() {
         var player = browser.open(SITE.resolve(CHAPTER_14), ".player").get(0);
-        player.sendKeys(Keys.END, Keys.LEFT, Keys.LEFT, Keys.LEFT, Keys.LEFT, Keys.SPACE);
+        player.sendKeys(Keys.HOME, Keys.RIGHT, Keys.RIGHT, Keys.RIGHT, Keys.RIGHT, Keys.SPACE);
         assertThat(part(player, ".now").getText()).contains("What does broker 3 do with x");
         assertThat(part(player, ".play").getAccessibleName()).isEqualTo("Play");
 
@@ -144,7 +144,7 @@ class PlayerTest {
         assertThat(part(player, ".screen svg").getAccessibleName()).contains("3 has nothing");
 
         part(player, ".rules [aria-pressed=false]").click();
-        assertThat(part(player, ".count").getText()).isEqualTo("7 of 9");
+        assertThat(part(player, ".count").getText()).isEqualTo("7 of 12");
         assertThat(part(player, ".screen svg").getAccessibleName()).contains("3 has x0");
     }
 

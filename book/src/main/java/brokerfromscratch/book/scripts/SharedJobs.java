@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import minibroker.share.Acknowledgement;
@@ -25,6 +27,7 @@ import minibroker.share.Acknowledgement.Type;
 import minibroker.share.InFlightRecords;
 import minibroker.share.Lock;
 import minibroker.share.RecordRange;
+import minibroker.share.RecordState;
 import minibroker.share.ShareLimits;
 import minibroker.share.ShareState;
 
@@ -39,6 +42,8 @@ final class SharedJobs implements Stage {
     private final Recorder recorder = new Recorder(this);
     /** The jobs that each worker is working on. The leader may think otherwise. */
     private final Map<String, List<RecordRange>> taken = Map.of("ann", new ArrayList<>(), "bob", new ArrayList<>());
+    /** The leader forgets how a job ended when the start offset passes it, but the picture goes on showing it. */
+    private final Set<Integer> archived = new TreeSet<>();
     private List<Arrow> arrows = List.of();
 
     static Recording recording() {
@@ -79,8 +84,8 @@ final class SharedJobs implements Stage {
         recorder.step("It refuses, because the lock is bob's. But ann has made her call.",
             "to ann: refused; calls-0: a (bob) is open");
         acknowledge("bob", Type.ACCEPT);
-        recorder.still("bob accepts `a`. The start offset passes all finished records, and the leader forgets them.",
-            "calls-0: start offset 4; calls-0: a (finished) is final; calls-0: d (finished) is final");
+        recorder.still("bob accepts `a`. The start offset passes all four, even the failed `d`, and the leader forgets them.",
+            "calls-0: start offset 4; calls-0: a (accepted) is final; calls-0: d (archived) is void");
         return recorder;
     }
 
@@ -126,10 +131,11 @@ final class SharedJobs implements Stage {
     private Cell inLog(int offset) {
         var record = known(offset);
         var job = job(record);
-        if (offset < records.state().startOffset()) {
-            return new Cell(job, offset, job, "finished", 0, State.FINAL);
+        if (record.state() == RecordState.ARCHIVED) {
+            archived.add(offset);
         }
-        return switch (record.state()) {
+        var ending = archived.contains(offset) ? RecordState.ARCHIVED : RecordState.ACKNOWLEDGED;
+        return switch (offset < records.state().startOffset() ? ending : record.state()) {
             case AVAILABLE -> new Cell(job, offset, job, "count " + record.deliveries(), 0, State.OPEN);
             case ACQUIRED -> new Cell(job, offset, job, record.lock().memberId(), colour(record.lock().memberId()), State.OPEN);
             case ACKNOWLEDGED -> new Cell(job, offset, job, "accepted", 0, State.FINAL);
