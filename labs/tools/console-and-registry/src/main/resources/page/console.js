@@ -1,5 +1,6 @@
 // Keeps the state of the page, listens to the server, and sends it what the user does. The tab and the topic are in the URL.
 import {h, show} from './dom.js';
+import {showMarks} from './graphs.js';
 import {queue} from './queues.js';
 import * as views from './views.js';
 
@@ -57,6 +58,8 @@ function listen() {
 }
 
 function render() {
+  const list = $('events');
+  const wasAtEnd = list.scrollHeight - list.scrollTop < list.clientHeight + 5;
   document.querySelectorAll('[data-tab]').forEach(each => each.setAttribute('aria-current', each.dataset.tab === tab()));
   document.querySelectorAll('[data-panel]').forEach(each => each.hidden = each.dataset.panel !== tab());
   show($('controller'), views.controller(view));
@@ -73,11 +76,12 @@ function render() {
   show($('description'), views.description(view, topic));
   $('existing').hidden = !topic;
   $('create').elements.replicas.defaultValue ||= Math.min(3, view.nodes.length);
-  const list = $('events');
   const before = list.parentNode.textContent;
   show($('alerts'), views.alerts(view));
   show(list, views.events(view));
-  if (list.parentNode.textContent !== before) {
+  showMarks(view.events.filter(event => event.isMarked).map(event => event.timeMs));
+  // beside the graphs, the user may have scrolled back to look up a number
+  if (wasAtEnd || tab() !== 'graphs' && list.parentNode.textContent !== before) {
     list.scrollTop = list.scrollHeight;
   }
 }

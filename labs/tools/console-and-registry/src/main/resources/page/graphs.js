@@ -1,8 +1,7 @@
 // Draws the tab Graphs with uPlot. While the tab is shown, it asks the server for the past (the record Past) every two seconds.
 
 /** @typedef {{title: string, lines: Record<string, (number | null)[]>}} Graph */
-/** @typedef {{timeMs: number, text: string}} Mark */
-/** @typedef {{timesMs: number[], graphs: Graph[], marks: Mark[]}} Past */
+/** @typedef {{timesMs: number[], graphs: Graph[]}} Past */
 /** @typedef {any} Plot an object of uPlot, which comes without its types */
 
 const COLOURS = ['--accent', '--warm', '--plum', '--alarm', '--soft'];
@@ -19,10 +18,12 @@ const colour = name => getComputedStyle(document.documentElement).getPropertyVal
 const clock = ms => new Date(ms).toTimeString().slice(0, 8);
 /** @param {string} type only these events reach the other graphs, because each of them would zoom in once more */
 const isOnlyPointing = type => type === 'mousemove' || type === 'mouseleave';
-const fontPx = () => Math.round(parseFloat(getComputedStyle($('marks')).fontSize));
+const fontPx = () => Math.round(parseFloat(getComputedStyle($('zooming')).fontSize));
 
 /** @type {Past} */
-let past = {timesMs: [], graphs: [], marks: []};
+let past = {timesMs: [], graphs: []};
+/** @type {number[]} the times of the marked events */
+let marksMs = [];
 /** @type {Plot[]} */
 let plots = [];
 /** @type {{min: number, max: number} | null} */
@@ -52,8 +53,8 @@ function drawMarks(plot) {
   pen.font = `bold ${fontPx() * devicePixelRatio}px sans-serif`;
   pen.textAlign = 'center';
   pen.textBaseline = 'bottom';
-  past.marks.forEach((mark, i) => {
-    const x = Math.round(plot.valToPos(mark.timeMs, 'x', true));
+  marksMs.forEach((timeMs, i) => {
+    const x = Math.round(plot.valToPos(timeMs, 'x', true));
     if (x >= box.left && x <= box.left + box.width) {
       pen.globalAlpha = 0.45;
       pen.fillRect(x, box.top, devicePixelRatio, box.height);
@@ -119,10 +120,10 @@ function newPlot(graph, figure) {
   }, [], figure);
 }
 
-/** uPlot paints on a canvas, so the plots are made anew when their lines, their width or the colours change. */
+/** uPlot paints on a canvas, so the plots are made anew when their lines, their font or the colours change. */
 function draw() {
   $('no-graphs').hidden = past.timesMs.length > 0;
-  const wanted = JSON.stringify([past.graphs.map(graph => Object.keys(graph.lines)), $('past').clientWidth, colour('--ink')]);
+  const wanted = JSON.stringify([past.graphs.map(graph => Object.keys(graph.lines)), fontPx(), colour('--ink')]);
   if (wanted !== drawnFor) {
     drawnFor = wanted;
     plots.forEach(plot => {
@@ -130,18 +131,37 @@ function draw() {
       plot.destroy();
     });
     const figures = past.graphs.map(graph => element('figure', element('h3', graph.title)));
-    $('changes').before(...figures);
+    $('graphs').append(...figures);
     plots = past.graphs.map((graph, i) => newPlot(graph, figures[i]));
   }
-  const all = {min: past.timesMs[0], max: Math.max(past.timesMs.at(-1) ?? 0, past.marks.at(-1)?.timeMs ?? 0)};
+  const all = {min: past.timesMs[0], max: Math.max(past.timesMs.at(-1) ?? 0, marksMs.at(-1) ?? 0)};
   plots.forEach((plot, i) => plot.batch(() => {
     plot.setData([past.timesMs, ...Object.values(past.graphs[i].lines)]);
     plot.setScale('x', zoom ?? all);
   }));
-  const marks = past.marks.map((mark, i) =>
-    element('li', element('b', `${i + 1}`), element('time', clock(mark.timeMs)), mark.text));
-  if (marks.map(mark => mark.textContent).join('') !== $('marks').textContent) {
-    $('marks').replaceChildren(...marks);
+  requestAnimationFrame(() => plots.forEach(fill));      // by then, the legends have their values
+}
+
+/**
+ * Gives a plot all the room that its title and its legend leave in its figure.
+ * @param {Plot} plot
+ */
+function fill(plot) {
+  const figure = plot.root.parentNode;
+  const taken = figure.firstChild.offsetHeight + plot.root.querySelector('.u-legend').offsetHeight;
+  const size = {width: figure.clientWidth, height: Math.max(fontPx() * 7, figure.clientHeight - taken - 1)};
+  if (size.width > 0 && (size.width !== plot.width || size.height !== plot.height)) {
+    plot.setSize(size);
+  }
+}
+
+/** @param {number[]} timesMs of the marked events, which the list of events numbers from 1 */
+export function showMarks(timesMs) {
+  if (timesMs.join() !== marksMs.join()) {
+    marksMs = timesMs;
+    if (plots.length > 0 && !$('past').hidden) {
+      draw();
+    }
   }
 }
 

@@ -165,8 +165,10 @@ export function alerts({alerts}) {
 }
 
 export function events({events}) {
+  const marked = events.filter(event => event.isMarked);
   return events.map(event => h(`li.${event.kind.toLowerCase()}`,
     event.kind === 'CLICK' || event.sinceClickMs == null ? h('time.soft', clock(event.timeMs))
       : h('time', `+${seconds(event.sinceClickMs)}`),
-    h('p', shortened(event.text), event.times > 1 && h('i.soft', {title: 'This line shows the last time'}, ` ${event.times} times`))));
+    h('p', event.isMarked && h('b.number', {title: 'Its line in the graphs'}, `${marked.indexOf(event) + 1}`),
+      shortened(event.text), event.times > 1 && h('i.soft', {title: 'This line shows the last time'}, ` ${event.times} times`))));
 }

@@ -30,6 +30,11 @@ final class Changes {
         return sentences;
     }
 
+    /** Returns true if a sentence of this class, or a mark of the recorder, is about the leader of a partition. */
+    static boolean isAboutLeader(String sentence) {
+        return sentence.matches("(Broker \\d+|No broker)( now)? leads .*");
+    }
+
     private static List<String> between(Cluster.Partition before, Cluster.Partition after) {
         var changes = new ArrayList<String>();
         if (before.leader() != after.leader()) {

@@ -76,7 +76,13 @@ final class ClusterWatch implements AutoCloseable {
         var before = latest;
         latest = new Cluster(addresses.keySet().stream().map(this::node).toList(), partitions.stream().collect(
             Collectors.groupingBy(PartitionMetadata::topic, TreeMap::new, Collectors.mapping(this::view, Collectors.toList()))));
-        Changes.between(before, latest).forEach(events::add);
+        for (var change : Changes.between(before, latest)) {
+            if (Changes.isAboutLeader(change)) {
+                events.mark(0, change);
+            } else {
+                events.add(change);
+            }
+        }
     }
 
     /** Asks the broker that has been answering for the longest time, because one that has just returned may be behind. */

@@ -56,8 +56,7 @@ final class Console implements AutoCloseable {
     private Clients clients;
     private Topics topics;
     private Monitors monitors;
-    private Recorder recorder;                                       // null for a cluster that the console has not started
-    private PastWatch past;                                          // the same, unless it is that of an incident
+    private PastWatch past;                                          // null unless the cluster is our own, or an incident's
 
     /** Starts three brokers with two topics: one for a steady producer, and a quiet one for the user's lines. */
     void start(Path folder, Function<Path, List<String>> command, Path brokerJar)
@@ -80,7 +79,7 @@ final class Console implements AutoCloseable {
         setTraffic("readings", "all");
         var admin = clients.admin(Recorder.INTERVAL_MS);
         own(() -> admin.close(Duration.ZERO));
-        recorder = new Recorder(admin, processes.keySet().stream()
+        var recorder = new Recorder(admin, processes.keySet().stream()
             .collect(Collectors.toMap(id -> id, id -> exporter.address(three.broker(id).properties()))),
             Duration.ofSeconds(3), Alerts.of(brokerJar));
         watchPast(() -> {
@@ -174,7 +173,6 @@ final class Console implements AutoCloseable {
     private void press(int id, String button) throws IOException, InterruptedException {
         Optional.ofNullable(processes.get(id)).orElseThrow(() -> new Refusal("The console has not started broker " + id))
             .press(button);
-        recorder.mark("You " + button + " broker " + id + ".");
     }
 
     private void elect(String topic) throws ExecutionException, InterruptedException {

@@ -1,13 +1,13 @@
 package brokerfromscratch.console;
 
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.List;
 
-/** The latest events, in words. Any thread may add one. */
+/** The latest events, in words and in the order of their times. Any thread may add one. */
 final class Events {
-    private static final int KEPT = 100;
+    private static final int KEPT = 100;                             // of the marked events, and as many of the others
     private static final long EFFECT_OF_CLICK_MS = 60_000;
 
     enum Kind { CLICK, CHANGE, LOSS }
@@ -15,27 +15,33 @@ final class Events {
     /**
      * @param sinceClickMs null if nobody has clicked in the last minute
      * @param times        how often it has happened since the click before it. The other fields are those of the last time
+     * @param isMarked     true if the graphs have a line for it
      */
-    record Event(long timeMs, Long sinceClickMs, Kind kind, String text, int times) {}
+    record Event(long timeMs, Long sinceClickMs, Kind kind, String text, int times, boolean isMarked) {}
 
-    private final Deque<Event> events = new ArrayDeque<>();
-    private long clickedMs = nowMs() - EFFECT_OF_CLICK_MS;
+    private final List<Event> events = new ArrayList<>();
+    private long clickedMs;
 
     /** Adds what the user did. The following events are timed from here. */
     synchronized void click(String text) {
         clickedMs = nowMs();
-        add(Kind.CLICK, text, 1);
+        add(0, Kind.CLICK, text, 1, true);
     }
 
     synchronized void loss(String text) {
-        add(Kind.LOSS, text, 1);
+        add(0, Kind.LOSS, text, 1, false);
+    }
+
+    /** Adds a change that the graphs mark. It may have happened a while ago, even before the console started. */
+    synchronized void mark(long agoMs, String text) {
+        add(agoMs, Kind.CHANGE, text, 1, true);
     }
 
     /** Adds a change. If the same has happened since the last click, perhaps with other seconds, it takes that one's place. */
     synchronized void add(String text) {
         var times = 1;
-        for (var older = events.descendingIterator(); older.hasNext() && times == 1;) {
-            var event = older.next();
+        for (var older = events.listIterator(events.size()); older.hasPrevious() && times == 1;) {
+            var event = older.previous();
             if (event.kind == Kind.CLICK) {
                 break;
             }
@@ -44,19 +50,26 @@ final class Events {
                 older.remove();
             }
         }
-        add(Kind.CHANGE, text, times);
+        add(0, Kind.CHANGE, text, times, false);
     }
 
     private static String withoutSeconds(String text) {
         return text.replaceAll("\\d+[.,]\\d s\\b", "");
     }
 
-    private void add(Kind kind, String text, int times) {
-        var sinceMs = nowMs() - clickedMs;
-        events.addLast(new Event(System.currentTimeMillis(), sinceMs < EFFECT_OF_CLICK_MS ? sinceMs : null, kind, text, times));
-        if (events.size() > KEPT) {
-            events.removeFirst();
+    private void add(long agoMs, Kind kind, String text, int times, boolean isMarked) {
+        var sinceMs = nowMs() - agoMs - clickedMs;
+        var isEffect = sinceMs >= 0 && sinceMs < EFFECT_OF_CLICK_MS && hasClick();
+        events.add(new Event(System.currentTimeMillis() - agoMs, isEffect ? sinceMs : null, kind, text, times, isMarked));
+        events.sort(Comparator.comparingLong(Event::timeMs));
+        var alike = events.stream().filter(event -> event.isMarked == isMarked).toList();
+        if (alike.size() > KEPT) {
+            events.remove(alike.get(0));
         }
+    }
+
+    private boolean hasClick() {
+        return events.stream().anyMatch(event -> event.kind == Kind.CLICK);
     }
 
     synchronized List<Event> latest() {

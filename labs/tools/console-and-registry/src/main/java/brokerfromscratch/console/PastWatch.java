@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Fetches the graphs, marks and alerts, and tells which alerts begin and end. One thread calls {@link #look}; any may read. */
+/** Fetches the graphs and alerts, and adds their marks to the events. One thread calls {@link #look}; any may read. */
 final class PastWatch {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -18,6 +18,8 @@ final class PastWatch {
 
     private final Source source;
     private final Events events;
+    private final long startMs = System.currentTimeMillis();
+    private List<Past.Mark> added = List.of();
     private volatile Past latest = Past.NONE;
 
     PastWatch(Source source, Events events) {
@@ -38,12 +40,20 @@ final class PastWatch {
         var before = firing();
         try {
             latest = source.fetch();
+            addMarks();
         } catch (IOException e) {
             latest = Past.NONE;                                      // the next incident is starting
         }
         var now = firing();
-        now.stream().filter(name -> !before.contains(name)).forEach(name -> events.add("The alert " + name + " fires."));
         before.stream().filter(name -> !now.contains(name)).forEach(name -> events.add("The alert " + name + " is over."));
+    }
+
+    /** Leaves out the new leaders since the start, because {@link ClusterWatch} has reported them already. */
+    private void addMarks() {
+        latest.marks().stream().filter(mark -> !added.contains(mark))
+            .filter(mark -> mark.timeMs() < startMs || !Changes.isAboutLeader(mark.text()))
+            .forEach(mark -> events.mark(System.currentTimeMillis() - mark.timeMs(), mark.text()));
+        added = latest.marks();
     }
 
     private List<String> firing() {

@@ -201,8 +201,12 @@ class PageTest {
         Browser.eventually(() -> assertThat(browser.texts("#alerts b")).contains("BrokerDown", "UnderReplicatedPartitions"));
         browser.awaitText("#events li", "Broker " + partition.leader() + " leaves the in-sync replicas");
         open("graphs", "greetings");
-        browser.awaitText("#marks li", "You kill broker " + partition.leader());
-        browser.awaitText("#marks li", "now leads greetings");
+        browser.awaitText("#events li:has(.number)", "You kill broker " + partition.leader());
+        browser.awaitText("#events li:has(.number)", "now leads");
+        Browser.eventually(() -> assertThat(browser.run("""
+            const area = element => element.offsetWidth * element.offsetHeight;
+            return [...document.querySelectorAll('.uplot')].reduce((sum, plot) => sum + area(plot), 0)
+              > 0.75 * area(document.getElementById('past'));""")).as("the graphs fill their panel").isEqualTo(true));
         Browser.eventually(() -> assertThat(browser.texts("#graphs .u-label")).contains("in", "broker " + partition.leader()));
         open("records", "greetings");
         Browser.eventually(() -> assertThat(browser.texts("#records [data-title=Value]"))
