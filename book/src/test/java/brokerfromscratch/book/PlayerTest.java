@@ -140,7 +140,7 @@ class PlayerTest {
 
         part(player, ".now button").click();
         assertThat(part(player, ".spoken").getDomProperty("textContent")).contains("is not right here", "Broker 3 removes");
-        assertThat(part(player, ".now .why").getText()).contains("It keeps x", "its own high watermark is still 0");
+        assertThat(part(player, ".now .why").getText()).contains("It keeps x", "trusts only its own high watermark");
         assertThat(part(player, ".screen svg").getAccessibleName()).contains("3 has nothing");
 
         part(player, ".rules [aria-pressed=false]").click();
