@@ -1,5 +1,8 @@
 package brokerfromscratch.book.scripts;
 
+import static brokerfromscratch.recording.Choice.right;
+import static brokerfromscratch.recording.Choice.wrong;
+
 import brokerfromscratch.book.scenes.Card;
 import brokerfromscratch.book.scenes.Card.Cell;
 import brokerfromscratch.book.scenes.Card.Mark;
@@ -15,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import minibroker.share.Acknowledgement;
@@ -22,6 +27,7 @@ import minibroker.share.Acknowledgement.Type;
 import minibroker.share.InFlightRecords;
 import minibroker.share.Lock;
 import minibroker.share.RecordRange;
+import minibroker.share.RecordState;
 import minibroker.share.ShareLimits;
 import minibroker.share.ShareState;
 
@@ -36,6 +42,8 @@ final class SharedJobs implements Stage {
     private final Recorder recorder = new Recorder(this);
     /** The jobs that each worker is working on. The leader may think otherwise. */
     private final Map<String, List<RecordRange>> taken = Map.of("ann", new ArrayList<>(), "bob", new ArrayList<>());
+    /** The leader forgets how a job ended when the start offset passes it, but the picture goes on showing it. */
+    private final Set<Integer> archived = new TreeSet<>();
     private List<Arrow> arrows = List.of();
 
     static Recording recording() {
@@ -52,7 +60,10 @@ final class SharedJobs implements Stage {
         acknowledge("bob", Type.ACCEPT);
         recorder.still("bob accepts `b` and `c`. ann still works on `a`, so the start offset cannot move.",
             "calls-0: b (accepted) is final; calls-0: c (accepted) is final; ann has a; calls-0: start offset 0");
-        recorder.ask("bob asks for two more jobs. Which does he get?", List.of("d and e", "Only d", "a and d"), 1);
+        recorder.ask("bob asks for two more jobs. Which does he get?",
+            wrong("d and e", "Both are free, but the window ends four records after the start offset."),
+            right("Only d", "The slow `a` holds the window in place."),
+            wrong("a and d", "`a` is not finished, but ann still has its lock."));
         fetch("bob", 2);
         recorder.step("Only `d`, because `e` is beyond the window.", "bob has d; calls-0: end of the window 4");
         acknowledge("bob", Type.RELEASE);
@@ -66,13 +77,15 @@ final class SharedJobs implements Stage {
         fetch("bob", 2);
         recorder.still("bob has given up on `d`. Then ann's lock expires, and he gets `a`. Now both work on the same job.",
             "calls-0: d (archived) is void; bob: a (count 2) is open; ann: a (no lock) is wrong; calls-0: a (bob) is open");
-        recorder.ask("ann is done, and accepts `a`. What does the leader do?", List.of("It finishes a", "It refuses"), 1);
+        recorder.ask("ann is done, and accepts `a`. What does the leader do?",
+            wrong("It finishes a", "The work is done, but only the holder of the lock can finish a record."),
+            right("It refuses", "Her lock has expired. A queue delivers a job at least once, not exactly once."));
         acknowledge("ann", Type.ACCEPT);
         recorder.step("It refuses, because the lock is bob's. But ann has made her call.",
             "to ann: refused; calls-0: a (bob) is open");
         acknowledge("bob", Type.ACCEPT);
-        recorder.still("bob accepts `a`. The start offset passes all finished records, and the leader forgets them.",
-            "calls-0: start offset 4; calls-0: a (finished) is final; calls-0: d (finished) is final");
+        recorder.still("bob accepts `a`. The start offset passes all four, even the failed `d`, and the leader forgets them.",
+            "calls-0: start offset 4; calls-0: a (accepted) is final; calls-0: d (archived) is void");
         return recorder;
     }
 
@@ -118,10 +131,11 @@ final class SharedJobs implements Stage {
     private Cell inLog(int offset) {
         var record = known(offset);
         var job = job(record);
-        if (offset < records.state().startOffset()) {
-            return new Cell(job, offset, job, "finished", 0, State.FINAL);
+        if (record.state() == RecordState.ARCHIVED) {
+            archived.add(offset);
         }
-        return switch (record.state()) {
+        var ending = archived.contains(offset) ? RecordState.ARCHIVED : RecordState.ACKNOWLEDGED;
+        return switch (offset < records.state().startOffset() ? ending : record.state()) {
             case AVAILABLE -> new Cell(job, offset, job, "count " + record.deliveries(), 0, State.OPEN);
             case ACQUIRED -> new Cell(job, offset, job, record.lock().memberId(), colour(record.lock().memberId()), State.OPEN);
             case ACKNOWLEDGED -> new Cell(job, offset, job, "accepted", 0, State.FINAL);
