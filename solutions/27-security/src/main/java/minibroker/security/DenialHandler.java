@@ -2,9 +2,11 @@ package minibroker.security;
 
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.Responder;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 
@@ -19,12 +21,21 @@ public record DenialHandler(ApiHandler next) implements ApiHandler {
     @Override
     public void handle(ApiContext context, AbstractRequest request, Responder reply) {
         var caller = Caller.of(context);
-        next.handle(context, request, new WatchedResponder(reply, (response, send) -> {
-            caller.takeLastDenial()
-                    .filter(denial -> response == null || response.errorCounts().keySet().stream().anyMatch(REFUSALS::contains))
-                    .ifPresent(denial -> caller.logRefusal("%s is not allowed %s on %s %s (in a %s request)".formatted(
-                            denial.user(), denial.operation(), denial.resourceType(), denial.name(), request.apiKey().name)));
-            send.run();
-        }));
+        try {
+            next.handle(context, request, new WatchedResponder(reply, (response, send) -> {
+                log(caller, request, () -> response == null
+                        || response.errorCounts().keySet().stream().anyMatch(REFUSALS::contains));
+                send.run();
+            }));
+        } catch (AuthorizationException e) {                    // the connection turns it into a response
+            log(caller, request, () -> true);
+            throw e;
+        }
+    }
+
+    private static void log(Caller caller, AbstractRequest request, BooleanSupplier isRefused) {
+        caller.takeLastDenial().filter(denial -> isRefused.getAsBoolean())
+                .ifPresent(denial -> caller.logRefusal("%s is not allowed %s on %s %s (in a %s request)".formatted(
+                        denial.user(), denial.operation(), denial.resourceType(), denial.name(), request.apiKey().name)));
     }
 }

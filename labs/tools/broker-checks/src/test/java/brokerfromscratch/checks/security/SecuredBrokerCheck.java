@@ -21,6 +21,7 @@ import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -30,6 +31,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -284,12 +286,15 @@ public class SecuredBrokerCheck {
         try (var nobody = Admin.create(broker.as("nobody"))) {
             assertThatThrownBy(() -> nobody.deleteConsumerGroups(List.of("alice-group")).all().get())
                     .hasCauseInstanceOf(GroupAuthorizationException.class);
+            assertThatThrownBy(() -> nobody.electLeaders(ElectionType.UNCLEAN, null).all().get())
+                    .hasCauseInstanceOf(ClusterAuthorizationException.class);
         }
         var resource = new ConfigResource(ConfigResource.Type.BROKER, "1");
         var settings = admin.describeConfigs(List.of(resource)).all().get().get(resource);
 
         assertThat(settings.get("ssl.truststore.password").isSensitive()).isTrue();
         assertThat(broker.log() + settings.entries().stream().map(ConfigEntry::value).toList())
+                .contains("User:nobody is not allowed ALTER on CLUSTER kafka-cluster (in a ElectLeaders request)")
                 .contains("User:nobody is not allowed DESCRIBE on GROUP alice-group").doesNotContain("-password", "BEGIN");
     }
 
