@@ -19,7 +19,7 @@ import minibroker.metadata.MetadataRecord;
  * </pre>
  *
  * <p><b>Invariant:</b> a move adds no replica to those in sync, and removes replicas only if one that is in sync remains. So
- * the leader always has all committed records. The exception is an unclean cancellation.
+ * the leader always has all committed records.
  *
  * <p>Each method returns records that are committed together. Kafka: {@code PartitionReassignmentReplicas} and
  * {@code PartitionReassignmentRevert}.
@@ -73,14 +73,21 @@ record PartitionMove(PartitionRecord now, ReassignmentRecord plan, boolean isInP
         return end(withReplicas(plan.target(), inSync(plan.target())));
     }
 
-    /** Returns true if a cancellation can lose committed records, because none of the original replicas is in sync. */
+    /** Returns true if none of the original replicas is in sync. Kafka calls a cancellation unclean then. */
     boolean isCancelUnclean() {
         return inSync(plan.original()).isEmpty();
     }
 
-    /** Ends the move at the original replicas. If that is unclean, the first of them counts as in sync. */
-    List<MetadataRecord> cancel() {
-        return end(withReplicas(plan.original(), isCancelUnclean() ? plan.original().subList(0, 1) : inSync(plan.original())));
+    /**
+     * Ends the move at the original replicas. If too few of them are in sync, an added replica may have a copy that the
+     * minimum has counted. Then this is a move back, which removes that replica when the original ones have caught up.
+     *
+     * @param holders the replicas that are in sync, or candidates
+     */
+    List<MetadataRecord> cancel(List<Integer> holders, int minInSyncReplicas) {
+        var original = plan.original();
+        var isSafe = original.containsAll(holders) || inSync(original).size() >= Math.min(minInSyncReplicas, original.size());
+        return isSafe ? end(withReplicas(original, inSync(original))) : start(original, minInSyncReplicas);
     }
 
     private List<MetadataRecord> end(PartitionRecord next) {

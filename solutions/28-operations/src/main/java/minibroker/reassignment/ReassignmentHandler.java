@@ -4,8 +4,9 @@ import java.util.Collection;
 import java.util.List;
 import minibroker.log.TopicSettings;
 import minibroker.metadata.ClusterMetadata;
-import minibroker.metadata.MetadataImage.Topic;
+import minibroker.metadata.EligibleReplicas;
 import minibroker.metadata.MetadataImage;
+import minibroker.metadata.MetadataImage.Topic;
 import minibroker.metadata.MetadataRecord;
 import minibroker.runtime.EventLoop;
 import minibroker.topics.AdminResponse;
@@ -14,14 +15,14 @@ import minibroker.topics.ManualAssignment;
 import minibroker.wire.ApiContext;
 import minibroker.wire.Responder;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData.ReassignablePartitionResponse;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData.ReassignableTopicResponse;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingPartitionReassignment;
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingTopicReassignment;
-import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -72,7 +73,8 @@ public final class ReassignmentHandler {
         var settings = configuration.topic(image, wanted.topic());
         var target = wanted.partition().replicas();
         if (target == null) {
-            return cancel(move, settings.get(TopicSettings.UNCLEAN_LEADER_ELECTION_ENABLE));
+            requireCancellable(move, settings.get(TopicSettings.UNCLEAN_LEADER_ELECTION_ENABLE));
+            return move.cancel(EligibleReplicas.in(image).holders(move.now()), settings.get(TopicSettings.MIN_INSYNC_REPLICAS));
         }
         ManualAssignment.checked(image, target, target.size());
         var factor = move.plan().target().size();
@@ -83,7 +85,7 @@ public final class ReassignmentHandler {
         return move.start(target, settings.get(TopicSettings.MIN_INSYNC_REPLICAS));
     }
 
-    private static List<MetadataRecord> cancel(PartitionMove move, boolean mayLoseRecords) {
+    private static void requireCancellable(PartitionMove move, boolean mayLoseRecords) {
         if (!move.isInProgress()) {
             throw Errors.NO_REASSIGNMENT_IN_PROGRESS.exception();
         }
@@ -91,7 +93,6 @@ public final class ReassignmentHandler {
             throw Errors.INVALID_REPLICA_ASSIGNMENT.exception("None of the original replicas " + move.plan().original()
                     + " is in sync, so cancelling would need an unclean leader election.");
         }
-        return move.cancel();
     }
 
     /** The results are in the order of the request. There are none if it has timed out, and then nobody reads the response. */

@@ -82,24 +82,35 @@ class PartitionMoveTest {
         assertThat(move().adding()).containsExactly(5);
         assertThat(move().removing()).containsExactly(4, 1);
 
-        commit(move().cancel());
+        commit(move().cancel(now().isr(), MIN_IN_SYNC));
 
         assertState(List.of(1, 2, 3), List.of(1, 2, 3), 1, 3);
         assertThat(move().isInProgress()).isFalse();
     }
 
     @Test
-    @DisplayName("can only be cancelled uncleanly if none of the original replicas is in sync")
-    void unclean() {
+    @DisplayName("keeps an added replica after a cancellation, until enough original ones are in sync")
+    void cancelledTooEarly() {
         start(4, 5, 6);
-        commit(List.of(now().withLeader(4, List.of(4, 2))));
-        assertThat(move().isCancelUnclean()).isFalse();
-        inSync(4);
-        assertThat(move().isCancelUnclean()).isTrue();
+        inSync(1, 4);
+        commit(move().cancel(List.of(1, 4), MIN_IN_SYNC));
 
-        commit(move().cancel());
+        assertState(List.of(1, 2, 3, 4, 5, 6), List.of(1, 4), 1, 1);
+        assertThat(move().canComplete(MIN_IN_SYNC)).isFalse();
+        inSync(1, 4, 2);
+        assertThat(move().canComplete(MIN_IN_SYNC)).isTrue();
+        commit(move().complete());
+        assertState(List.of(1, 2, 3), List.of(1, 2), 1, 2);
+    }
 
-        assertState(List.of(1, 2, 3), List.of(1), -1, 3);
+    @Test
+    @DisplayName("is cancelled immediately if no added replica has the committed records")
+    void cancelledWithoutCopies() {
+        start(4, 5, 6);
+        inSync(1);
+        commit(move().cancel(List.of(1, 2), MIN_IN_SYNC));
+
+        assertState(List.of(1, 2, 3), List.of(1), 1, 2);
     }
 
     @Test
