@@ -66,6 +66,10 @@ final class Follower {
 
     /** @param answer null if there is none */
     private void answered(int epoch, FetchAnswer answer, ByteBuffer records) {
+        if (answer != null && node.isSecondLeader(answer.epoch(), answer.leaderId())) {
+            pause();
+            return;
+        }
         // tag::answered[]
         var state = node.state();
         if (answer != null) {

@@ -55,15 +55,17 @@ final class QuorumHandler {
     private final RaftNode node;
     private final QuorumLog log;
     private final SnapshotFiles snapshots;
+    private final SplitHistory split;
     private final Supplier<String> clusterId;
     private final Set<Integer> waiting = new TreeSet<>();         // followers whose Fetch waits for an answer
 
     /** @param clusterId the id of the cluster; "" until it is known */
-    QuorumHandler(Supplier<String> clusterId, RaftNode node, QuorumLog log, SnapshotFiles snapshots) {
+    QuorumHandler(Supplier<String> clusterId, RaftNode node, QuorumLog log, SnapshotFiles snapshots, SplitHistory split) {
         this.clusterId = clusterId;
         this.node = node;
         this.log = log;
         this.snapshots = snapshots;
+        this.split = split;
     }
 
     /** Adds the requests of the quorum to the table of the CONTROLLER listener. */
@@ -128,6 +130,13 @@ final class QuorumHandler {
         var asked = data.topics().get(0).partitions().get(0);
         var position = new FetchPosition(data.replicaState().replicaId(), asked.currentLeaderEpoch(),
                 new OffsetAndEpoch(asked.fetchOffset(), asked.lastFetchedEpoch()), asked.highWatermark());
+        if (node.leader() != null && position.epoch() == node.leader().epoch()
+                && split.isProvenBy(asked, position.followerId())) {
+            var nothingInCommon = LogMatch.diverging(OffsetAndEpoch.NONE);
+            answer(new FetchAnswer(Errors.NONE, position.epoch(), node.nodeId(), LeaderState.UNKNOWN, nothingInCommon),
+                    position, 0, reply);
+            return;
+        }
         waiting.add(position.followerId());
         reply.whenGone(() -> waiting.remove(position.followerId()));
         node.fetch(position, data.maxWaitMs(), answer -> answer(answer, position, asked.partitionMaxBytes(), reply));

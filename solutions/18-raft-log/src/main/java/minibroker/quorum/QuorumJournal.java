@@ -60,10 +60,11 @@ public final class QuorumJournal implements MetadataJournal {
         var partition = logs.createIntact(LocalJournal.PARTITION, settings(config));
         this.log = new QuorumLog(partition, snapshots, env, loop, this::settle);
         this.committed = new CommittedMetadata(log, snapshots, new SnapshotCodec(codec), env, config.bytesBetweenSnapshots());
-        this.node = new RaftNode(config, new QuorumRequests(config, logs::clusterId, env, loop),
+        var split = new SplitHistory(log, loop);
+        this.node = new RaftNode(config, new QuorumRequests(config, logs::clusterId, split, env, loop),
                 new QuorumStateFile(env.storage(), directory), log, committed, env, loop, this::progress);
         this.proposer = new Proposer(node, loop, env.random().nextLong() & Long.MAX_VALUE);
-        this.handler = new QuorumHandler(logs::clusterId, node, log, snapshots);
+        this.handler = new QuorumHandler(logs::clusterId, node, log, snapshots, split);
     }
 
     /** Old records are removed by snapshots only, one segment at a time. */

@@ -37,6 +37,7 @@ final class QuorumLog implements ReplicatedLog {
     private final Environment env;
     private final EventLoop loop;
     private final TreeMap<Integer, Long> epochStarts = new TreeMap<>();
+    private final TreeMap<Integer, Long> beganMs = new TreeMap<>();                 // by epoch
     private final Runnable onForced;
     private long forcedEnd;
     private long committedEnd;                          // in the quorum; it may be after forcedEnd
@@ -54,15 +55,30 @@ final class QuorumLog implements ReplicatedLog {
         this.forcedEnd = log.offsets().logEndOffset();  // opening a log forces it,
         env.storage().forceDirectory("");               // but not the entry of its directory
         snapshots.endingAt(startOffset()).ifPresent(before -> epochStarts.put(before.epoch(), before.offset()));
-        noteEpochs(log.offsets().logStartOffset());
+        // A proposal follows only committed records. After a kill, that is more exact than the checkpoint
+        commit(noteEpochs(log.offsets().logStartOffset()));
         if (epochStarts.isEmpty()) {
             throw new IOException("%s has no records, and the snapshot before it is missing".formatted(log));
         }
     }
 
-    private void noteEpochs(long fromOffset) throws IOException {
-        log.forEachHeader(fromOffset, (header, position) ->
-                epochStarts.putIfAbsent(header.partitionLeaderEpoch(), header.baseOffset()));
+    /** Returns the offset of the last proposal from {@code fromOffset} on, or 0. */
+    private long noteEpochs(long fromOffset) throws IOException {
+        var lastProposal = new long[1];
+        log.forEachHeader(fromOffset, (header, position) -> {
+            epochStarts.putIfAbsent(header.partitionLeaderEpoch(), header.baseOffset());
+            if (header.isControl()) {
+                beganMs.put(header.partitionLeaderEpoch(), header.maxTimestamp());
+            } else {
+                lastProposal[0] = header.baseOffset();
+            }
+        });
+        return lastProposal[0];
+    }
+
+    /** Returns when an epoch began, by the clock of its leader; empty if its first record is not known. */
+    Optional<Long> beganMs(int epoch) {
+        return Optional.ofNullable(beganMs.get(epoch));
     }
 
     void observeWith(QuorumObserver newObserver) {
@@ -150,8 +166,8 @@ final class QuorumLog implements ReplicatedLog {
     @Override
     public void truncateTo(long offset) throws IOException {
         if (offset < highWatermark()) {
-            throw new IllegalStateException("broken invariant: %s must be cut to %d, but committed records are never removed"
-                    .formatted(log, offset));
+            SplitHistory.end(loop, "the leader of the quorum lacks metadata that this node has committed");
+            return;
         }
         truncations++;
         log.truncateTo(offset);

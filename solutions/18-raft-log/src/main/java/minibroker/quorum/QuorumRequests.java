@@ -67,6 +67,7 @@ final class QuorumRequests {
     private final int nodeId;
     private final SortedMap<Integer, InetSocketAddress> voters;
     private final Supplier<String> clusterId;
+    private final SplitHistory split;
     private final int timeoutMs;
     private final Clock clock;
     private final UnreachableVoters unreachable = new UnreachableVoters();
@@ -76,7 +77,8 @@ final class QuorumRequests {
     private QuorumObserver observer = QuorumObserver.NONE;
 
     /** @param clusterId the id of the cluster; "" until it is known */
-    QuorumRequests(QuorumConfig config, Supplier<String> clusterId, Environment env, EventLoop loop) {
+    QuorumRequests(QuorumConfig config, Supplier<String> clusterId, SplitHistory split, Environment env, EventLoop loop) {
+        this.split = split;
         this.clusterId = clusterId;
         this.nodeId = config.nodeId();
         this.voters = config.voters();
@@ -152,6 +154,7 @@ final class QuorumRequests {
         var partition = new FetchPartition().setPartition(0).setCurrentLeaderEpoch(position.epoch())
                 .setFetchOffset(position.logEnd().offset()).setLastFetchedEpoch(position.logEnd().epoch())
                 .setHighWatermark(position.highWatermark()).setPartitionMaxBytes(MAX_FETCH_BYTES);
+        split.addTo(partition);
         var topic = new FetchTopic().setTopicId(LocalJournal.PARTITION.topicId()).setPartitions(List.of(partition));
         var data = new FetchRequestData().setClusterId(clusterIdOrNull())
                 .setReplicaState(new ReplicaState().setReplicaId(position.followerId()))

@@ -210,9 +210,21 @@ final class RaftNode {
 
     /** Reports what another node knows about the leader. Returns what this node knows now. */
     Vote.Response learn(int epoch, int leaderId) {
-        state.learn(epoch, leaderId, nowMs());
+        if (!isSecondLeader(epoch, leaderId)) {
+            state.learn(epoch, leaderId, nowMs());
+        }
         settle();
         return new Vote.Response(state.epoch(), state.leaderId(), false);
+    }
+
+    /** Returns true if this node knows another leader of that epoch, and then ends it. */
+    boolean isSecondLeader(int epoch, int leaderId) {
+        var known = state.leaderId();
+        if (epoch != state.epoch() || leaderId == known || leaderId == QuorumState.NOBODY || known == QuorumState.NOBODY) {
+            return false;
+        }
+        SplitHistory.end(loop, "both node %d and node %d were elected in epoch %d".formatted(known, leaderId, epoch));
+        return true;
     }
 
     /** Answers a follower, immediately or when there is news. */

@@ -40,7 +40,7 @@ class LayersCheck {
             "StripedReplicaPlacer", "TopicCreation", "CompactedReplicas", "ClassicGroupAdapter",
             "Leaders", "MarkerSender", "MarkerWriter", "ReadCommitted", "TransactionalProduce", "TransactionRecordCodec",
             "Verification", "LeaderThrottle", "GroupRecordCodec", "ClassicTerms",
-            "OtherBrokers", "PendingShareFetch", "ShareRecordCodec");
+            "OtherBrokers", "PendingShareFetch", "ShareRecordCodec", "SplitHistory");
 
     @Test
     @DisplayName("knows only the layers before it")
