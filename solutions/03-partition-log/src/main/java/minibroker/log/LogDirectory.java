@@ -224,7 +224,8 @@ public final class LogDirectory implements Logs {
             throw new IllegalStateException("broken invariant: the log of " + name + " is open already");
         }
         var directory = PartitionDirectory.of(storage(), name);
-        var saved = prepare(directory, partition);
+        var existed = directory.exists();
+        var saved = prepare(directory, partition, intact);
         var states = derivedStates.create(partition, storage(), directory.name());
         var files = new LogFiles(storage(), directory.name(), DerivedStates.fileSuffixesOf(states));
         var log = PartitionLog.open(partition, files, background, states, logSettings, saved, intact ? saved.highWatermark() : 0,
@@ -237,16 +238,21 @@ public final class LogDirectory implements Logs {
     }
 
     /** Makes sure that the directory exists and belongs to this topic. Returns the checkpointed offsets of its log. */
-    private SavedOffsets prepare(PartitionDirectory directory, TopicIdPartition partition) throws IOException {
+    private SavedOffsets prepare(PartitionDirectory directory, TopicIdPartition partition, boolean intact) throws IOException {
         var topicId = directory.exists() ? directory.topicId() : Optional.<Uuid>empty();
         var isOurs = topicId.equals(Optional.of(partition.topicId()));
         if (directory.exists() && !isOurs) {
             directory.requireExactName();
         }
-        if (topicId.isPresent() && !isOurs) {
+        // A power loss can take the id only before the log is forced. Then the records may be those of a deleted topic
+        var isInDoubt = directory.exists() && !wasStoppedCleanly && !intact;
+        if (isOurs && isInDoubt) {
+            directory.forceId();                     // recovery is about to force the records
+        } else if (!isOurs && (topicId.isPresent() || isInDoubt)) {
             checkpoints.forget(partition.topicPartition());
-            LOG.warn("{} belongs to topic id {}, not {}; renamed it to {}", directory.name(), topicId.get(),
-                    partition.topicId(), directory.moveAside(PartitionDirectory.STRAY, env.random()).name());
+            LOG.warn("{} belongs to topic id {}, not {}; renamed it to {}", directory.name(),
+                    topicId.map(Uuid::toString).orElse("(lost)"), partition.topicId(),
+                    directory.moveAside(PartitionDirectory.STRAY, env.random()).name());
         }
         var isNew = !directory.exists();
         var saved = checkpoints.saved(partition.topicPartition());

@@ -166,8 +166,9 @@ final class LogFiles {
         }
     }
 
-    /** Makes the name of this directory durable, which is an entry in the data directory. */
+    /** Makes the name of this directory durable, which is an entry in the data directory, and the id of its topic. */
     Void forceDirectory() throws IOException {
+        new PartitionDirectory(storage, directory).forceId();
         storage.forceDirectory("");
         return null;
     }

@@ -88,6 +88,18 @@ record PartitionDirectory(Storage storage, String name) {
         metadata().write(metadata().name(), false, "version: 0\ntopic_id: " + topicId + "\n");
     }
 
+    /** Makes the id survive a power loss. The caller forces the names in the directory. */
+    void forceId() throws IOException {
+        if (isOurs()) {
+            var file = storage.open(metadata().name());
+            try {
+                file.force();
+            } finally {
+                file.release();
+            }
+        }
+    }
+
     AtomicFile metadata() {
         return new AtomicFile(storage, name + "/" + METADATA);
     }

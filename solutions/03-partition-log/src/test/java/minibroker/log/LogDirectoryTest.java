@@ -93,6 +93,17 @@ class LogDirectoryTest {
     }
 
     @Test
+    @DisplayName("does not give a topic the records of a folder whose id is lost, because they may be those of a deleted topic")
+    void lostId() {
+        world.appendSmall(3);
+        replace(world.log().partition().topicPartition() + "/partition.metadata", "");
+        world.killAndStart();
+
+        assertThat(world.log().offsets().logEndOffset()).isZero();
+        assertThat(world.files("")).anyMatch(name -> name.endsWith("-stray"));
+    }
+
+    @Test
     @DisplayName("promises no clean stop for logs that nobody opened")
     void noMarkerForUnopened() {
         world.stop();
