@@ -58,7 +58,11 @@ final class Checkpoints {
      */
     void lower(TopicPartition partition, long recoveryPoint, long logStartOffset, Collection<PartitionLog> logs)
             throws IOException {
-        lower(recoveryPoints, partition, recoveryPoint, () -> recoveryPoints(logs));
+        try {
+            lower(recoveryPoints, partition, recoveryPoint, () -> recoveryPoints(logs));
+        } catch (IOException e) {
+            recoveryPoints.delete();                 // this needs no room, and only makes a start after a crash slower
+        }
         lower(logStarts, partition, logStartOffset, () -> logStarts(logs));
     }
 

@@ -69,6 +69,13 @@ public final class OffsetCheckpoint {
         onDisk = offsets;
     }
 
+    /** Deletes the file, which lowers all offsets to 0. */
+    void delete() throws IOException {
+        writesNow++;
+        file.delete();
+        onDisk = new LinkedHashMap<>();
+    }
+
     /** Replaces the file with the help of the worker, unless nothing has changed or another write is in progress. */
     void writeLater(Map<TopicPartition, Long> offsets, BackgroundTasks background) {
         if (workerIsWriting || offsets.equals(onDisk)) {
