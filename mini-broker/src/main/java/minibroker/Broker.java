@@ -82,15 +82,17 @@ public final class Broker {
                     .await(coordination::claimId)               // a copy of another broker ends here
                     .await(coordination::forgetLeadership)      // an earlier process may have lost its last records
                     .await(broker::findLogs)                    // those of a missing directory are offline
+                    .await(then -> broker.membership.reportMissingLogs(broker.logs.all(), then))
                     .run(broker.metadata::publish)              // each layer learns which partitions this broker has
                     .await(broker.partitions::whenOpen)         // their logs are recovered, a few in each turn
+                    .await(broker.membership::reportShortenedLogs)
                     .await(coordination::agreeOnClusterId)
                     .await(broker.membership::addFirstUsers)
                     .run(broker.logs::tidy)
                     .run(broker::listenForClients)
                     .await(broker.membership::register)         // clients can find this broker, and it may lead
                     .run(() -> coordination.watchCluster(broker.partitions))
-                    .run(() -> broker.membership.reportLogEnds(broker.partitions, new EpochTruncation(states.epochs())))
+                    .run(() -> broker.membership.reportLogEnds(broker.partitions, states.epochs()))
                     .run(() -> broker.reportReady(whenReady))
                     .begin();
             return broker;
@@ -212,6 +214,7 @@ public final class Broker {
     /** Stops cleanly: closes the listeners, writes everything to disk, and then writes the marker of a clean shutdown. */
     public void shutdown() throws IOException {
         listeners.closeForClients();
+        membership.noteEpoch();
         logs.close();
         log.info("stopped; the longest turn of the event loop, including those of the start, took {} ms",
                 Math.round(longestTurnNanos() / 1e6));

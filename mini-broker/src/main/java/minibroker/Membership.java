@@ -2,23 +2,27 @@ package minibroker;
 
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import minibroker.controller.BrokerLifecycle;
 import minibroker.controller.Controller;
 import minibroker.controller.EligibleLeaders;
 import minibroker.controller.IdConflictException;
 import minibroker.controller.IdOwnership;
+import minibroker.controller.LogComparison;
+import minibroker.epoch.EpochComparison;
+import minibroker.epoch.LogHistory;
 import minibroker.log.LogDirectory;
+import minibroker.log.Logs;
 import minibroker.log.TopicSettings;
 import minibroker.metadata.ClusterMetadata;
-import minibroker.metadata.LogEnd;
 import minibroker.metadata.MetadataChange;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataJournal;
 import minibroker.metadata.MetadataRecord;
 import minibroker.metadata.MetadataRecord.ClusterIdRecord;
 import minibroker.produce.Partitions;
-import minibroker.replication.Truncation;
 import minibroker.runtime.Environment;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
@@ -123,10 +127,35 @@ final class Membership {
         metadata.change(image -> new MetadataChange(wasClean ? List.of() : eligible.afterCrash(image), then));
     }
 
+    /** Tells the cluster which logs are missing or were restored from a backup. */
+    void reportMissingLogs(Logs logs, Runnable then) {
+        report(LostLogs.missing(metadata.nodeId(), metadata.image(), context.directories(), logs), then);
+    }
+
+    /** Tells the cluster which logs are shorter than they were. */
+    void reportShortenedLogs(Runnable then) {
+        report(LostLogs.shortened(metadata.nodeId(), context.directories()), () -> {
+            context.directories().online().forEach(directory -> directory.shortened().clear());
+            then.run();
+        });
+    }
+
+    private void report(LostLogs lost, Runnable then) {
+        lost.warn(metadata.image());
+        untilCommitted(done -> metadata.change(image -> new MetadataChange(lost.records(image), done)), SHORT_PAUSE_MS, then);
+    }
+
     /** Tells the cluster where a log of this broker ends, whenever the election of a leader depends on that. */
-    void reportLogEnds(Partitions partitions, Truncation epochs) {
-        lifecycle.keepProposing(image -> eligible.due(image, partition -> partitions.find(partition).map(Partitions.Hosted::log)
-                .map(log -> new LogEnd(epochs.lastEpoch(log), log.offsets().logEndOffset()))));
+    void reportLogEnds(Partitions partitions, EpochComparison epochs) {
+        var comparison = new LogComparison(metadata.nodeId(),
+                partition -> partitions.find(partition).map(Partitions.Hosted::log).map(log -> LogHistory.of(log, epochs)));
+        lifecycle.keepProposing(image -> Stream.concat(eligible.due(image).stream(),
+                comparison.due(image, TimeUnit.NANOSECONDS.toMillis(context.env().clock().nanos())).stream()).toList());
+    }
+
+    /** Notes the broker epoch in the data directories, so that a later start can recognise a copy from an earlier run. */
+    void noteEpoch() {
+        context.directories().online().forEach(directory -> directory.usedIn(lifecycle.brokerEpoch()));
     }
 
     /** Gives the cluster an id, unless another broker has done that. */

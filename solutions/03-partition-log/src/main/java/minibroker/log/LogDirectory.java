@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Storage;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  *   .lock                                  locked while a broker runs
  *   meta.properties                        the ids of the cluster, the broker and the directory
- *   .kafka_cleanshutdown                   exists after a clean shutdown: no log needs recovery
+ *   .kafka_cleanshutdown                   exists after a clean shutdown: no log needs recovery. Has the broker epoch
  *   recovery-point-offset-checkpoint       for each log, the offset before which everything was forced to disk,
  *   log-start-offset-checkpoint            … its first offset,
  *   replication-offset-checkpoint          … and its high watermark
@@ -47,7 +48,8 @@ public final class LogDirectory implements Logs {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectory.class);
     private static final String LOCK = ".lock";
     private static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
-    private static final String CLEAN_SHUTDOWN_TEXT = "{\"version\":0,\"brokerEpoch\":-1}";
+    private static final String CLEAN_SHUTDOWN_TEXT = "{\"version\":0,\"brokerEpoch\":%d}";
+    private static final Pattern BROKER_EPOCH = Pattern.compile("\"brokerEpoch\":(\\d{1,18})");
     private static final long FIRST_RETENTION_CHECK_MS = 30_000;
 
     private final Environment env;
@@ -60,8 +62,10 @@ public final class LogDirectory implements Logs {
     private final List<Consumer<PartitionLog>> openListeners = new ArrayList<>();
     private final Map<String, EventLoop.Timer> periodicTasks = new LinkedHashMap<>();
     private final Checkpoints checkpoints;
+    private final Map<TopicIdPartition, Long> shortened = new LinkedHashMap<>();
     private MetaProperties identity;
     private boolean wasStoppedCleanly;
+    private long brokerEpoch = -1;                   // of the clean shutdown; -1 if there was none, or it is not known
 
     private LogDirectory(Environment env, EventLoop loop, LogDirectorySettings settings, DerivedStateFactory derivedStates,
             Closeable lock) {
@@ -96,6 +100,8 @@ public final class LogDirectory implements Logs {
         var marker = new AtomicFile(storage(), CLEAN_SHUTDOWN);
         wasStoppedCleanly = storage().exists(CLEAN_SHUTDOWN);
         if (wasStoppedCleanly) {
+            var epoch = BROKER_EPOCH.matcher(marker.read().orElseThrow());
+            brokerEpoch = epoch.find() ? Long.parseLong(epoch.group(1)) : -1;
             marker.delete();                     // forced, so it cannot reappear if this run loses power
         }
         var found = new ArrayList<TopicPartition>();
@@ -146,6 +152,24 @@ public final class LogDirectory implements Logs {
     /** Returns false if the last run was killed or lost power. Data that it had not forced may then be missing. */
     public boolean wasStoppedCleanly() {
         return wasStoppedCleanly;
+    }
+
+    /** Returns true if this directory was closed before the broker registered in this epoch, as a restored backup was. */
+    public boolean isOlderThan(long registeredEpoch) {
+        return brokerEpoch >= 0 && brokerEpoch < registeredEpoch;
+    }
+
+    /** Sets the broker epoch that {@link #close} writes. */
+    public void usedIn(long registeredEpoch) {
+        brokerEpoch = registeredEpoch;
+    }
+
+    /**
+     * Returns the logs that were opened with fewer records than had been forced, each with the offset that it had reached.
+     * The caller removes those that it has reported. Until then, a shutdown does not count as clean.
+     */
+    public Map<TopicIdPartition, Long> shortened() {
+        return shortened;
     }
 
     /**
@@ -230,6 +254,10 @@ public final class LogDirectory implements Logs {
         var files = new LogFiles(storage(), directory.name(), DerivedStates.fileSuffixesOf(states));
         var log = PartitionLog.open(partition, files, background, states, logSettings, saved, intact ? saved.highWatermark() : 0,
                 (recoveryPoint, logStart) -> checkpoints.lower(name, recoveryPoint, logStart, logs.values()));
+        var forcedEnd = checkpoints.saved(name).recoveryPoint();
+        if (existed && log.offsets().logEndOffset() < forcedEnd) {
+            shortened.put(partition, forcedEnd);
+        }
         logs.put(name, log);
         filesOfLogs.put(name, files);
         checkpoints.forget(name);                    // the log itself has its offsets now
@@ -419,8 +447,8 @@ public final class LogDirectory implements Logs {
                 log.close();
             }
             checkpoints.writeAllNow(logs.values());
-            if (checkpoints.unopened().isEmpty()) {
-                new AtomicFile(storage(), CLEAN_SHUTDOWN).replace(CLEAN_SHUTDOWN_TEXT);
+            if (checkpoints.unopened().isEmpty() && shortened.isEmpty()) {
+                new AtomicFile(storage(), CLEAN_SHUTDOWN).replace(String.format(Locale.ROOT, CLEAN_SHUTDOWN_TEXT, brokerEpoch));
             }
         } finally {
             lock.close();

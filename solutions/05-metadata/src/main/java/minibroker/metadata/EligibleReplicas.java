@@ -20,7 +20,7 @@ public record EligibleReplicas(TreePMap<Uuid, TreePMap<Integer, CandidatesRecord
     /**
      * A partition has these candidates, and no others.
      *
-     * @param logEnds what the last known replicas have reported since the partition lost its leader, by broker
+     * @param logEnds what the replicas have reported since the partition lost its leader, by broker
      */
     public record CandidatesRecord(Uuid topicId, int partition, Candidates candidates, Map<Integer, LogEnd> logEnds)
             implements MetadataRecord {
@@ -34,6 +34,13 @@ public record EligibleReplicas(TreePMap<Uuid, TreePMap<Integer, CandidatesRecord
             var kept = new TreeMap<>(reported);
             kept.keySet().retainAll(next.lastKnown());
             return new CandidatesRecord(topicId, partition, next, kept);
+        }
+
+        /** Returns the next record of this partition, with one more report or a newer one. */
+        public CandidatesRecord reported(int brokerId, LogEnd end) {
+            var reports = new TreeMap<>(logEnds);
+            reports.put(brokerId, end);
+            return new CandidatesRecord(topicId, partition, candidates, reports);
         }
 
         @Override
@@ -67,9 +74,19 @@ public record EligibleReplicas(TreePMap<Uuid, TreePMap<Integer, CandidatesRecord
         return state.replicas().stream().filter(id -> state.isr().contains(id) || candidates.contains(id)).toList();
     }
 
-    /** Returns true if the change from {@code now} to {@code next} gives up committed records, as an unclean election does. */
-    public boolean isUnclean(PartitionRecord now, PartitionRecord next) {
-        return !next.isr().isEmpty() && Collections.disjoint(holders(now), next.isr());
+    /** Returns true if {@code next} continues with a replica that is not certain to have all committed records. */
+    public boolean isRecovery(PartitionRecord now, PartitionRecord next) {
+        return !next.isr().isEmpty() && Collections.disjoint(now.isr(), next.isr())
+                && Collections.disjoint(of(now).candidates().eligible(), next.isr());
+    }
+
+    /**
+     * Returns true if the change is a recovery without one of the {@link #holders}, whose log may have been the best.
+     *
+     * @param after shows which replicas are online
+     */
+    public boolean isUnclean(PartitionRecord now, PartitionRecord next, MetadataImage after) {
+        return isRecovery(now, next) && !holders(now).stream().allMatch(id -> after.isOnline(now, id));
     }
 
     /** Returns the records of all partitions with candidates. Their topics may have been deleted. */

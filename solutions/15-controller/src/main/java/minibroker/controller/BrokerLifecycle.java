@@ -83,6 +83,12 @@ public final class BrokerLifecycle {
         });
     }
 
+    /** Returns the broker epoch of the last registration, even if its commit has not arrived yet; -1 if there is none. */
+    public long brokerEpoch() {
+        return proposed != null ? proposed.brokerEpoch()
+                : metadata.image().broker(metadata.nodeId()).map(MetadataImage.Broker::epoch).orElse(-1L);
+    }
+
     /**
      * Ends the event loop as soon as another process registers with this broker's id. Otherwise both would lead the same
      * partitions, and acknowledge different records. Call this after {@link #register}.

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataImage;
-import minibroker.metadata.MetadataRecord.PartitionRecord;
+import minibroker.metadata.MetadataRecord;
 import minibroker.runtime.EventLoop;
 import minibroker.topics.AdminResponse;
 import minibroker.wire.ApiContext;
@@ -25,8 +25,9 @@ import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * Handles ElectLeaders: makes the preferred replicas leaders, or any available replica of partitions without a leader, although
- * records are lost then. Kafka: {@code ReplicationControlManager.electLeaders}.
+ * Handles ElectLeaders: makes the preferred replicas leaders, or the best available replica of partitions without a leader,
+ * although records can be lost then. The response does not wait for a {@link LogComparison}. Kafka:
+ * {@code ReplicationControlManager.electLeaders}.
  */
 public final class ElectLeadersHandler implements ApiHandler {
     private record Elected(TopicPartition partition, PartitionResult result) {}
@@ -49,7 +50,7 @@ public final class ElectLeadersHandler implements ApiHandler {
         var all = request.data().topicPartitions() == null;
         new AdminResponse(loop, request.data().timeoutMs(), body, responder).decide(
                 metadata, all ? partitionsToElect(unclean) : List.copyOf(request.topicPartitions()), false,
-                (image, partition) -> List.of(elect(image, partition, unclean)),
+                (image, partition) -> elect(image, partition, unclean),
                 (image, partition, error) -> new Elected(partition, new PartitionResult().setPartitionId(partition.partition())
                         .setErrorCode(error.error().code()).setErrorMessage(error.message())),
                 results -> response(results, request.version()));
@@ -64,17 +65,17 @@ public final class ElectLeadersHandler implements ApiHandler {
                 .toList();
     }
 
-    private static PartitionRecord elect(MetadataImage image, TopicPartition partition, boolean unclean) {
+    private static List<MetadataRecord> elect(MetadataImage image, TopicPartition partition, boolean unclean) {
         var now = image.topic(partition.topic()).flatMap(topic -> topic.partition(partition.partition()))
                 .orElseThrow(() -> Errors.UNKNOWN_TOPIC_OR_PARTITION.exception("There is no partition " + partition + "."));
         if (unclean ? now.leader() != LeaderElection.NOBODY : now.leader() == now.replicas().get(0)) {
             throw Errors.ELECTION_NOT_NEEDED.exception();
         }
-        var next = unclean ? LeaderElection.unclean(image, now) : LeaderElection.of(image, now).preferred(now);
-        if (next.leader() == now.leader()) {
+        var preferred = LeaderElection.of(image, now).preferred(now);
+        if (unclean ? !LeaderElection.canBeUnclean(image, now) : preferred.leader() == now.leader()) {
             throw (unclean ? Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE : Errors.PREFERRED_LEADER_NOT_AVAILABLE).exception();
         }
-        return next;
+        return unclean ? LeaderElection.unclean(image, now) : List.of(preferred);
     }
 
     private static AbstractResponse response(List<Elected> results, short version) {

@@ -3,18 +3,14 @@ package minibroker.controller;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.ToIntBiFunction;
 import minibroker.metadata.Candidates;
 import minibroker.metadata.EligibleReplicas;
 import minibroker.metadata.EligibleReplicas.CandidatesRecord;
-import minibroker.metadata.LogEnd;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
-import org.apache.kafka.common.TopicIdPartition;
 
 /**
  * Turns the decisions of {@link Eligibility} into metadata records, for all partitions. With {@code min.insync.replicas=2}:
@@ -24,7 +20,7 @@ import org.apache.kafka.common.TopicIdPartition;
  *   3 is fenced                1        [1, 2]                           3 will miss records
  *   2 is fenced                1        [1]      [2]                     nothing is committed from here on
  *   1 returns from a crash     none     []       [2]        [1]          so the partition waits for 2
- *   2 returns from a crash     none     []                  [1, 2]       both report where their logs end
+ *   2 returns from a crash     none     []                  [1, 2]       so LogComparison decides
  *   the log of 2 is ahead      2        [2]                 [1]
  *   1 has caught up            2        [2, 1]
  * </pre>
@@ -47,6 +43,7 @@ public record EligibleLeaders(int brokerId, ToIntBiFunction<MetadataImage, Strin
         for (var record : records) {
             var step = List.of(record);
             if (record instanceof PartitionRecord next) {
+                amended.addAll(Recoveries.before(next, current));
                 var stored = EligibleReplicas.in(current).of(next);
                 var changed = candidatesFor(current, next, minimums);
                 if (!changed.equals(stored)) {
@@ -65,7 +62,8 @@ public record EligibleLeaders(int brokerId, ToIntBiFunction<MetadataImage, Strin
         var stored = EligibleReplicas.in(image).of(next);
         var topic = image.topic(next.topicId()).orElseThrow();
         var now = topic.partition(next.partition()).orElse(null);
-        if (now == null || next.isr().size() == next.replicas().size() || EligibleReplicas.in(image).isUnclean(now, next)) {
+        if (now == null || next.isr().size() == next.replicas().size()
+                || EligibleReplicas.in(image).isUnclean(now, next, image)) {
             return stored.with(Candidates.NONE, Map.of());
         }
         var lists = new Eligibility(now, stored.candidates()).afterChange(next.isr(), minimum(image, topic.name(), minimums));
@@ -83,15 +81,11 @@ public record EligibleLeaders(int brokerId, ToIntBiFunction<MetadataImage, Strin
 
     // ---- what a broker says about its own logs ----
 
-    /**
-     * Returns the records with which this broker says that it may have lost the end of its logs. Where no other replica is in
-     * sync or a candidate, nothing changes, because there is no better leader. The broker must be fenced.
-     */
+    /** Returns the records with which this broker says that it may have lost the end of its logs. It must be fenced. */
     public List<MetadataRecord> afterCrash(MetadataImage image) {
         var records = new ArrayList<MetadataRecord>();
         image.topics().values().forEach(topic -> topic.partitions().values().forEach(now -> {
-            var holders = EligibleReplicas.in(image).holders(now);
-            if (holders.contains(brokerId) && holders.size() > 1) {
+            if (dependsOn(image, now, brokerId)) {
                 var lists = new Eligibility(now, EligibleReplicas.in(image).of(now).candidates()).afterCrash(brokerId);
                 records.addAll(withdraw(image, now, brokerId, lists));
             }
@@ -100,17 +94,23 @@ public record EligibleLeaders(int brokerId, ToIntBiFunction<MetadataImage, Strin
     }
 
     /**
-     * Returns the records for a replica whose log is gone. If no other replica is in sync or a candidate, any of them still has
-     * more records than a new disk, so they take its place.
+     * Returns the records for a replica whose log is gone, or shorter than it was. If no other replica is in sync or a candidate,
+     * any of them may have the most records, so the partition waits for all.
      */
     public static List<MetadataRecord> afterLoss(MetadataImage image, PartitionRecord now, int brokerId) {
-        var holders = EligibleReplicas.in(image).holders(now);
-        var others = now.replicas().stream().filter(id -> id != brokerId).toList();
-        if (!holders.contains(brokerId) || others.isEmpty()) {
+        if (!dependsOn(image, now, brokerId)) {
             return List.of();
         }
-        return holders.size() == 1 ? List.of(withIsr(now, brokerId, others))
-                : withdraw(image, now, brokerId, among(others, EligibleReplicas.in(image).of(now).candidates()));
+        var others = now.replicas().stream().filter(id -> id != brokerId).toList();
+        return withdraw(image, now, brokerId, EligibleReplicas.in(image).holders(now).equals(List.of(brokerId))
+                ? new Candidates(List.of(), now.replicas()) : among(others, EligibleReplicas.in(image).of(now).candidates()));
+    }
+
+    /** Returns true if the metadata says something about this broker's log. A sole replica leads with whatever it has. */
+    private static boolean dependsOn(MetadataImage image, PartitionRecord now, int brokerId) {
+        var eligible = EligibleReplicas.in(image);
+        return now.replicas().size() > 1
+                && (eligible.holders(now).contains(brokerId) || eligible.of(now).logEnds().containsKey(brokerId));
     }
 
     /** The candidates come last, because {@link #withCandidates} takes each replica that leaves for a complete one. */
@@ -127,31 +127,17 @@ public record EligibleLeaders(int brokerId, ToIntBiFunction<MetadataImage, Strin
         return now.leader() == leaving ? now.withLeader(LeaderElection.NOBODY, isr) : now.withIsr(isr);
     }
 
-    /**
-     * Returns the records that are due although no partition has changed: where this broker's log ends if a partition waits for
-     * that, and the end of lists that are not needed, because the topic was deleted or its minimum was lowered.
-     *
-     * @param logEnds is empty for a log that is not open
-     */
-    public List<MetadataRecord> due(MetadataImage image, Function<TopicIdPartition, Optional<LogEnd>> logEnds) {
-        var records = new ArrayList<MetadataRecord>();
+    /** Returns the records that remove what is no longer needed, for example after a topic's minimum was lowered. */
+    public List<MetadataRecord> due(MetadataImage image) {
+        var records = new ArrayList<MetadataRecord>(Recoveries.ended(image, brokerId));
         var minimums = new TreeMap<String, Integer>();
         for (var stored : EligibleReplicas.in(image).all()) {
             var name = image.partition(stored.topicId(), stored.partition());
             var now = name.flatMap(image::partition).orElse(null);
             if (now == null || now.leader() == brokerId && now.isr().size() >= minimum(image, name.get().topic(), minimums)) {
                 records.add(stored.with(Candidates.NONE, Map.of()));
-            } else if (now.leader() == LeaderElection.NOBODY && stored.candidates().lastKnown().contains(brokerId)
-                    && !stored.logEnds().containsKey(brokerId)) {
-                name.flatMap(logEnds).ifPresent(end -> records.add(reported(stored, end)));
             }
         }
         return records;
-    }
-
-    private CandidatesRecord reported(CandidatesRecord stored, LogEnd end) {
-        var logEnds = new TreeMap<>(stored.logEnds());
-        logEnds.put(brokerId, end);
-        return stored.with(stored.candidates(), logEnds);
     }
 }

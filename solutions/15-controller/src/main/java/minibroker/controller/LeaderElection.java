@@ -2,16 +2,14 @@ package minibroker.controller;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.function.Predicate;
-import minibroker.metadata.Candidates;
 import minibroker.metadata.EligibleReplicas;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 
 /**
- * Runs a {@link PartitionElection} for every partition of the cluster. If that finds no leader, {@link Eligibility} may.
+ * Runs a {@link PartitionElection} for every partition of the cluster. If that finds no leader, {@link LogComparison} may.
  *
  * <p>The result depends only on the image, so it does not matter who asks, or how often: a broker that stops, one that starts, or
  * the controller twice a second. Kafka: {@code ReplicationControlManager}.
@@ -42,10 +40,9 @@ public final class LeaderElection {
         for (var topic : next.topics().values()) {
             for (var now : topic.partitions().values()) {
                 var changed = clean(next, now);
-                if (changed.leader() == NOBODY && uncleanAllowed.test(topic.name())) {
-                    changed = unclean(next, now);
-                }
-                if (!changed.equals(now)) {
+                if (changed.leader() == NOBODY && uncleanAllowed.test(topic.name()) && canBeUnclean(next, now)) {
+                    records.addAll(unclean(next, now));
+                } else if (!changed.equals(now)) {
                     records.add(changed);
                 }
             }
@@ -59,26 +56,29 @@ public final class LeaderElection {
         if (next.leader() != NOBODY || !EligibleReplicas.in(image).hasAny(now.topicId(), now.partition())) {
             return next;
         }
-        var stored = EligibleReplicas.in(image).of(now);
-        var leader = new Eligibility(now, stored.candidates()).leader(id -> image.isOnline(now, id), stored.logEnds());
+        var leader = LogComparison.leader(image, now);
         return leader == NOBODY ? next : now.withLeader(leader, List.of(leader));
     }
 
-    /** Stops waiting for replicas that are not available. Of the others, a candidate loses the fewest records. */
-    static PartitionRecord unclean(MetadataImage image, PartitionRecord now) {
-        var stored = EligibleReplicas.in(image).of(now);
-        if (stored.candidates().equals(Candidates.NONE)) {
-            return of(image, now).unclean(now);
-        }
+    static boolean canBeUnclean(MetadataImage image, PartitionRecord now) {
+        return now.replicas().stream().anyMatch(id -> image.isOnline(now, id));
+    }
+
+    /**
+     * Stops waiting for the replicas that are offline. If several others are online, they compare their logs first, so the
+     * partition gets its leader with a later change. Only if {@link #canBeUnclean}.
+     */
+    static List<MetadataRecord> unclean(MetadataImage image, PartitionRecord now) {
+        var clean = clean(image, now);
         var online = now.replicas().stream().filter(id -> image.isOnline(now, id)).toList();
-        var reports = new TreeMap<>(stored.logEnds());
-        reports.keySet().retainAll(online);
-        var present = new Candidates(stored.candidates().eligible().stream().filter(online::contains).toList(),
-                List.copyOf(reports.keySet()));
-        var best = new Eligibility(now.withIsr(List.of()), present).leader(online::contains, reports);
-        if (best == NOBODY && online.stream().noneMatch(stored.candidates()::contains)) {      // otherwise its report comes soon
-            best = online.stream().findFirst().orElse(NOBODY);
+        if (clean.leader() != NOBODY) {
+            return List.of(clean);
         }
-        return best == NOBODY ? clean(image, now) : now.withLeader(best, List.of(best));
+        if (online.size() == 1) {
+            return List.of(now.isr().isEmpty() ? now.withLeader(online.get(0), online) : of(image, now).unclean(now));
+        }
+        var records = new ArrayList<MetadataRecord>(clean.equals(now) ? List.of() : List.of(clean));
+        records.addAll(LogComparison.withoutOffline(image, clean));
+        return records;
     }
 }

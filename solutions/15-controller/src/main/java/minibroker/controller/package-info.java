@@ -12,7 +12,8 @@
  * alone. The three classes on the left propose the resulting records to the metadata journal. The others only decide.
  *
  * <p>While too few replicas are in sync, {@link minibroker.controller.EligibleLeaders} remembers which others have all committed
- * records, so that a broker that has lost its power does not lead with a shorter log.
+ * records, so that a broker that has lost its power does not lead with a shorter log. If no replica is certain to have
+ * them, {@link minibroker.controller.LogComparison} finds the best log.
  *
  * <p>Before a broker joins, {@link minibroker.controller.IdOwnership} makes sure that its id belongs to its data directory.
  */

@@ -8,6 +8,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import minibroker.epoch.LogHistory;
 import minibroker.metadata.Candidates;
 import minibroker.metadata.EligibleReplicas;
 import minibroker.metadata.EligibleReplicas.CandidatesRecord;
@@ -29,8 +32,10 @@ class EligibleLeadersTest {
     private static final Uuid ID = new Uuid(7, 8);
     private static final List<Integer> ALL = List.of(3, 1, 2);
 
+    private final Map<Integer, LogComparison> running = new TreeMap<>();
     private MetadataImage image = MetadataImage.EMPTY;
     private int minimum = 2;
+    private long nowMs;
 
     @BeforeEach
     void twoBrokersLeave() {
@@ -61,36 +66,71 @@ class EligibleLeadersTest {
     }
 
     @Test
-    @DisplayName("are preferred to other replicas in an unclean election")
-    void unclean() {
-        commit(registration(3).join(Map.of(), null));
+    @DisplayName("lose to another replica whose log contains theirs")
+    void otherReplica() {
+        start(3, new LogEnd(0, 70));
         crash(1, new LogEnd(0, 40));
-        assertThat(LeaderElection.unclean(image, now()).leader()).isEqualTo(1);
+        crash(2, new LogEnd(0, 50));
 
-        commit(registration(1).leave());
-        commit(List.of(LeaderElection.unclean(image, now())));
+        assertThat(now().leader()).isEqualTo(3);
+        assertThat(Recoveries.lastEpoch(image, ID, 0)).isEqualTo(now().leaderEpoch());
+        commit(List.of(now().withIsr(ALL)));
+        commit(of(3).due(image));
+        assertThat(Recoveries.lastEpoch(image, ID, 0)).isNegative();
+    }
+
+    @Test
+    @DisplayName("win against another replica that has a later epoch in place of their records")
+    void divergedReplica() {
+        start(3, new LogEnd(1, 70));
+        crash(1, new LogEnd(0, 40));
+        crash(2, new LogEnd(0, 50));
+
+        assertThat(now().leader()).isEqualTo(2);
+    }
+
+    @Test
+    @DisplayName("are compared with the running replicas in an unclean election, and forgotten after it")
+    void unclean() {
+        start(3, new LogEnd(0, 50));
+        crash(1, new LogEnd(0, 40));
+        commit(LeaderElection.unclean(image, now()));
+        assertThat(LeaderElection.unclean(image, now())).isEmpty();
+        report();
+
         assertThat(now().leader()).isEqualTo(3);
         assertThat(candidates()).isEqualTo(Candidates.NONE);
     }
 
     @Test
-    @DisplayName("do not include a replica whose disk is lost")
+    @DisplayName("do not wait for ever for a running replica that does not report")
+    void olderRelease() {
+        commit(registration(3).join(Map.of(), null));
+        crash(1, new LogEnd(0, 40));
+        crash(2, new LogEnd(0, 50));
+        assertThat(now().leader()).isEqualTo(LeaderElection.NOBODY);
+        IntStream.range(0, 3).forEach(i -> report());
+
+        assertThat(now().leader()).isEqualTo(2);
+    }
+
+    @Test
+    @DisplayName("do not include a replica whose disk is lost, and are all replicas if that was the last of them")
     void lostDisk() {
         commit(EligibleLeaders.afterLoss(image, now(), 1));
         assertThat(now().isr()).isEmpty();
         assertThat(candidates()).isEqualTo(new Candidates(List.of(2), List.of()));
-
         commit(EligibleLeaders.afterLoss(image, now(), 2));
-        assertThat(now().isr()).containsExactlyInAnyOrder(1, 3);
-        assertThat(candidates()).isEqualTo(Candidates.NONE);
+
+        assertThat(candidates()).isEqualTo(new Candidates(List.of(), ALL));
     }
 
     @Test
     @DisplayName("are removed by the leader when the minimum is lowered")
     void lowerMinimum() {
-        assertThat(of(1).due(image, partition -> Optional.empty())).isEmpty();
+        assertThat(of(1).due(image)).isEmpty();
         minimum = 1;
-        commit(of(1).due(image, partition -> Optional.empty()));
+        commit(of(1).due(image));
         assertThat(candidates()).isEqualTo(Candidates.NONE);
     }
 
@@ -99,7 +139,7 @@ class EligibleLeadersTest {
     void snapshot() {
         assertThat(MetadataImage.of(image.toRecords())).isEqualTo(image);
         commit(List.of(new RemoveTopicRecord(ID)));
-        commit(of(3).due(image, partition -> Optional.empty()));
+        commit(of(3).due(image));
         assertThat(EligibleReplicas.in(image).all()).isEmpty();
     }
 
@@ -116,8 +156,28 @@ class EligibleLeadersTest {
     private void crash(int broker, LogEnd end) {
         commit(registration(broker).leave());
         commit(of(broker).afterCrash(image));
+        start(broker, end);
+    }
+
+    private void start(int broker, LogEnd end) {
         commit(registration(broker).join(Map.of(), null));
-        commit(LeaderElection.after(of(broker).due(image, partition -> Optional.of(end)), image, topic -> false));
+        running.put(broker, new LogComparison(broker, partition -> Optional.of(new OneEpoch(end))));
+        report();
+    }
+
+    /** Lets ten seconds pass, in which the brokers report. */
+    private void report() {
+        for (int i = 0; i < 10; i++) {
+            nowMs += 1_000;
+            running.values().forEach(each -> commit(LeaderElection.after(each.due(image, nowMs), image, topic -> false)));
+        }
+    }
+
+    private record OneEpoch(LogEnd end) implements LogHistory {
+        @Override
+        public boolean contains(LogEnd other) {
+            return other.epoch() < 0 || other.epoch() == end.epoch() && other.offset() <= end.offset();
+        }
     }
 
     private EligibleLeaders of(int broker) {

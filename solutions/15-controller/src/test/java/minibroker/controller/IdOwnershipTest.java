@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import minibroker.metadata.EligibleReplicas;
 import minibroker.metadata.Endpoint;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord.ConfigRecord;
@@ -57,14 +58,15 @@ class IdOwnershipTest {
     }
 
     @Test
-    @DisplayName("of the last in-sync replica goes to a new disk only with a setting, and then the other replicas lead")
+    @DisplayName("of the last in-sync replica goes to a new disk only with a setting, and then all replicas are compared")
     void lastReplica() {
         claim(original(HERE));
         image = image.with(partition().withIsr(List.of(1)));
         assertThat(emptyDisk(HERE, false).refusal(image).orElseThrow()).contains("replacement.directory.id=new", "1 partition");
 
         claim(emptyDisk(HERE, true));
-        assertThat(new PartitionElection(image::isAvailable).clean(partition()).leader()).isEqualTo(2);
+        assertThat(partition().isr()).isEmpty();
+        assertThat(EligibleReplicas.in(image).of(partition()).candidates().lastKnown()).isEqualTo(partition().replicas());
     }
 
     @Test

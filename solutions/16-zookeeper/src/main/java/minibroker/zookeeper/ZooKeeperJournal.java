@@ -6,6 +6,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import minibroker.controller.IdOwnership;
+import minibroker.controller.Recoveries;
 import minibroker.log.LogDirectory;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataJournal;
@@ -120,7 +121,8 @@ final class ZooKeeperJournal implements MetadataJournal {
 
     private static boolean isGrowth(MetadataRecord record) {
         return record.isGrowth() || record instanceof PartitionRecord partition && partition.partitionEpoch() == 0
-                || record instanceof ConfigRecord config && config.value() != null && !IdOwnership.isOwner(config);
+                || record instanceof ConfigRecord config && config.value() != null
+                && !IdOwnership.isOwner(config) && !Recoveries.isRecovery(config);
     }
 
     private final class Proposal {

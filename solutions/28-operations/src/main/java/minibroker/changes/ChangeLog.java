@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import minibroker.metadata.ClusterMetadata;
+import minibroker.metadata.EligibleReplicas;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataImage.Topic;
 import minibroker.runtime.Clock;
@@ -15,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs each committed change of a leader, of the in-sync replicas or of an assignment, with its reason. Every broker logs those
- * of the whole cluster, because the broker that an operator would ask first is often the one that has failed.
+ * Logs each committed change of a leader, of the in-sync replicas, of the candidates or of an assignment, with its reason. Every
+ * broker logs those of the whole cluster, because the broker that an operator would ask first is often the one that has failed.
  *
  * <p>A broker that stops can change thousands of partitions. Changes that would exceed {@link #MOST_LINES} in ten seconds get one
  * line for each reason instead. Loop thread only. Kafka: {@code state-change.log}.
@@ -74,7 +75,7 @@ public final class ChangeLog {
 
     private static List<Line> differences(MetadataImage before, MetadataImage after) {
         var lines = new ArrayList<Line>();
-        if (before.topics() != after.topics()) {
+        if (before.topics() != after.topics() || EligibleReplicas.in(before) != EligibleReplicas.in(after)) {
             before.topics().values().stream().filter(topic -> after.topic(topic.id()).isEmpty())
                     .forEach(topic -> lines.add(new Line(topic.name() + ": no replicas", "the topic was deleted", null)));
             after.topics().values().forEach(topic -> addDifferences(before, after, topic, lines));
@@ -84,12 +85,15 @@ public final class ChangeLog {
 
     private static void addDifferences(MetadataImage before, MetadataImage after, Topic topic, List<Line> lines) {
         var known = before.topicsById().get(topic.id());
-        if (known == topic) {                                   // images share what has not changed
+        var earlier = EligibleReplicas.in(before);
+        var current = EligibleReplicas.in(after);
+        if (known == topic && earlier.byTopic().get(topic.id()) == current.byTopic().get(topic.id())) {    // shared if unchanged
             return;
         }
         var count = known == null ? 0 : known.partitions().size();
         for (var now : topic.partitions().values()) {
-            if (now.partition() < count && !now.equals(known.partitions().get(now.partition()))) {
+            if (now.partition() < count
+                    && !(now.equals(known.partitions().get(now.partition())) && earlier.of(now).equals(current.of(now)))) {
                 var change = new PartitionChange(before, after, known.partitions().get(now.partition()), now);
                 if (!change.what().isEmpty()) {
                     lines.add(new Line(topic.name() + "-" + now.partition() + ": " + change.what(), change.why(), change));

@@ -2,9 +2,11 @@ package minibroker.changes;
 
 import java.util.ArrayList;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import minibroker.controller.LeaderElection;
 import minibroker.metadata.Candidates;
 import minibroker.metadata.EligibleReplicas;
+import minibroker.metadata.LogEnd;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.reassignment.ReassignmentRecord;
@@ -24,6 +26,12 @@ record PartitionChange(MetadataImage before, MetadataImage after, PartitionRecor
         }
         if (hasOtherIsr()) {
             parts.add("isr " + old.isr() + " -> " + now.isr());
+        }
+        if (!candidates(before).eligible().equals(candidates(after).eligible())) {
+            parts.add("Elr " + candidates(before).eligible() + " -> " + candidates(after).eligible());
+        }
+        if (!candidates(before).lastKnown().equals(candidates(after).lastKnown())) {
+            parts.add("LastKnownElr " + candidates(before).lastKnown() + " -> " + candidates(after).lastKnown());
         }
         if (hasOtherReplicas()) {
             parts.add("replicas " + old.replicas() + " -> " + now.replicas());
@@ -58,10 +66,15 @@ record PartitionChange(MetadataImage before, MetadataImage after, PartitionRecor
         var reasons = new ArrayList<String>();
         whyMoved().ifPresent(reasons::add);
         old.isr().stream().filter(this::isOut).map(this::whyOut).forEach(reasons::add);
+        old.replicas().stream().filter(this::isNoCandidate).map(this::whyOut).forEach(reasons::add);
         now.isr().stream().filter(id -> !old.isr().contains(id) && !hasNoLeader() && id != now.leader())
                 .forEach(id -> reasons.add("broker " + id + " has caught up"));
         whyLeads().ifPresent(reasons::add);
-        return reasons.isEmpty() ? "a broker has lost its log" : String.join(", and ", reasons);
+        if (reasons.isEmpty()) {
+            return hasNoLeader() || hasOtherIsr() ? "a broker has lost its log"
+                    : "a broker has lost its log, or min.insync.replicas was lowered";
+        }
+        return reasons.stream().distinct().collect(Collectors.joining(", and "));
     }
 
     private Optional<String> whyMoved() {
@@ -69,7 +82,8 @@ record PartitionChange(MetadataImage before, MetadataImage after, PartitionRecor
         var current = move(after);
         if (current.isPresent()) {
             return current.equals(earlier) ? Optional.empty()
-                    : Optional.of(earlier.isEmpty() ? "a move has begun" : "the move has another target");
+                    : Optional.of(earlier.isEmpty() ? "a move has begun" : current.get().target().equals(current.get().original())
+                            ? "the move was cancelled, and waits for the original replicas" : "the move has another target");
         }
         if (earlier.isEmpty()) {
             return hasOtherReplicas() ? Optional.of("a move was complete immediately") : Optional.empty();
@@ -87,9 +101,22 @@ record PartitionChange(MetadataImage before, MetadataImage after, PartitionRecor
         return now.replicas().contains(id) && (!now.isr().contains(id) || id == old.leader() && hasNoLeader());
     }
 
+    /** Returns true if a candidate has become last known, or has left both lists while the partition waits for a leader. */
+    private boolean isNoCandidate(int id) {
+        var was = candidates(before);
+        var is = candidates(after);
+        return was.eligible().contains(id) && is.lastKnown().contains(id)
+                || hasNoLeader() && now.replicas().contains(id) && was.contains(id) && !is.contains(id);
+    }
+
     private String whyOut(int id) {
         if (candidates(after).lastKnown().contains(id)) {
-            return "broker " + id + " has returned from a crash, and may lack records";
+            return LogEnd.IGNORED.equals(EligibleReplicas.in(after).of(now).logEnds().get(id))
+                    ? "an unclean election has stopped waiting for broker " + id
+                    : "broker " + id + " has returned from a crash or without its complete log, and may lack records";
+        }
+        if (hasNoLeader() && !candidates(after).contains(id) && !now.isr().contains(id) && !before.isAvailable(id)) {
+            return "broker " + id + " has returned without its complete log";
         }
         if (!after.isAvailable(id)) {
             return "broker " + id + " is fenced (it has stopped or is not reachable)";
@@ -109,25 +136,20 @@ record PartitionChange(MetadataImage before, MetadataImage after, PartitionRecor
 
     /** Returns nothing if the new leader simply replaces one that is out. */
     private Optional<String> whyLeads() {
-        if (isUnclean()) {
-            return Optional.of("an unclean election has chosen a replica that was not in sync, so records may be lost");
-        }
         if (!hasOtherLeader() || hasNoLeader()) {
             return Optional.empty();
         }
-        if (candidates(before).contains(now.leader())) {
+        if (EligibleReplicas.in(before).isUnclean(old, now, after)) {
+            return Optional.of("an unclean election has chosen among the running replicas, so records may be lost");
+        }
+        if (!old.isr().contains(now.leader()) && old.leader() == LeaderElection.NOBODY) {
             return Optional.of("broker " + now.leader() + (candidates(before).eligible().contains(now.leader())
-                    ? " is an eligible leader replica" : " has the most recent log of those that have returned from a crash"));
+                    ? " is an eligible leader replica" : " has the most recent log (any record that it lacks is lost)"));
         }
         if (old.leader() == LeaderElection.NOBODY) {
             return Optional.of("broker " + now.leader() + (hasRegistered(now.leader()) ? " has registered" : " can lead again"));
         }
         return now.isr().contains(old.leader()) ? Optional.of("the preferred leader was elected") : Optional.empty();
-    }
-
-    /** Returns true if none of the in-sync replicas was in sync or a candidate before. */
-    private boolean isUnclean() {
-        return !hasNoLeader() && now.isr().stream().noneMatch(id -> old.isr().contains(id) || candidates(before).contains(id));
     }
 
     private Candidates candidates(MetadataImage image) {

@@ -47,7 +47,7 @@ public final class ClusterMetrics {
     }
 
     private void changed(PartitionRecord old, PartitionRecord now) {
-        if (EligibleReplicas.in(metadata.image()).isUnclean(old, now)) {
+        if (EligibleReplicas.in(metadata.image()).isUnclean(old, now, metadata.image())) {
             uncleanElections.mark(1);
         }
         if (now.leader() == metadata.nodeId() && now.leaderEpoch() == old.leaderEpoch()) {

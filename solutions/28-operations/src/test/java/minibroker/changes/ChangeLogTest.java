@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 class ChangeLogTest {
     private static final Uuid ID = new Uuid(4, 2);
     private static final String FENCED = "broker 1 is fenced (it has stopped or is not reachable)";
+    private static final String RETURNED = "has returned from a crash or without its complete log, and may lack records";
 
     private final List<String> lines = new ArrayList<>();
     private final ChangeLog log = new ChangeLog(MetadataImage.EMPTY, lines::add);
@@ -73,15 +74,28 @@ class ChangeLogTest {
     }
 
     @Test
-    @DisplayName("does not call the election of an eligible replica unclean")
+    @DisplayName("names the candidates, and does not call the election of an eligible replica unclean")
     void eligible() {
         var lists = new EligibleLeaders(1, (known, topic) -> 2);
-        commit(lists.withCandidates(image, broker(2).leave()));
+        assertThat(commit(lists.withCandidates(image, broker(2).leave()))).singleElement().asString().contains("Elr [] -> [2]");
         commit(lists.withCandidates(image, broker(1).leave()));
         assertThat(commit(lists.withCandidates(image, lists.afterCrash(image))))
-                .containsExactly("readings-0: isr [1] -> [], because broker 1 has returned from a crash, and may lack records");
+                .containsExactly("readings-0: isr [1] -> [], LastKnownElr [] -> [1], because broker 1 " + RETURNED);
         assertThat(commit(lists.withCandidates(image, broker(2).join(Map.of(), null)))).singleElement().asString()
-                .endsWith("isr [] -> [2], because broker 2 is an eligible leader replica");
+                .endsWith("isr [] -> [2], Elr [2] -> [], because broker 2 is an eligible leader replica");
+    }
+
+    @Test
+    @DisplayName("has a line if only the candidates change, and calls an election unclean that does without one of them")
+    void onlyCandidates() {
+        var second = new EligibleLeaders(2, (known, topic) -> 2);
+        commit(second.withCandidates(image, broker(2).leave()));
+        commit(second.withCandidates(image, broker(1).leave()));
+
+        assertThat(commit(second.afterCrash(image)))
+                .containsExactly("readings-0: Elr [2] -> [], LastKnownElr [] -> [2], because broker 2 " + RETURNED);
+        assertThat(commit(new BrokerRegistration(2, image, topic -> true).join(Map.of(), null)))
+                .singleElement().asString().contains("none -> 2", "unclean");
     }
 
     @Test
