@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import minibroker.changes.ChangeLog;
 import minibroker.controller.ControllerSettings;
-import minibroker.epoch.EpochTruncation;
+import minibroker.directories.CutRecords;
 import minibroker.log.LogSettings;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.ConfigListener;
@@ -130,8 +130,10 @@ public final class Broker {
         metadata.addPartitionListener(partitions);
         metadata.addPartitionListener(replication);
         states.listeners().forEach(metadata::addPartitionListener);
+        var cutRecords = new CutRecords(env.clock(), metadata::image, logs.all(), states.epochs());
+        cutRecords.deleteOldFiles();
         var fetchers = new ReplicaFetchers(context.towardsBrokers(), loop, metadata, partitions,
-                new EpochTruncation(states.epochs()), settings, context.config().interBrokerListener());
+                cutRecords, settings, context.config().interBrokerListener());
         fetchers.throttleWith(new ReplicaMoves(context, metadata).newFollowerThrottle());
         fetchers.reportCompactionWith(logs.compacted());
         metadata.addPartitionListener(fetchers);

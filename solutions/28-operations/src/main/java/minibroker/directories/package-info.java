@@ -16,6 +16,8 @@
  * as in sync could become the leader, and then the followers would remove their records, too. Only an administrator can say that
  * a directory is lost for good, and its replicas then leave the in-sync replicas before they begin again.
  *
+ * <p>{@link minibroker.directories.CutRecords} keeps what a recovery removes from a log, in a folder of the same directory.
+ *
  * <p>Kafka: {@code LogManager} and {@code LogDirFailureChannel}; KIP-112, KIP-113 and KIP-858.
  */
 package minibroker.directories;
