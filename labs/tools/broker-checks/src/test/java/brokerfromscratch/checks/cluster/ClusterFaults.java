@@ -1,6 +1,7 @@
 package brokerfromscratch.checks.cluster;
 
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.simulator.SeededRuns.Run;
 import minibroker.simulator.SimNetwork;
@@ -21,6 +22,7 @@ final class ClusterFaults {
     private final SimulatedCluster cluster;
     private final SplittableRandom random;
     private final SimNetwork network;
+    private Consumer<ClusterNode> whenPowerLost = node -> {};
     private boolean mayLackCopies;                             // while a replica is out of sync, a record may have only one
     private ClusterNode withoutDisk;                           // was the last one to lose a disk
 
@@ -31,9 +33,9 @@ final class ClusterFaults {
         this.network = cluster.simulation.network();
     }
 
-    /** Lets even the first power loss wait until all replicas are in sync, because a cancelled move can delete a copy. */
-    void expectMoves() {
-        mayLackCopies = true;
+    /** Calls {@code listener} for each broker that loses its power. */
+    void onPowerLoss(Consumer<ClusterNode> listener) {
+        whenPowerLost = listener;
     }
 
     /** Lets something fail. */
@@ -110,6 +112,7 @@ final class ClusterFaults {
     private void losePower(ClusterNode node) {
         if (!mayLackCopies || cluster.isInSync()) {
             mayLackCopies = true;
+            whenPowerLost.accept(node);
             node.machine.losePower();
             startLater(node);
         } else {

@@ -30,7 +30,6 @@ class SimulatedClusterCheck {
         SeededRuns.of("labs/tools/broker-checks", SimulatedClusterCheck.class).check(SEEDS_WITH_MOVES, run -> {
             var cluster = new SimulatedCluster(run.simulation(), run.random());
             var faults = new ClusterFaults(run, cluster);
-            faults.expectMoves();
             survivesFaults(run, cluster, faults, new RandomMoves(run, cluster)::end);
         });
     }
