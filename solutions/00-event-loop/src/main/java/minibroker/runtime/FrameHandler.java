@@ -4,6 +4,9 @@ import java.nio.ByteBuffer;
 
 /** Handles the frames of a connection. Called on the loop's thread. */
 public interface FrameHandler {
+    /** The reason that {@link #closed} gets if nothing listens at any address of the peer, or if a firewall pretends that. */
+    String REFUSED = "Connection refused";
+
     /**
      * Handles one complete frame, without its length prefix. The bytes are a slice of the connection's buffer: they are valid
      * until {@link Connection#resume}, {@link Connection#release} or {@link #closed}, and are overwritten afterwards. Copy what

@@ -1,12 +1,14 @@
 package minibroker.runtime;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,7 @@ final class SocketConnection implements Connection, ReadyHandler {
 
     private final SocketTransport transport;
     private InetSocketAddress remoteAddress;
+    private List<InetSocketAddress> otherAddresses = List.of();        // of the same host name; tried after a refusal
     private final FrameReader reader;
     private final ConnectionChannel.Opener opener;
     private final boolean sharesBuffers;   // with other connections that may have to wait
@@ -73,15 +76,18 @@ final class SocketConnection implements Connection, ReadyHandler {
             untried = true;
             transport.resolve(remoteAddress, this::open);
         } else {
-            open(remoteAddress);
+            open(List.of(remoteAddress));
         }
     }
 
-    private void open(InetSocketAddress address) {
+    /** Connects to the first of these addresses that does not refuse. */
+    void open(List<InetSocketAddress> addresses) {
         if (!isOpen()) {
             return;                                        // closed while its name was being resolved
         }
+        var address = addresses.get(0);
         remoteAddress = address;
+        otherAddresses = addresses.subList(1, addresses.size());
         guarded(() -> {
             if (address.isUnresolved()) {
                 throw new IOException("unknown host " + address.getHostString());
@@ -93,6 +99,17 @@ final class SocketConnection implements Connection, ReadyHandler {
             attach(channel, address);
             establish();
         });
+    }
+
+    /** A peer may listen on only one address of its name, such as localhost. So one refusal does not show that it is gone. */
+    private void refused() throws IOException {
+        if (otherAddresses.isEmpty()) {
+            end(FrameHandler.REFUSED);
+        } else {
+            transport.hostAddresses().failed(remoteAddress);
+            channel.close();
+            open(otherAddresses);
+        }
     }
 
     /** @param server null if the peer has opened the socket */
@@ -437,6 +454,8 @@ final class SocketConnection implements Connection, ReadyHandler {
             if (ConnectionChannel.isProtocolError(e)) {
                 ConnectionChannel.answerTo(e).ifPresent(this::send);
                 close(e.getMessage());
+            } else if (connecting && e instanceof ConnectException && !e.toString().contains("timed out")) {
+                guarded(this::refused);                    // its message differs between systems and languages
             } else {
                 end(e.getMessage() != null ? e.getMessage() : e.toString());
             }

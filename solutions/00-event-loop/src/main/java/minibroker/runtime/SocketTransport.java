@@ -152,10 +152,10 @@ public final class SocketTransport implements Transport {
     }
 
     /** Resolves a host name on another thread, because DNS may take many seconds. Then calls {@code then} on the loop. */
-    void resolve(InetSocketAddress address, Consumer<InetSocketAddress> then) {
+    void resolve(InetSocketAddress address, Consumer<List<InetSocketAddress>> then) {
         resolver.execute(() -> {
             var found = lookUp(address);
-            results.add(() -> then.accept(hostAddresses.choose(found)));
+            results.add(() -> then.accept(hostAddresses.inOrder(found)));
             wakeup();
         });
     }

@@ -15,9 +15,9 @@ class HostAddressesTest {
         var all = Stream.of("a", "b", "c").map(host -> InetSocketAddress.createUnresolved(host, 2181)).toList();
         var addresses = new HostAddresses();
         for (int attempt = 0; attempt < 4; attempt++) {
-            assertThat(addresses.choose(all)).isEqualTo(all.get(attempt % 3));
+            assertThat(addresses.inOrder(all)).startsWith(all.get(attempt % 3));
             addresses.failed(all.get(attempt % 3));
         }
-        assertThat(addresses.choose(all)).isEqualTo(addresses.choose(all)).isEqualTo(all.get(1));
+        assertThat(addresses.inOrder(all)).isEqualTo(addresses.inOrder(all)).startsWith(all.get(1));
     }
 }

@@ -45,6 +45,19 @@ class SocketTransportTest extends TransportContract {
     }
 
     @Test
+    @DisplayName("tries the next address of a host name if one refuses")
+    void nextAddress() throws IOException {
+        var open = transport.listen(freeAddress(), MAX_FRAME_BYTES, connection -> server);
+        var gone = transport.listen(freeAddress(), MAX_FRAME_BYTES, connection -> server);
+        gone.close();
+        var connection = new SocketConnection(transport, gone.address(), transport.buffers(), 100, ConnectionChannel.PLAIN);
+        connection.open(List.of(gone.address(), open.address()));
+        connection.send(new BytesFrame("hello"));
+        turnUntil(() -> !server.frames.isEmpty() || !connection.isOpen());
+        assertThat(server.frames).containsExactly("hello");
+    }
+
+    @Test
     @DisplayName("puts a frame together from single bytes")
     void frameInSingleBytes() throws IOException {
         for (byte b : frames("abc")) {
