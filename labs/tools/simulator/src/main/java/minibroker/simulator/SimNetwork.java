@@ -6,7 +6,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import minibroker.runtime.FrameHandler;
 
 /**
  * The network between the nodes, which behaves like TCP. Packets on one connection arrive in order, each after a random
@@ -29,6 +31,7 @@ public final class SimNetwork {
     private final LinkedHashSet<SimConnection> ends = new LinkedHashSet<>();       // open ends of running processes
     private final TreeMap<String, Long> cuts = new TreeMap<>();                    // from a direction to the number of its cut
     private final TreeMap<String, Long> slow = new TreeMap<>();                    // from a line to its longest delay in ns
+    private final TreeSet<String> firewalls = new TreeSet<>();                     // directions in which connecting is refused
     private double dropProbability;
     private long cutsMade;
     private long numbers;
@@ -71,8 +74,16 @@ public final class SimNetwork {
         between(a, b).forEach(end -> timeOutUnlessHealed(end, directions.get(0), cut));
     }
 
+    /** Acts like a firewall: resets all connections between two nodes, and refuses those that {@code from} opens afterwards. */
+    public void refuse(SimNode from, SimNode to) {
+        note("refuse", direction(from, to));
+        firewalls.add(direction(from, to));
+        between(from, to).forEach(end -> breakLater(end, delay(), "Connection reset"));
+    }
+
     /** Connects two nodes again, in both directions. Packets that were stopped arrive now. */
     public void heal(SimNode a, SimNode b) {
+        firewalls.removeAll(List.of(direction(a, b), direction(b, a)));
         if (isCut(a, b) || isCut(b, a)) {
             cuts.remove(direction(a, b));
             cuts.remove(direction(b, a));
@@ -131,8 +142,8 @@ public final class SimNetwork {
             return;
         }
         var listener = target.isUp() ? target.process().transport().listener(port) : null;
-        if (listener == null) {
-            breakLater(client, delay(), "Connection refused");
+        if (listener == null || firewalls.contains(direction(client.process().node(), target))) {
+            breakLater(client, delay(), FrameHandler.REFUSED);
             return;
         }
         target.process().perform(() -> join(client, listener.accept(client.localAddress())));
