@@ -5,6 +5,7 @@ import minibroker.controller.Controller;
 import minibroker.controller.IdConflictException;
 import minibroker.metrics.QuorumMetrics;
 import minibroker.produce.Partitions;
+import minibroker.quorum.Presence;
 import minibroker.quorum.QuorumConfig;
 import minibroker.quorum.QuorumJournal;
 import minibroker.quorum.QuorumSettings;
@@ -136,12 +137,29 @@ final class CoordinationByRaft implements Coordination {
 
         @Override
         public long silentMs(int brokerId) {
-            return journal.silentMs(brokerId);
+            return switch (journal.presence(brokerId)) {
+                case PRESENT, DISCONNECTED -> journal.silentMs(brokerId);
+                case REFUSED, LEFT_BEHIND -> Integer.MAX_VALUE;        // as good as for ever, and cannot overflow
+            };
         }
 
         @Override
         public boolean isConnected(int brokerId) {
-            return journal.isConnected(brokerId);
+            return journal.presence(brokerId) == Presence.PRESENT;
+        }
+
+        @Override
+        public String whyFenced(int brokerId) {
+            return switch (journal.presence(brokerId)) {
+                case PRESENT, DISCONNECTED -> Controller.Quorum.super.whyFenced(brokerId);
+                case REFUSED -> "it refuses connections";
+                case LEFT_BEHIND -> "it cannot store the metadata";
+            };
+        }
+
+        @Override
+        public void onSuspicion(Runnable listener) {
+            journal.onPresenceChange(listener);
         }
     }
 }

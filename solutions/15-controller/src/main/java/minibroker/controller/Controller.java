@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *   a broker was not heard for broker.session.timeout.ms,
- *   or for three seconds and has closed its connection   ──▶ fenced, and LeaderElection.after
+ *   or for three seconds and has closed its connection,
+ *   or is known to be gone                               ──▶ fenced, and LeaderElection.after
  *   a partition has no leader, but could have one        ──▶ LeaderElection.after
  *   every five minutes                                   ──▶ preferred leaders
  * </pre>
@@ -35,11 +36,22 @@ public final class Controller {
         /** Returns true if this broker is the controller, and its image is current. */
         boolean isController();
 
-        /** Returns how long the controller has not heard from a broker, in milliseconds. Only called on the controller. */
+        /**
+         * Returns how long the controller has not heard from a broker, in milliseconds. Only called on the controller. A broker
+         * that is known to be gone, because it refuses connections, counts as silent for ever.
+         */
         long silentMs(int brokerId);
 
         /** Returns false if a broker has closed its connection to the controller. It may open the next one soon. */
         boolean isConnected(int brokerId);
+
+        /** Returns the reason for fencing a broker, for the log. */
+        default String whyFenced(int brokerId) {
+            return "it was not heard for " + silentMs(brokerId) + " ms";
+        }
+
+        /** Calls {@code listener} when a broker may have to be fenced before its timeout. */
+        default void onSuspicion(Runnable listener) {}
     }
 
     private final EventLoop loop;
@@ -61,6 +73,7 @@ public final class Controller {
 
     /** Begins to watch. On a broker that is not the controller, this does nothing until it becomes the controller. */
     public void start() {
+        quorum.onSuspicion(() -> metadata.change(image -> new MetadataChange(decide(image), error -> {})));
         loop.schedule(CHECK_INTERVAL_MS, this::check);
         if (settings.get(ControllerSettings.AUTO_LEADER_REBALANCE_ENABLE)) {
             loop.schedule(rebalanceIntervalMs(), this::rebalance);
@@ -93,7 +106,7 @@ public final class Controller {
         var fenced = new ArrayList<MetadataRecord>();
         var sessions = new BrokerSessions(quorum, metadata.nodeId(), settings.get(ControllerSettings.BROKER_SESSION_TIMEOUT_MS));
         for (int id : sessions.expired(image)) {
-            LOG.warn("broker {} is fenced, because it was not heard for {} ms", id, quorum.silentMs(id));
+            LOG.warn("broker {} is fenced, because {}", id, quorum.whyFenced(id));
             fenced.add(new BrokerRegistrationChangeRecord(id, image.broker(id).orElseThrow().epoch(), true));
         }
         return LeaderElection.after(fenced, image, topic -> uncleanAllowed.test(image, topic));

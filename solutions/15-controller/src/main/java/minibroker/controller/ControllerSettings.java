@@ -5,10 +5,11 @@ import minibroker.runtime.Setting;
 import org.apache.kafka.common.config.ConfigDef.Range;
 import org.apache.kafka.common.config.ConfigDef.Type;
 
-/** Settings of the controller, with Kafka's names and defaults. */
+/** Settings of the controller, with Kafka's names and defaults. Only the session timeout is shorter. */
 public final class ControllerSettings {
-    public static final Setting<Integer> BROKER_SESSION_TIMEOUT_MS = Setting.of("broker.session.timeout.ms", Type.INT, 9_000,
-            Range.atLeast(1), "A broker that the controller has not heard from for this time no longer leads partitions.");
+    public static final Setting<Integer> BROKER_SESSION_TIMEOUT_MS = Setting.of("broker.session.timeout.ms", Type.INT, 3_000,
+            Range.atLeast(1), "A broker that the controller has not heard from for this time no longer leads partitions. One that "
+                    + "refuses connections loses them immediately. Kafka's default is 9000.");
 
     public static final Setting<Boolean> AUTO_LEADER_REBALANCE_ENABLE = Setting.of("auto.leader.rebalance.enable",
             Type.BOOLEAN, true, null, "Whether the controller returns partitions to their preferred leaders from time to time.");

@@ -61,8 +61,8 @@ class ControllerTest {
             }
             metadata.change(image -> new MetadataChange(List.of(new TopicRecord("readings", ID),
                     new PartitionRecord(ID, 0, List.of(2, 1), List.of(2, 1), 2, 0, 0)), error -> {}));
-            new Controller(self.loop(), metadata, new Quorum(), Settings.of(ControllerSettings.ALL, Map.of()),
-                    (image, topic) -> false).start();
+            var settings = Settings.of(ControllerSettings.ALL, Map.of("broker.session.timeout.ms", "9000"));
+            new Controller(self.loop(), metadata, new Quorum(), settings, (image, topic) -> false).start();
         });
     }
 

@@ -16,24 +16,25 @@ import org.slf4j.LoggerFactory;
 final class Follower {
     private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
     private static final int RETRY_MS = 100;
-    private static final int RETRY_LEFT_BEHIND_MS = 4_000;      // longer than the controller waits before it fences a broker
 
     private final RaftNode node;
     private final QuorumLog log;
     private final FollowerRules rules;
     private final CommittedMetadata committed;
     private final EventLoop loop;
+    private final long retryLeftBehindMs;
     private long leaderHighWatermark = LeaderState.UNKNOWN;
     private long failedAt = -1;                         // where the log ended at the last disk error
     private boolean isLeftBehind;
     private boolean busy;                               // a request, a pause or a snapshot is in progress
 
-    Follower(RaftNode node, QuorumLog log, CommittedMetadata committed, EventLoop loop) {
+    Follower(RaftNode node, QuorumLog log, CommittedMetadata committed, EventLoop loop, int fetchTimeoutMs) {
         this.node = node;
         this.log = log;
         this.rules = new FollowerRules(log, id -> loadSnapshot(node.state().leaderId(), id, new ByteArrayOutputStream()));
         this.committed = committed;
         this.loop = loop;
+        this.retryLeftBehindMs = 2L * fetchTimeoutMs;
     }
 
     long leaderHighWatermark() {
@@ -119,7 +120,7 @@ final class Follower {
         }
     }
 
-    /** Fetches are also heartbeats. A broker that cannot learn what the others decide falls silent, so that it is fenced. */
+    /** A node that is left behind falls silent. So the leader sends it a request, and the response tells it the reason. */
     private void diskFailed(IOException why, long highWatermark) {
         var wasLeftBehind = isLeftBehind;
         isLeftBehind = log.end().offset() < highWatermark;
@@ -128,7 +129,7 @@ final class Follower {
                     isLeftBehind ? ", so this broker serves no clients" : "", why.toString());
         }
         failedAt = log.end().offset();
-        pause(isLeftBehind ? RETRY_LEFT_BEHIND_MS : RETRY_MS);
+        pause(isLeftBehind ? retryLeftBehindMs : RETRY_MS);
     }
 
     private void pause() {

@@ -11,7 +11,8 @@ import minibroker.runtime.EventLoop;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * The leader's part: answers the fetches of the followers, and finds out what is committed. It ends with its epoch.
+ * The leader's part: answers the fetches of the followers, and finds out what is committed and which voters are gone. It ends
+ * with its epoch.
  *
  * <pre>
  *   append ──▶ log ──▶ waiting fetches are answered ──▶ followers force the records and fetch again
@@ -20,6 +21,9 @@ import org.apache.kafka.common.protocol.Errors;
  * </pre>
  */
 final class Leader {
+    /** The port of a process that is ending may still accept a connection, and an older connection may still seem open. */
+    private static final int ATTEMPTS_AFTER_CLOSE = 3;
+
     private record WaitingFetch(FetchPosition position, Consumer<FetchAnswer> reply, EventLoop.Timer timer) {}
 
     private final RaftNode node;
@@ -31,6 +35,7 @@ final class Leader {
     private final LeaderState state;
     private final long epochStartOffset;
     private final Map<Integer, Long> lastCaughtUpMs = new TreeMap<>();
+    private final Map<Integer, Presence> presences = new TreeMap<>();         // since the last request of each voter
     private final List<WaitingFetch> waiting = new ArrayList<>();
     private EventLoop.Timer watch;
 
@@ -112,7 +117,7 @@ final class Leader {
      * Answers a follower of this epoch: immediately if its log differs or something is new, otherwise within {@code maxWaitMs}.
      */
     void fetch(FetchPosition position, int maxWaitMs, Consumer<FetchAnswer> reply) {
-        state.requested(position.followerId(), node.nowMs());
+        requested(position.followerId());
         var match = LogMatch.compare(log, position.logEnd());
         if (match.kind() != LogMatch.Kind.MATCHING) {
             reply.accept(answer(match));
@@ -124,6 +129,44 @@ final class Leader {
         }
         var timer = loop.schedule(maxWaitMs, () -> release(position::equals, answer(match)));
         waiting.add(new WaitingFetch(position, reply, timer));               // advance() answers it if there is news
+    }
+
+    // ---- who is there ----
+
+    /** Notes a request of another node, which outdates all other evidence about it. */
+    void requested(int follower) {
+        state.requested(follower, node.nowMs());
+        presences.remove(follower);
+    }
+
+    Presence presence(int voter) {
+        return presences.getOrDefault(voter, Presence.PRESENT);
+    }
+
+    /** Connects to a voter that has closed its connection, to find out whether its process has ended. */
+    void disconnected(int voter) {
+        if (config.voters().containsKey(voter)) {
+            presences.putIfAbsent(voter, Presence.DISCONNECTED);
+            loop.submit(() -> announce(voter, ATTEMPTS_AFTER_CLOSE));         // not now: this broker may be closing its network
+        }
+    }
+
+    private void announce(int voter, int attempts) {
+        var lastRequestMs = state.voter(voter).lastRequestMs();
+        node.requests().announce(voter, epoch, nodeId, (answer, presence) -> {
+            if (answer != null) {
+                node.learn(answer.epoch(), answer.leaderId());
+            }
+            if (node.leader() != this || state.voter(voter).lastRequestMs() != lastRequestMs) {
+                return;
+            }
+            if (presence != Presence.PRESENT) {
+                presences.put(voter, presence);
+                node.settle();
+            } else if (answer == null && attempts > 1) {
+                announce(voter, attempts - 1);
+            }
+        });
     }
 
     /** Tells silent voters who leads, and gives up if a majority stays silent: it may have elected another leader. */
@@ -138,7 +181,7 @@ final class Leader {
             var voter = state.voter(id);
             var isSilent = voter.endOffset() == LeaderState.UNKNOWN || node.nowMs() - voter.lastRequestMs() > timeoutMs / 2;
             if (id != nodeId && isSilent) {
-                node.requests().announce(id, epoch, nodeId, answer -> node.learn(answer.epoch(), answer.leaderId()));
+                announce(id, 1);
             }
         }
     }

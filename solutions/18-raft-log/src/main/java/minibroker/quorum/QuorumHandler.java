@@ -112,10 +112,11 @@ final class QuorumHandler {
         }
         var news = data.topics().get(0).partitions().get(0);
         var answer = node.learn(news.leaderEpoch(), news.leaderId());
+        var error = node.isLeftBehind() ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE;        // then the controller fences this node
         reply.reply(new BeginQuorumEpochResponse(new BeginQuorumEpochResponseData().setTopics(List.of(
                 new BeginQuorumEpochResponseData.TopicData().setTopicName(LocalJournal.PARTITION.topic()).setPartitions(List.of(
                         new BeginQuorumEpochResponseData.PartitionData().setLeaderEpoch(answer.epoch())
-                                .setLeaderId(answer.leaderId())))))));
+                                .setLeaderId(answer.leaderId()).setErrorCode(error.code())))))));
     }
 
     // ---- Fetch ----
@@ -129,7 +130,10 @@ final class QuorumHandler {
         var position = new FetchPosition(data.replicaState().replicaId(), asked.currentLeaderEpoch(),
                 new OffsetAndEpoch(asked.fetchOffset(), asked.lastFetchedEpoch()), asked.highWatermark());
         waiting.add(position.followerId());
-        reply.whenGone(() -> waiting.remove(position.followerId()));
+        reply.whenGone(() -> {
+            waiting.remove(position.followerId());
+            Optional.ofNullable(node.leader()).ifPresent(leader -> leader.disconnected(position.followerId()));
+        });
         node.fetch(position, data.maxWaitMs(), answer -> answer(answer, position, asked.partitionMaxBytes(), reply));
     }
 
@@ -154,10 +158,7 @@ final class QuorumHandler {
                 () -> sent.ifPresent(records -> records.file().release()));
     }
 
-    /**
-     * Returns true if a Fetch of this follower is waiting for an answer, as it nearly always is. When a process ends, its
-     * connections are closed, and its Fetch no longer waits.
-     */
+    /** Returns true if a Fetch of this follower is waiting for an answer, as it nearly always is. */
     boolean isWaiting(int follower) {
         return waiting.contains(follower);
     }
@@ -177,7 +178,7 @@ final class QuorumHandler {
         var data = ((FetchSnapshotRequest) request).data();
         var asked = data.topics().get(0).partitions().get(0);
         if (node.leader() != null) {
-            node.leader().state().requested(data.replicaId(), node.nowMs());
+            node.leader().requested(data.replicaId());
         }
         var id = new OffsetAndEpoch(asked.snapshotId().endOffset(), asked.snapshotId().epoch());
         var part = new FetchSnapshotResponseData.PartitionSnapshot().setIndex(0).setPosition(asked.position())

@@ -43,11 +43,12 @@ public final class QuorumJournal implements MetadataJournal {
     private final QuorumHandler handler;
     private final Proposer proposer;
     private final List<Runnable> whenCaughtUp = new ArrayList<>();
-    private final List<Runnable> leaderListeners = new ArrayList<>();
     private Consumer<MetadataImage> replace;
     private long joinOffset = LeaderState.UNKNOWN;      // the high watermark when this node joined
     private int reportedLeader = QuorumState.NOBODY;
     private int reportedEpoch;
+    private List<Presence> reportedPresences = List.of();
+    private Runnable presenceListener = () -> {};
 
     private QuorumJournal(LogDirectory logs, MetadataRecordCodec codec, QuorumConfig config, Environment env, EventLoop loop)
             throws IOException {
@@ -138,26 +139,26 @@ public final class QuorumJournal implements MetadataJournal {
         return node.leader() != null && node.leader().epochStartOffset() < committed.appliedOffset();
     }
 
-    /** Calls {@code listener} after {@link #leaderId}, {@link #epoch} or {@link #isLeader} has changed. */
-    public void onLeaderChange(Runnable listener) {
-        leaderListeners.add(listener);
+    /** Calls {@code listener} when this node begins to lead, and when a {@link #presence} changes. There can be only one. */
+    public void onPresenceChange(Runnable listener) {
+        presenceListener = listener;
     }
 
     /**
-     * Returns how long ago {@code voter} has sent its last request, in milliseconds; for ever if it is no voter. Only on the
-     * leader.
+     * Returns how long ago {@code voter} has sent its last request, in milliseconds; 0 while that waits here, and for ever if it
+     * is no voter. Only on the leader.
      */
     public long silentMs(int voter) {
-        if (voter == node.nodeId()) {
+        if (voter == node.nodeId() || handler.isWaiting(voter)) {
             return 0;
         }
         var isVoter = config.voters().containsKey(voter);
         return isVoter ? node.nowMs() - node.leader().state().voter(voter).lastRequestMs() : Long.MAX_VALUE;
     }
 
-    /** Returns false if {@code voter} has closed its connection. Only on the leader, and only a hint: it may connect again. */
-    public boolean isConnected(int voter) {
-        return handler.isWaiting(voter);
+    /** Returns what has happened since the last request of {@code voter}. Only on the leader. */
+    public Presence presence(int voter) {
+        return node.leader().presence(voter);
     }
 
     /** Returns true if this node's image is out of date, and stays so until its disk works again. */
@@ -173,7 +174,14 @@ public final class QuorumJournal implements MetadataJournal {
             if (leader != QuorumState.NOBODY) {
                 LOG.info("node {} leads the quorum in epoch {}", leader, epoch());
             }
-            leaderListeners.forEach(Runnable::run);
+        }
+    }
+
+    private void reportPresences() {
+        var presences = isLeader() ? config.voters().keySet().stream().map(this::presence).toList() : List.<Presence>of();
+        if (!presences.equals(reportedPresences)) {
+            reportedPresences = presences;
+            loop.submit(presenceListener);
         }
     }
 
@@ -208,6 +216,7 @@ public final class QuorumJournal implements MetadataJournal {
             waiting.forEach(Runnable::run);
         }
         reportLeader();
+        reportPresences();
         proposer.progress(committed.appliedOffset());
     }
 

@@ -16,6 +16,7 @@ import minibroker.metadata.LocalJournal;
 import minibroker.runtime.Clock;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
+import minibroker.runtime.FrameHandler;
 import minibroker.wire.PeerClient;
 import org.apache.kafka.common.message.BeginQuorumEpochResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -135,14 +136,18 @@ final class QuorumRequests {
         });
     }
 
-    /** Tells a voter that {@code leaderId} leads in {@code epoch}. */
-    void announce(int voter, int epoch, int leaderId, Consumer<Vote.Response> whenAnswered) {
+    /** Tells a voter that {@code leaderId} leads in {@code epoch}. {@code whenDone} gets null if there is no response. */
+    void announce(int voter, int epoch, int leaderId, BiConsumer<Vote.Response, Presence> whenDone) {
         var data = BeginQuorumEpochRequest.singletonRequest(
                 LocalJournal.PARTITION.topicPartition(), clusterIdOrNull(), epoch, leaderId).setVoterId(voter);
         this.<BeginQuorumEpochResponse>send(votes, voter, new BeginQuorumEpochRequest.Builder(data), (response, failure) -> {
             if (failure == null && response.data().errorCode() == Errors.NONE.code()) {
                 BeginQuorumEpochResponseData.PartitionData answer = response.data().topics().get(0).partitions().get(0);
-                whenAnswered.accept(new Vote.Response(answer.leaderEpoch(), answer.leaderId(), false));
+                whenDone.accept(new Vote.Response(answer.leaderEpoch(), answer.leaderId(), false),
+                        answer.errorCode() == Errors.KAFKA_STORAGE_ERROR.code() ? Presence.LEFT_BEHIND : Presence.PRESENT);
+            } else {
+                var isRefused = failure != null && FrameHandler.REFUSED.equals(failure.getCause().getMessage());
+                whenDone.accept(null, isRefused ? Presence.REFUSED : Presence.PRESENT);
             }
         });
     }

@@ -65,7 +65,7 @@ final class RaftNode {
         var saved = file.read();
         this.state = new QuorumState(nodeId, voters, config.timeouts(), env.random(), saved.epoch(), saved.votedId(), nowMs());
         this.turnOfOthersEndsMs = nowMs();
-        this.follower = new Follower(this, log, committed, loop);
+        this.follower = new Follower(this, log, committed, loop, config.timeouts().fetchMs());
     }
 
     int nodeId() {
