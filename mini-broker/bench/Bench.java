@@ -10,9 +10,9 @@ public final class Bench {
     static final Path HOME = Path.of(System.getProperty("bench.home"));
     static final Path WORK = Path.of(System.getProperty("bench.work"));
     private static final String USAGE = "usage: bench.sh [--jar JAR] [--before JAR] [--port FIRST] [PART[=SECONDS]]...\n"
-            + "parts: one start tls three failover partitions queue, and with --before: change-one change-three";
+            + "parts: one start tls three failover kills partitions queue, and with --before: change-one change-three";
     private static final Map<String, Integer> SECONDS = Map.of("one", 180, "start", 20, "tls", 45, "three", 60, "failover", 55,
-            "partitions", 90, "queue", 120, "change-one", 110, "change-three", 180);
+            "kills", 30, "partitions", 90, "queue", 120, "change-one", 110, "change-three", 180);
     private static final Map<String, String> OPTIONS = new HashMap<>(Map.of("--port", "21000", "--before", "",
             "--jar", HOME.resolveSibling("target/mini-broker.jar").toString()));
     private static final int MIB = 1 << 20;
@@ -80,6 +80,7 @@ public final class Bench {
                 case "tls" -> tls();
                 case "three" -> threeBrokers();
                 case "failover" -> failover();
+                case "kills" -> kills();
                 case "partitions" -> partitions();
                 case "queue" -> queue();
                 case "change-one" -> change(1);
@@ -148,8 +149,17 @@ public final class Bench {
     }
 
     private void failover() throws Exception {
-        rounds.add("s without an acknowledgement when the leader is killed", kafkaAndOurs(3, false), Load::failover);
+        rounds.add("s without an acknowledgement when the leader is killed", kafkaAndOurs(3, false),
+                load -> load.failover(true));
         rounds.play(2, endNanos);
+    }
+
+    /** Without Apache Kafka, whose rounds take too long for a median of ten. */
+    private void kills() throws Exception {
+        var ours = List.of(load(Cluster.ours(Rounds.OURS, Path.of(OPTIONS.get("--jar")), true, 3, ports(), false)));
+        rounds.add("s without an acknowledgement when the leader is killed", ours, load -> load.failover(false));
+        rounds.add("the same, if it is also the controller", ours, load -> load.failover(true));
+        rounds.play(10, endNanos);
     }
 
     private void partitions() throws Exception {

@@ -179,10 +179,11 @@ final class Load implements AutoCloseable {
         return seconds;
     }
 
-    /** Kills the node that is both controller and leader while a producer sends, and returns the longest time without an ack. */
-    double failover() throws Exception {
+    /** Kills the leader of a partition while a producer sends, and returns the longest time without an ack. */
+    double failover(boolean isController) throws Exception {
         cluster.start();
-        var leader = admin().describeMetadataQuorum().quorumInfo().get().leaderId();
+        var controller = admin().describeMetadataQuorum().quorumInfo().get().leaderId();
+        var leader = isController ? controller : (controller + 1) % cluster.nodes();
         var topic = create("failover-" + topicsCreated++, 1, leader);
         var sent = new ArrayList<Future<?>>();
         var lastAckNanos = new AtomicLong();

@@ -104,6 +104,11 @@ final class Rounds {
         if (values.isEmpty()) {
             return;
         }
+        if (values.values().stream().noneMatch(row -> row.containsKey(KAFKA))) {
+            System.out.printf("| %d rounds | %s |%n|---|---:|%n", measured, OURS);
+            values.forEach((figure, row) -> System.out.printf("| %s | %s |%n", figure, withRange(row.get(OURS))));
+            return;
+        }
         var hasLimit = values.values().stream().anyMatch(row -> row.containsKey(LIMIT));
         System.out.printf("| %d rounds | %s | %s | ratio |%s%n|---|---:|---:|---:|%s%n", measured, KAFKA, OURS,
                 hasLimit ? " the limit | ratio to the limit |" : "", hasLimit ? "---:|---:|" : "");
