@@ -29,6 +29,14 @@ record Failure(String name, String what, List<Setting> given, Setting without, S
         }
     }
 
+    /** A fault among brokers that reach each other's quorum through proxies, so a dead broker refuses no connection. */
+    record BehindProxies(Fault steps) implements Fault {
+        @Override
+        public void strike(Stage stage) throws Exception {
+            steps.strike(stage);
+        }
+    }
+
     List<Setting> values() {
         return List.of(without, with);
     }

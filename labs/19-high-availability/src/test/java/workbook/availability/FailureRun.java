@@ -4,6 +4,8 @@ import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.BrokerCleanup;
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.BrokerJar;
+import brokerfromscratch.brokers.ClusterPlan;
+import brokerfromscratch.brokers.Listener;
 import brokerfromscratch.brokers.Pause;
 import brokerfromscratch.testkit.Clients;
 import java.nio.file.Files;
@@ -43,7 +45,8 @@ record FailureRun(Failure failure) {
         var folder = Files.createTempDirectory(Path.of(System.getProperty("lab.folder")), "brokers-");
         var plain = BrokerJar.of(Path.of(System.getProperty("mini-broker.jar")));
         var command = failure.fault() instanceof Failure.WithPause ? Pause.allowedIn(plain) : plain;
-        var cluster = BrokerCluster.ofThree(folder, 0, command, failure.settings(Setting.Where.BROKER, values.get(0)));
+        var plan = ClusterPlan.processes(3, command).in(folder).with(failure.settings(Setting.Where.BROKER, values.get(0)));
+        var cluster = (failure.fault() instanceof Failure.BehindProxies ? plan.link(Listener.QUORUM) : plan).build();
         BrokerCleanup.stopping(cluster.brokers());                  // after Ctrl-C
         try {
             cluster.start();
@@ -51,9 +54,7 @@ record FailureRun(Failure failure) {
                 return observe(cluster, clients, values);
             }
         } finally {
-            for (var broker : cluster.brokers()) {
-                broker.kill();                              // nobody needs its data, so it need not stop cleanly
-            }
+            cluster.close();                                // kills the brokers, because nobody needs their data
         }
     }
 

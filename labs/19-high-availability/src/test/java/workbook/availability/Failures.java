@@ -4,6 +4,7 @@ import static workbook.availability.Setting.broker;
 import static workbook.availability.Setting.producer;
 import static workbook.availability.Setting.topic;
 
+import workbook.availability.Failure.BehindProxies;
 import workbook.availability.Failure.Fault;
 import workbook.availability.Failure.WithPause;
 import java.util.List;
@@ -11,6 +12,9 @@ import java.util.List;
 /** The rows of the table in chapter 19, in its order. */
 final class Failures {
     private static final int SOME = 10;
+
+    /** A killed leader stays away until this many records are acknowledged without it, which takes two seconds. */
+    private static final int WHILE_AWAY = 40;
 
     /** The third broker is the controller and has no copy, so it need not be paused. */
     private static final Setting TWO_REPLICAS = topic("replication.factor=2");
@@ -24,7 +28,7 @@ final class Failures {
         stage.awaitAcknowledged(SOME);
         stage.kill(stage.leader());
         stage.resume(stage.follower());
-        stage.without().awaitMore(1);
+        stage.without().awaitMore(WHILE_AWAY);
         stage.start(stage.leader());
     });
 
@@ -47,12 +51,16 @@ final class Failures {
             List.of(topic("min.insync.replicas=1")), topic("replication.factor=1"), topic("replication.factor=3"),
             Effect.STOPPED, stage -> {
                 stage.kill(stage.leader());
-                stage.with().awaitMore(1);
+                stage.with().awaitMore(WHILE_AWAY);
                 stage.start(stage.leader());
             }),
-        new Failure("retries", "the leader fails, and the producer sends its records again until there is a new one.",
+        new Failure("retries", "the leader is silent, and the producer sends its records again until there is a new one.",
             List.of(), producer("delivery.timeout.ms=1500"), producer("delivery.timeout.ms=120000"), Effect.GIVEN_UP,
-            stage -> stage.kill(stage.leader())),
+            new WithPause(stage -> {
+                stage.pause(stage.leader());
+                stage.with().awaitMore(1);
+                stage.resume(stage.leader());
+            })),
         new Failure("idempotence", "a follower is slow, so the producer gets no response and sends its records again.",
             List.of(), producer("enable.idempotence=false"), producer("enable.idempotence=true"), Effect.TWICE,
             new WithPause(stage -> {
@@ -61,9 +69,9 @@ final class Failures {
                 stage.with().awaitRetry();
                 stage.resume(stage.follower());
             })),
-        new Failure("shutdown", "an operator stops the leader for an upgrade.",
+        new Failure("shutdown", "an operator stops the leader for an upgrade. A proxy still accepts connections for it.",
             List.of(), broker("controlled.shutdown.enable=false"), broker("controlled.shutdown.enable=true"), Effect.STOPPED,
-            stage -> stage.stop(stage.leader())),
+            new BehindProxies(stage -> stage.stop(stage.leader()))),
         new Failure("one-power", "the leader loses power while it is the only in-sync replica, and comes back first.",
             List.of(TWO_REPLICAS, SHORT_LAG), topic("min.insync.replicas=1"), topic("min.insync.replicas=2"), Effect.MISSING,
             new WithPause(stage -> {
