@@ -25,7 +25,7 @@ def comparable(text: str) -> Any:
 def main(url: str, brokers: str) -> None:
     name, admin = "doors-" + uuid.uuid4().hex[:8], AdminClient({"bootstrap.servers": brokers})
     admin.create_topics([NewTopic(name, 1)])[name].result()
-    block = CHAPTER.read_text(encoding="utf-8").split("// tag::proxy[]")[1].split("----")[1].replace("\\\n", "")
+    block = CHAPTER.read_text(encoding="utf-8").split("// tag::proxy[]")[1].split("----")[1]
     block = block.replace("http://127.0.0.1:8082", url).replace("doors", name)
     for step in block.split("\n$ ")[1:]:
         command, _, printed = step.partition("\n")

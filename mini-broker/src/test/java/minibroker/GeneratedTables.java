@@ -27,8 +27,8 @@ final class GeneratedTables {
         if (Boolean.getBoolean("pages.update")) {
             Files.writeString(page, expected);
         }
-        assertThat(page).as("to write the tables again: mvn -pl mini-broker -am test -Dtest=SettingsPageTest,RequestsPageTest "
-                + "-Dpages.update").hasContent(expected);
+        assertThat(page).as("to write the tables again: mvn -pl mini-broker -am test "
+                + "\"-Dtest=SettingsPageTest,RequestsPageTest\" \"-Dpages.update\"").hasContent(expected);
     }
 
     private static String markdown(List<List<String>> rows) {

@@ -48,7 +48,7 @@ final class Manifest {
 
     private Manifest(String text) {
         if (text.isBlank()) {
-            throw new AssertionError(FILE + " is empty. `lab reset 26` restores it.");
+            throw new AssertionError(FILE + " is empty. `./lab reset 26` restores it.");
         }
         this.text = text;
         this.objects = parse(text);
@@ -59,7 +59,7 @@ final class Manifest {
     static Manifest yours() {
         var other = System.getProperty(OTHER_FILE);
         if (all().size() == 1 && System.getProperty("lab.output") != null) {             // `lab check` sets it
-            throw new AssertionError(FILE + " is missing, and the finished one would be checked. `lab reset 26` restores yours.");
+            throw new AssertionError(FILE + " is missing, and the finished one would be checked. `./lab reset 26` restores it.");
         }
         return new Manifest(textOf(other == null ? all().get(0) : url(Path.of(other))));
     }

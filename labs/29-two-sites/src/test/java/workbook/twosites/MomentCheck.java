@@ -14,6 +14,6 @@ class MomentCheck {
             sites.start(KafkaUplink.PARTITIONS);
             moment.play();
         }
-        System.out.println("The mirror was SmallMirror. For Apache's own: lab moment 29 --mirror-maker");
+        System.out.println("The mirror was SmallMirror. For Apache's own: ./lab moment 29 --mirror-maker");
     }
 }

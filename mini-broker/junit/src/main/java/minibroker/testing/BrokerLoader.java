@@ -95,7 +95,7 @@ final class BrokerLoader extends ClassLoader {
         try (var jar = BrokerLoader.class.getResourceAsStream("/META-INF/mini-broker/" + name)) {
             if (jar == null) {
                 throw new IllegalStateException("mini-broker-junit was built without " + name
-                    + ". Build it with: mvn -Dlab.jars -pl mini-broker/junit -am install");
+                    + ". Build it with: mvn \"-Dlab.jars\" -pl mini-broker/junit -am install");
             }
             var copy = Files.createTempFile("mini-broker-", ".jar");
             try (var out = Files.newOutputStream(copy)) {

@@ -45,7 +45,7 @@ class ChaosCheck {
         System.out.println(ledger.acknowledged().size() + " readings were acknowledged. None is lost, and none is there twice.");
         System.out.printf(Locale.ROOT, "The longest wait of the producer was %.1f s. The group has read %d readings again.%n",
             ledger.longestSilence().toMillis() / 1e3, reader.values().size() - Set.copyOf(reader.values()).size());
-        System.out.println("We have chosen these failures. For random ones: " + System.getProperty("lab.check", "lab check 38")
+        System.out.println("We have chosen these failures. For random ones: " + System.getProperty("lab.check", "./lab check 38")
             + " --exam");
     }
 

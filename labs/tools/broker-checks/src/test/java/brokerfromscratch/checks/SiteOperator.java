@@ -63,7 +63,7 @@ final class SiteOperator implements AutoCloseable {
     void follow(String tag) throws Exception {
         var chapter = Files.readString(ROOT.resolve("book/chapters/29-two-sites.adoc"));
         var list = chapter.substring(chapter.indexOf("// tag::" + tag), chapter.indexOf("// end::" + tag));
-        for (var step : Stream.of(list.replaceAll("\\\\\\R", "").split("\\R\\. ")).skip(1).toList()) {
+        for (var step : Stream.of(list.split("\\R\\. ")).skip(1).toList()) {
             var commands = step.lines().filter(line -> line.startsWith("./lab ")).toList();
             assertThat(commands).as("the commands of the step %s", step).isNotEmpty();
             if (step.contains("Ctrl-C") && !members.isEmpty()) {

@@ -107,9 +107,8 @@ final class Build {
     static List<String> incidentsOf(List<String> page) {
         var rows = page.stream().map(INCIDENT::matcher).filter(row -> row.matches())
             .map(row -> "  %-12s %-8s %s".formatted(row.group(1), row.group(2), row.group(3)));
-        var lab = WINDOWS ? "lab" : "./lab";
         var above = "Each incident is a running cluster with a problem. Find the cause, and repair it in any way that works.";
-        var below = Stream.of("", "Begin with: " + lab + " incident rotterdam", "For a surprise: " + lab + " incident random");
+        var below = Stream.of("", "Begin with: ./lab incident rotterdam", "For a surprise: ./lab incident random");
         return Stream.concat(Stream.concat(Stream.of(above, ""), rows), below).toList();
     }
 
@@ -244,7 +243,7 @@ final class Build {
         } else if (hasAny(output, "Could not create local repository", "Permission denied", "Access is denied",
             "Read-only file system")) {
             say("Maven cannot write to a folder. If it is the one for its downloads, you can choose another:");
-            say("    " + (WINDOWS ? "set" : "export") + " MAVEN_OPTS=-Dmaven.repo.local=FOLDER");
+            say("set the environment variable MAVEN_OPTS to -Dmaven.repo.local=FOLDER");
         } else if (hasAny(output, "Could not transfer", "Unknown host")) {
             say("A download failed. Check your network, and the proxy in ~/.m2/settings.xml if you need one.");
         }

@@ -9,9 +9,9 @@ public final class OperatingSystem {
 
     private OperatingSystem() {}
 
-    /** What a user types to call this command in the repository's folder. */
+    /** What a user types to call this command in the repository's folder. PowerShell finds {@code lab.cmd} by this name. */
     public static String labCommand() {
-        return WINDOWS ? "lab" : "./lab";
+        return "./lab";
     }
 
     /** Puts a word into quotes if a shell needs them. */
@@ -19,7 +19,11 @@ public final class OperatingSystem {
         if (word.matches("[\\p{L}\\p{N}_./:\\\\-]+")) {
             return word;
         }
-        return WINDOWS ? '"' + word + '"' : quotedForShell(word);
+        if (!WINDOWS) {
+            return quotedForShell(word);
+        }
+        // cmd knows only double quotes, but between those, PowerShell replaces variables
+        return word.matches(".*[$`].*") ? "'" + word.replace("'", "''") + "'" : '"' + word + '"';
     }
 
     /** Puts a word into single quotes. A POSIX shell changes nothing between them; only a single quote must be escaped. */

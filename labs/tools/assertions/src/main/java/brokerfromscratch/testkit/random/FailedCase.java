@@ -97,8 +97,8 @@ record FailedCase(Class<?> type, Lessons lessons, Difference found,
     /** The calls themselves cannot be pasted, because JShell cannot reach most classes of a lab, nor make their arguments. */
     private String invitation(Difference difference) {
         return "\nTo repeat it, paste this into `%s`:\n  RandomCalls.repeat(%s.class, \"%d %s\")".formatted(
-            System.getProperty("lab.check", "lab check").replaceFirst(" check", " jshell"), type.getSimpleName(), lessons.step(),
-            difference.calls().stream().map(Call::word).collect(Collectors.joining(" ")));
+            System.getProperty("lab.check", "./lab check").replaceFirst(" check", " jshell"), type.getSimpleName(),
+            lessons.step(), difference.calls().stream().map(Call::word).collect(Collectors.joining(" ")));
     }
 
     private static List<String> sources(Class<?> type, List<Call> calls) {

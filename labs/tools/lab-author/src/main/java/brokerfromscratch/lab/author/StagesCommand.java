@@ -49,7 +49,7 @@ public final class StagesCommand implements AuthorTool {
         var course = Course.of(Repository.ofThisCommand());
         var chosen = labs.isEmpty() ? course.ownBrokerLabs() : course.named(labs, course.ownBrokerLabs());
         if (chosen.size() < labs.size()) {
-            throw new WrongUse("this command is for labs 31 to 38. For the others: lab author verify");
+            throw new WrongUse("this command is for labs 31 to 38. For the others: ./lab author verify");
         }
         try (var engine = CheckEngine.open(Repository.ofThisCommand())) {
             for (var lab : chosen) {

@@ -47,7 +47,7 @@ public final class StartersCommand implements AuthorTool {
         var differences = all.stream().flatMap(starters -> starters.differencesFrom(head).stream()).toList();
         differences.forEach(line -> terminal.say("%s", line));
         terminal.say(differences.isEmpty() ? "The starters in HEAD are up to date."
-                : "The starters in HEAD are not up to date. Run `lab author starters`, look at the changes, and commit them.");
+                : "The starters in HEAD are not up to date. Run `./lab author starters`, look at the changes, and commit them.");
         return differences.isEmpty() ? 0 : 1;
     }
 }

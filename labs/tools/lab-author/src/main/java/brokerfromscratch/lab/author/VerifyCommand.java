@@ -52,7 +52,7 @@ public final class VerifyCommand implements AuthorTool {
         var repository = Repository.ofThisCommand();
         var all = LabPlaces.of(repository, labs);
         if (all.size() < labs.size()) {
-            throw new WrongUse("labs 31 to 38 have proofs of their own: lab author stages");
+            throw new WrongUse("labs 31 to 38 have proofs of their own: ./lab author stages");
         }
         if (textsOnly) {
             all.forEach(places -> verify(places, job -> null));

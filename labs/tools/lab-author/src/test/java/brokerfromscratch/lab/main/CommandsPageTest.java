@@ -24,7 +24,7 @@ class CommandsPageTest {
             Files.writeString(PAGE, expected);
         }
 
-        assertThat(PAGE).as("-Dcommands.update writes the page again").hasContent(expected);
+        assertThat(PAGE).as("\"-Dcommands.update\" writes the page again").hasContent(expected);
     }
 
     private static String sections(CommandLine command) {

@@ -91,7 +91,7 @@ final class Signatures {
             if (!Files.isRegularFile(file)) {
                 return Optional.of(new Problem(Kind.FILE_MISSING, List.of(shown + " is missing",
                     "Without it, the finished layer's class would be checked instead of yours.",
-                    "Restore it under this name; `lab reset " + lab + "` restores the original file.")));
+                    "Restore it under this name; `./lab reset " + lab + "` restores the original file.")));
             }
             var wrong = PackageLine.problem(file, shown, expected.getValue());
             if (wrong.isPresent()) {

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
     GradeCommand.WARNING,
     "Each submission runs in a process of its own, with 256 MB of heap and 10 s for each check (30 s for the moment).",
     "After an interruption, the same command continues. The exit code is 3 if something must be run again.",
-    "Example: lab grade ../week-1 --lab 02 --out ../grades --roster ../class.csv"})
+    "Example: ./lab grade ../week-1 --lab 02 --out ../grades --roster ../class.csv"})
 public final class GradeCommand implements Callable<Integer> {
     static final String WARNING = "This runs other people's code with your rights: it can read your files and use your network.%n"
         + "To prevent that, see \"Grade in a container\" in book/teaching.adoc.";

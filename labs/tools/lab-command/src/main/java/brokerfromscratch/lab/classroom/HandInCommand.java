@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "hand-in", description = {
     "Makes one file for your instructor, with your sources of a lab, their results and the version.",
     "It checks your code first. You can hand in a lab that is not finished. Nothing is sent anywhere.",
-    "Example: lab hand-in 02 --name \"YOUR NAME\""})
+    "Example: ./lab hand-in 02 --name \"YOUR NAME\""})
 public final class HandInCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "NN", description = "The lab (default: the current one).")
     private String typed;

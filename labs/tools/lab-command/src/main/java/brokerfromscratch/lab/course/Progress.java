@@ -224,7 +224,7 @@ public final class Progress {
             throw new LabException("your progress cannot be read from %s, nor moved away: %s".formatted(file, moving), moving);
         }
         System.err.println("lab: .lab/progress.json could not be read" + where + ". It is kept as " + aside.getFileName()
-            + ". Your progress is lost, but your code has not changed. lab check finds the green steps again.");
+            + ". Your progress is lost, but your code has not changed. ./lab check finds the green steps again.");
         return new Saved();
     }
 

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
     "Shows the failure at the beginning of a chapter: it runs the finished layer with one bug in it.",
     "The output is always the same. Your files do not change.",
     "In labs 31 to 38, it is our broker as it is before the lab, and ports and ids vary.",
-    "Chapter 19 has several failures: lab break 19 lists them. They run on three brokers, so their numbers vary."})
+    "Chapter 19 has several failures: ./lab break 19 lists them. They run on three brokers, so their numbers vary."})
 public final class BreakCommand implements Callable<Integer> {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
         description = "The lab, for example 02 (default: the current one).")

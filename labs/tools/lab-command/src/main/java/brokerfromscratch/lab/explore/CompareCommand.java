@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "compare", description = {
     "Runs the same scenario on your broker and on Apache Kafka, and compares responses, files and times.",
     "Differences are marked. If Apache Kafka is missing, it is downloaded, but you are asked first.",
-    "Example: lab compare 02"})
+    "Example: ./lab compare 02"})
 public final class CompareCommand implements Callable<Integer> {
     private static final int SECONDS = 180;
 

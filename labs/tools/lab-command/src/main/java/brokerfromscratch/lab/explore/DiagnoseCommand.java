@@ -24,7 +24,8 @@ import picocli.CommandLine.Spec;
 /** A puzzle: the learner finds out which bug a broker has, by looking at it from outside. */
 @Command(name = "diagnose", description = {
     "Starts a broker with a bug, makes some faults happen, and asks you which invariant is broken.",
-    "Examine it with lab look, lab kafka, kcat, or in its files. Consecutive seeds have different bugs. Ctrl-C stops everything.",
+    "Examine it with ./lab look, ./lab kafka, kcat, or in its files.",
+    "Consecutive seeds have different bugs. Ctrl-C stops everything.",
     "Exit code 1 if your answer is wrong."})
 public final class DiagnoseCommand implements Callable<Integer> {
     /** A lab that is an application has this program beside its checks. It runs the application and prints what can be seen. */

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
     "Opens JShell with the broker's classes and short commands: cluster(1), produce(topic, value), consume(topic); "
         + "help() lists all.",
     "With the number of a lab, it uses your code as soon as it compiles, even while a step is red.",
-    "It can also read from a pipe: lab jshell 02 < labs/02-segments/explore.jsh"})
+    "It can also read from a pipe: cat labs/02-segments/explore.jsh | ./lab jshell 02"})
 public final class JShellCommand implements Callable<Integer> {
     /** Clients log many errors while a broker is down. Of the broker's log, only warnings are shown. */
     private static final List<String> QUIET = List.of("-R-Dorg.slf4j.simpleLogger.log.org.apache.kafka=off",

@@ -40,6 +40,6 @@ record SettingsPage(Map<String, String> brokerNames) {
     /** Returns what to do with a setting of topics or groups; empty for an unknown name. */
     Optional<String> adviceFor(String name) {
         return Optional.ofNullable(brokerNames.get(name)).map(ofBroker -> name + " is a setting of one topic or group. "
-            + (ofBroker.equals(NONE) ? "Set it with lab kafka configs" : "For all of them, use " + ofBroker));
+            + (ofBroker.equals(NONE) ? "Set it with ./lab kafka configs" : "For all of them, use " + ofBroker));
     }
 }

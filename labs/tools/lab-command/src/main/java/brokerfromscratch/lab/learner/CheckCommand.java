@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
     "Checks your code in a lab. It shows the first failing check, a line for each step, and which requirements hold.",
     "The exit code is 0 if all core steps are green and no moment has failed, 1 if not, 2 after a usage error,",
     "and 3 if nothing was judged, for example because the computer is busy.",
-    "Examples: lab check 02, lab check 02 3, lab check 02 --all, lab check --mine"})
+    "Examples: ./lab check 02, ./lab check 02 3, ./lab check 02 --all, ./lab check --mine"})
 public final class CheckCommand implements Callable<Integer> {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
         description = "The lab (default: the current one).")
@@ -104,7 +104,7 @@ public final class CheckCommand implements Callable<Integer> {
     private int examine(Repository repository, Terminal terminal) throws IOException, InterruptedException {
         var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository));
         if (!exam || !lab.lab().equals(ExamRun.LAB) || step != null || mine || seed != null && schedule != null) {
-            throw new WrongUse("the examination is `lab check 38 --exam`. It can have --command, and --seed or --schedule");
+            throw new WrongUse("the examination is `./lab check 38 --exam`. It can have --command, and --seed or --schedule");
         }
         return new ExamRun(jobFor(lab).withSeed(seed), command, schedule).run(repository, lab.home(), terminal);
     }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "hint", description = {
     "Shows the next hint of a step: first a question, then the idea, then almost the code. Hints cost nothing.",
-    "Example: lab hint 02 3"})
+    "Example: ./lab hint 02 3"})
 public final class HintCommand extends LearnerCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
         description = "The lab (default: the current one).")

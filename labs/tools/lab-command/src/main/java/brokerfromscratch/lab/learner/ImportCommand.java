@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
     "Takes over your files and your progress from an older clone. It only reads that folder.",
     "What you have written here stays as it is. If a lab has a new edition, your old files are saved, and it starts again.",
     "So to update, clone the new version and import the old one. Or use `git pull` in the old one, if it does not reject that.",
-    "Example: lab import ../old-clone"})
+    "Example: ./lab import ../old-clone"})
 public final class ImportCommand extends LearnerCommand {
     @Parameters(paramLabel = "OLD-FOLDER", description = "The folder of the older clone, or of an unpacked archive.")
     private Path typed;

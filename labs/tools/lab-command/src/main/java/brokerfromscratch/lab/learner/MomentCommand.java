@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "moment", description = {
     "Runs the moment at the end of a lab: an unmodified Kafka client uses a complete broker with your code.",
-    "It works from the first green step on: the finished code completes yours. Example: lab moment 02"})
+    "It works from the first green step on: the finished code completes yours. Example: ./lab moment 02"})
 public final class MomentCommand extends LearnerCommand {
     private static final int CLUSTER_SECONDS = 1_800;
     private static final String WITH_MIRROR_MAKER = "WithMirrorMaker";

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "reset", description = {
     "Restores the original files of a lab, or one of them. It first saves yours, and shows where.",
-    "Example: lab reset 02, or lab reset 02 Segment.java"})
+    "Example: ./lab reset 02, or ./lab reset 02 Segment.java"})
 public final class ResetCommand extends LearnerCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
         description = "The lab (default: the current one).")

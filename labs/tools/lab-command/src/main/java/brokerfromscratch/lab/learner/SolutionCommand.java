@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "solution", description = {
     "Shows the finished code of a step, to compare it with yours or to go on when the hints were not enough.",
-    "Example: lab solution 02 3"})
+    "Example: ./lab solution 02 3"})
 public final class SolutionCommand extends LearnerCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN", description = "The lab (default: the current one).")
     private String typed;

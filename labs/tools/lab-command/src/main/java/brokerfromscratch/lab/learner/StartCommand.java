@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
     "Starts a lab: shows its goal, the file and the line to open, and the next command.",
     "Without NN, it continues where you stopped. The other commands use this lab if you do not name one.",
     "With --step, it opens the lab at that step: the steps before it get the finished code, unless yours is green.",
-    "Example: lab start 02, or lab start 02 --step 3"})
+    "Example: ./lab start 02, or ./lab start 02 --step 3"})
 public final class StartCommand extends LearnerCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
         description = "The lab: 2, 02, segments or 02-segments.")

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "watch", description = {
     "Checks a lab now, and again whenever you save one of its files. Ctrl-C stops it.",
-    "Example: lab watch 02"})
+    "Example: ./lab watch 02"})
 public final class WatchCommand implements Callable<Integer> {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
         description = "The lab (default: the current one).")

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 
 @Command(name = "which", description = {
     "Shows which classes and methods are yours when you use --mine, and why others are not. Shows which files you have changed.",
-    "Example: lab which"})
+    "Example: ./lab which"})
 public final class WhichCommand extends LearnerCommand {
     @Override
     int at(LearnerContext context) {

@@ -96,7 +96,7 @@ class LabTest {
         for (var name : new String[] {"start", "moment", "hint", "solution", "reset", "which"}) {
             out.reset();
             assertThat(Lab.execute("help", name)).isZero();
-            assertThat(text(out)).as(name).contains("Usage: lab " + name, "Example: lab " + name);
+            assertThat(text(out)).as(name).contains("Usage: lab " + name, "Example: ./lab " + name);
         }
     }
 

@@ -93,7 +93,7 @@ public final class Stories {
 
     /** {@code lab check} says how it was called. */
     private static String shell() {
-        return System.getProperty("lab.check", "lab check").replace("lab check", "lab jshell");
+        return System.getProperty("lab.check", "./lab check").replace("lab check", "lab jshell");
     }
 
     /** The result of running one list of steps. */
