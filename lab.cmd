@@ -1,6 +1,12 @@
 @echo off
 rem The lab command for Windows; see the script `lab` for what it does and why.
-setlocal
+setlocal enabledelayedexpansion
+rem These variables may choose a second collector. A JVM reads _JAVA_OPTIONS last, so that one can undo the choice.
+set "serial=-XX:-UseG1GC -XX:-UseParallelGC -XX:-UseZGC -XX:-UseShenandoahGC -XX:+UseSerialGC"
+if defined _JAVA_OPTIONS set "_JAVA_OPTIONS=!_JAVA_OPTIONS! %serial%"
+if not defined _JAVA_OPTIONS if defined JAVA_TOOL_OPTIONS set "_JAVA_OPTIONS=%serial%"
+if not defined _JAVA_OPTIONS if defined JDK_JAVA_OPTIONS set "_JAVA_OPTIONS=%serial%"
+setlocal disabledelayedexpansion
 set "root=%~dp0"
 set "root=%root:~0,-1%"
 set "command=%root%\labs\tools\lab-command"

@@ -531,6 +531,9 @@
             <trimStackTrace>false</trimStackTrace>
             <!-- without language and region: tests compare texts with numbers in them, and IDEs take this line, too -->
             <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto -Duser.language= -Duser.region=</argLine>
+            <!-- they could choose a second collector, and then neither the tests nor their brokers would start.
+                 Maven itself accepts one: NeverActAsServerClassMachine in .mvn/jvm.config only makes the serial one the default -->
+            <excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</excludedEnvironmentVariables>
             <systemPropertyVariables>
               <!-- tests provoke what a broker complains about -->
               <org.slf4j.simpleLogger.defaultLogLevel>off</org.slf4j.simpleLogger.defaultLogLevel>

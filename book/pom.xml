@@ -151,8 +151,7 @@
               <executable>${java.home}/bin/java</executable>
               <arguments>
                 <!-- a short life: half the time of the default -->
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-XX:+UseSerialGC</argument>
+                <argument>@../.mvn/jvm.config</argument>
                 <argument>-Djava.awt.headless=true</argument>
                 <argument>-Dfile.encoding=UTF-8</argument>
                 <argument>-classpath</argument>
@@ -209,7 +208,6 @@
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
                   <arguments>
-                    <argument>-XX:+UseSerialGC</argument>
                     <argument>-Djava.awt.headless=true</argument>
                     <argument>-Dfile.encoding=UTF-8</argument>
                     <argument>-classpath</argument>
@@ -249,8 +247,7 @@
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
                   <arguments>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>-XX:+UseSerialGC</argument>
+                    <argument>@../.mvn/jvm.config</argument>
                     <argument>-Djava.awt.headless=true</argument>
                     <argument>-Dfile.encoding=UTF-8</argument>
                     <argument>-classpath</argument>

@@ -186,7 +186,7 @@
               </successCodes>
               <arguments>
                 <argument>-Xmx256m</argument>
-                <argument>-XX:+UseSerialGC</argument>
+                <argument>@../../.mvn/jvm.config</argument>
                 <argument>-XX:ArchiveClassesAtExit=${project.build.directory}/mini-broker.jsa</argument>
                 <argument>-Xlog:cds=off</argument>
                 <argument>-Xlog:cds+dynamic=off</argument>

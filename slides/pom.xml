@@ -48,8 +48,7 @@
               <skip>${decks.skip}</skip>
               <executable>${java.home}/bin/java</executable>
               <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-XX:+UseSerialGC</argument>
+                <argument>@../.mvn/jvm.config</argument>
                 <argument>-Djava.awt.headless=true</argument>
                 <argument>-Dfile.encoding=UTF-8</argument>
                 <argument>-classpath</argument>

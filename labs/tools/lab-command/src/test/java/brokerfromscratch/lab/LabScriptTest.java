@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The script lab")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "this script needs a POSIX shell; Windows has lab.cmd")
@@ -56,6 +58,16 @@ class LabScriptTest {
     void help() throws Exception {
         assertThat(said(freshClone() + " run --help; echo $?")).startsWith("Usage: lab run ").endsWith("\n0\n")
             .doesNotContain("Maven", "```");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+    @DisplayName("replaces a collector that the environment chooses, and keeps the other options")
+    void collector(String variable) throws Exception {
+        write(folder.resolve("bin/java"), "printenv " + variable);
+
+        assertThat(said(variable + "='-Da=\"b  c\" -XX:+UseG1GC -Xss2m' " + project().resolve("lab") + " doctor"))
+            .endsWith("-Da=\"b  c\" -XX:+UseSerialGC -Xss2m\n");
     }
 
     @Test
