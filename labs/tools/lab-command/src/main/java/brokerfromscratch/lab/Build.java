@@ -2,19 +2,25 @@ package brokerfromscratch.lab;
 
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static java.util.function.Predicate.not;
 
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 
 /**
  * Builds with Maven what a command needs, prints a line for each module, and explains a failure. The scripts run this source file
@@ -133,30 +139,90 @@ final class Build {
             || arguments[0].equals("run") && Stream.of(arguments).anyMatch(word -> word.startsWith("--registry")));
     }
 
+    /** Only one build runs at a time, because it would delete the files that the other one is writing. */
     private void run() throws IOException, InterruptedException {
         checkMaven();
+        Files.createDirectories(work);
+        try (var lock = FileChannel.open(work.resolve("build.lock"), CREATE, WRITE)) {
+            if (lock.tryLock() == null) {
+                say("Another terminal is building. Waiting for it ...");
+                var before = stamps().stream().map(stamp -> stamp.toFile().lastModified()).toList();
+                lock.lock();
+                if (IntStream.range(0, before.size()).allMatch(i -> stamps().get(i).toFile().lastModified() > before.get(i))) {
+                    return;                                 // it has built all that this command needs
+                }
+            }
+            build();
+        }
+    }
+
+    private void build() throws IOException, InterruptedException {
         announce();
         var began = System.nanoTime();
-        Files.createDirectories(work);
         var building = work.resolve("building");            // its time is older than any source that changes while we build
+        deleteUnfinishedFiles(building);
         Files.deleteIfExists(building);
         Files.createFile(building);
         if (runMaven() != 0) {
             explainFailure();
             System.exit(1);
         }
-        if (labs) {
-            Files.copy(building, work.resolve("built-for-labs"), REPLACE_EXISTING, COPY_ATTRIBUTES);
+        correctTimes(root, building);
+        for (var stamp : stamps()) {
+            Files.copy(building, stamp, REPLACE_EXISTING, COPY_ATTRIBUTES);
         }
-        if (author) {
-            Files.copy(building, work.resolve("built-for-authors"), REPLACE_EXISTING, COPY_ATTRIBUTES);
-        }
-        if (console) {
-            Files.copy(building, work.resolve("built-for-console"), REPLACE_EXISTING, COPY_ATTRIBUTES);
-        }
-        correctTimes(root, Files.move(building, work.resolve("built"), REPLACE_EXISTING));
+        Files.delete(building);
         say("Built in " + (System.nanoTime() - began) / 1_000_000_000 + " s.");
         say("");
+    }
+
+    /** Returns the files that tell {@code UpToDate} when this build began. */
+    private List<Path> stamps() {
+        return Stream.of("built", labs ? "built-for-labs" : "", author ? "built-for-authors" : "",
+            console ? "built-for-console" : "").filter(not(String::isEmpty)).map(work::resolve).toList();
+    }
+
+    /**
+     * Deletes what an interrupted build may have left half written, because Maven keeps any file that is newer than its sources.
+     * These are jars that cannot be opened, empty classes, and all that our last build has compiled if it did not succeed.
+     */
+    private void deleteUnfinishedFiles(Path building) throws IOException {
+        var unfinished = new ArrayList<>(brokenJars(root));
+        var began = Files.exists(building) ? building.toFile().lastModified() : Long.MAX_VALUE;
+        targets(root).flatMap(target -> filesIn(new File(target, "classes")))
+            .filter(file -> file.lastModified() >= began || file.getName().endsWith(".class") && file.length() == 0)
+            .forEach(unfinished::add);
+        if (!unfinished.isEmpty()) {                        // other commands may need them, and must build again, too
+            children(work.toFile()).filter(file -> file.getName().startsWith("built")).forEach(stamp -> stamp.setLastModified(0));
+        }
+        for (var file : unfinished) {
+            Files.delete(file.toPath());
+        }
+    }
+
+    /** Returns the jars of all modules that cannot be opened. */
+    static List<File> brokenJars(Path root) {
+        return targets(root).flatMap(Build::children).filter(file -> file.getName().endsWith(".jar")).filter(jar -> {
+            try (var complete = new ZipFile(jar)) {
+                return false;
+            } catch (IOException e) {
+                return true;
+            }
+        }).toList();
+    }
+
+    /** Returns the folders into which Maven builds the modules. The learner's labs are not among them. */
+    private static Stream<File> targets(Path root) {
+        return Stream.of("solutions", "mini-broker", "labs/tools", "book", "slides").map(part -> root.resolve(part).toFile())
+            .flatMap(part -> Stream.concat(Stream.of(part), children(part))).map(module -> new File(module, "target"));
+    }
+
+    private static Stream<File> filesIn(File file) {
+        return file.isFile() ? Stream.of(file) : children(file).flatMap(Build::filesIn);
+    }
+
+    private static Stream<File> children(File folder) {
+        return Stream.ofNullable(folder.listFiles()).flatMap(Stream::of);
     }
 
     private static void checkMaven() throws InterruptedException {
@@ -188,7 +254,8 @@ final class Build {
             say("First start: Maven builds the broker and this command. Later starts build only what has changed.");
             say("Maven downloads up to " + DOWNLOAD_MB + " MB to its own folder (~/.m2).");
         } else if (!isFirstConsole) {
-            say("Sources have changed: building the broker and this command.");
+            say((brokenJars(root).isEmpty() ? "Sources have changed" : "A build was interrupted")
+                + ": building the broker and this command.");
         }
         if (isFirstConsole) {
             say("First use of the console, an incident or the registry: Maven builds all three, and downloads up to "

@@ -32,6 +32,7 @@ final class UpToDate {
     /** True if the broker and this command are built, and no source was changed, added or deleted since the last build began. */
     static boolean check(Repository repository) throws IOException {
         return exist(repository.brokerJar(), repository.commandJar(), repository.buildStamp())
+            && Build.brokenJars(repository.root()).isEmpty()
             && areBrokersSourcesOlder(repository, repository.buildStamp(), "mini-broker/cluster",
                 "labs/tools/lab-command");
     }

@@ -6,6 +6,12 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +40,36 @@ class BuildTest {
     void progress() throws Exception {
         assertThat(build("x\n[INFO] Building labs/tools/lab-command 5-SNAPSHOT   [23/23]\n[INFO] Building jar: /a 1/b.jar\n"))
             .contains("\n  [23/23] labs/tools/lab-command\n").doesNotContain("b.jar");
+    }
+
+    @Test
+    @DisplayName("first deletes the jars that cannot be opened, and makes the other commands build again")
+    void brokenJars() throws Exception {
+        var empty = Files.write(file("solutions/01-records/target/records.jar", 1), new byte[0]);
+        var complete = empty.resolveSibling("complete.jar");
+        new JarOutputStream(Files.newOutputStream(complete), new Manifest()).close();
+        var half = Files.write(file("mini-broker/target/broker.jar", 1), Arrays.copyOf(Files.readAllBytes(complete), 60));
+        var stamp = file("target/lab/built-for-labs", 1);
+
+        build("");
+
+        assertThat(List.of(empty, half, complete)).filteredOn(Files::exists).containsExactly(complete);
+        assertThat(Files.getLastModifiedTime(stamp).toMillis()).isZero();
+    }
+
+    @Test
+    @DisplayName("first deletes the classes of a build that did not finish, but no older ones, and none of the learner")
+    void unfinishedClasses() throws Exception {
+        var older = file("labs/tools/simulator/target/classes/a/Older.class", 1);
+        file("target/lab/building", 2);
+        var newer = file("labs/tools/stories/target/classes/a/Newer.class", 3);
+        var empty = Files.write(older.resolveSibling("Empty.class"), new byte[0]);
+        Files.setLastModifiedTime(empty, Files.getLastModifiedTime(older));
+        var learners = file("labs/02-segments/target/classes/a/Mine.class", 3);
+
+        build("");
+
+        assertThat(List.of(older, newer, empty, learners)).filteredOn(Files::exists).containsExactly(older, learners);
     }
 
     @Test
@@ -80,6 +116,11 @@ class BuildTest {
         assertThat(Build.asksForHelp(typed.split(" "))).isTrue();
         assertThat(Build.helpOf(Files.readAllLines(Path.of("COMMANDS.md")), typed.split(" "))).first().asString()
             .startsWith(usage);
+    }
+
+    private Path file(String name, int day) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
+        return Files.setLastModifiedTime(Files.writeString(folder.resolve(name), "x"), FileTime.from(day, TimeUnit.DAYS));
     }
 
     private String build(String error) throws Exception {

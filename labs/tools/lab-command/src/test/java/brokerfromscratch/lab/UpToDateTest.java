@@ -9,6 +9,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class UpToDateTest {
             "solutions/02-segments/src/test/java/SegmentTest.java", "mini-broker/target/mini-broker.jar",
             "labs/tools/lab-command/target/lab-command.jar", "target/lab/built")) {
             Files.createDirectories(root.resolve(source).getParent());
-            Files.createFile(root.resolve(source));
+            create(root.resolve(source));
         }
         setBefore(root);
         Files.setLastModifiedTime(repository.buildStamp(), BUILT);
@@ -90,12 +91,15 @@ class UpToDateTest {
     }
 
     @Test
-    @DisplayName("not if a jar is missing, or no build has ever ended well")
+    @DisplayName("not if a jar is missing or empty, or no build has ever ended well")
     void missing() throws IOException {
         Files.delete(repository.brokerJar());
         assertThat(UpToDate.check(repository)).isFalse();
 
         Files.createFile(repository.brokerJar());
+        assertThat(UpToDate.check(repository)).isFalse();
+
+        create(repository.brokerJar());
         assertThat(UpToDate.check(repository)).isTrue();
 
         Files.delete(repository.buildStamp());
@@ -112,7 +116,7 @@ class UpToDateTest {
         for (var made : List.of(repository.testkitJar(), repository.listOfJars(), repository.labsStamp(),
             root.resolve(assertion), root.resolve(fixture))) {
             Files.createDirectories(made.getParent());
-            Files.createFile(made);
+            create(made);
         }
         setBefore(root.resolve("labs"));
         Files.setLastModifiedTime(repository.labsStamp(), BUILT);
@@ -136,6 +140,11 @@ class UpToDateTest {
 
         Files.setLastModifiedTime(root.resolve("labs/tools/lab-command/pom.xml"), AFTER);
         assertThat(UpToDate.checkForAuthors(repository)).isFalse();
+    }
+
+    /** Only the content of jars matters, so each file is one. */
+    private static void create(Path file) throws IOException {
+        new JarOutputStream(Files.newOutputStream(file)).close();
     }
 
     private static void setBefore(Path folder) throws IOException {
