@@ -22,8 +22,10 @@ class BrokerJarTest {
         var command = BrokerJar.of(jar).apply(root.resolve("server.properties"));
 
         assertThat(command.get(0)).isEqualTo(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        assertThat(command.subList(1, command.size())).containsExactly("-Xmx256m", "-XX:+UseSerialGC", "-XX:MaxNewSize=16m",
-            "-XX:TieredStopAtLevel=1", "-jar", jar.toString(), root.resolve("server.properties").toString());
+        assertThat(command.subList(1, command.size()))
+            .filteredOn(word -> !word.equals("-Dminibroker.stop.on.input=true"))        // only on Windows
+            .containsExactly("-Xmx256m", "-XX:+UseSerialGC", "-XX:MaxNewSize=16m", "-XX:TieredStopAtLevel=1",
+                "-jar", jar.toString(), root.resolve("server.properties").toString());
     }
 
     @Test

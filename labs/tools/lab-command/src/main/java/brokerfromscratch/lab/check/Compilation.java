@@ -31,7 +31,7 @@ import javax.tools.ToolProvider;
  * Compiles Java sources, and copies manifests. In the same process, the second compilation takes a tenth of the first. Old class
  * files are deleted before.
  */
-public final class Compilation {
+public final class Compilation implements AutoCloseable {
     private static final boolean IS_17 = Runtime.version().feature() == 17;
 
     private final JavaCompiler compiler;
@@ -44,6 +44,16 @@ public final class Compilation {
                 + " is a JRE, but a JDK is needed");
         }
         files = compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);
+    }
+
+    /** Closes the jars of the class path. Windows can neither delete nor replace them before. */
+    @Override
+    public void close() {
+        try {
+            files.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Examines the declarations in the sources, and may return a problem. */
@@ -109,6 +119,8 @@ public final class Compilation {
             }
             files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
             files.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
+            // Otherwise javac searches the class path for plugins, with a loader that keeps its jars open after an error.
+            files.setLocationFromPaths(StandardLocation.ANNOTATION_PROCESSOR_PATH, List.of());
             files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(output));
             var problems = new DiagnosticCollector<JavaFileObject>();
             var task = (JavacTask) compiler.getTask(null, files, problems, options(), null, sources);

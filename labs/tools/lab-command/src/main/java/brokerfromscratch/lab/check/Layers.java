@@ -19,10 +19,12 @@ public final class Layers {
      * @throws LabException with the first compile error
      */
     public static List<Path> compile(Repository repository, List<Path> sources, Path classes) {
-        var errors = new Compilation().compile(sources, classPath(repository), classes);
-        if (!errors.isEmpty()) {
-            throw new LabException("this does not compile yet" + System.lineSeparator() + "  "
-                + String.join(System.lineSeparator() + "  ", CompileError.show(errors, repository.root())));
+        try (var compilation = new Compilation()) {
+            var errors = compilation.compile(sources, classPath(repository), classes);
+            if (!errors.isEmpty()) {
+                throw new LabException("this does not compile yet" + System.lineSeparator() + "  "
+                    + String.join(System.lineSeparator() + "  ", CompileError.show(errors, repository.root())));
+            }
         }
         var all = new ArrayList<>(List.of(classes));
         all.addAll(classPath(repository));

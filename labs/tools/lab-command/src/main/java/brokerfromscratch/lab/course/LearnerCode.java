@@ -99,15 +99,16 @@ public final class LearnerCode {
     }
 
     private void compile() {
-        var compilation = new Compilation();
-        while (hasAny()) {
-            var texts = new HashMap<Path, String>();
-            labs.forEach(lab -> texts.putAll(lab.texts()));
-            var errors = compilation.compile(List.of(), texts, Layers.classPath(repository), classes);
-            if (errors.isEmpty()) {
-                return;
+        try (var compilation = new Compilation()) {
+            while (hasAny()) {
+                var texts = new HashMap<Path, String>();
+                labs.forEach(lab -> texts.putAll(lab.texts()));
+                var errors = compilation.compile(List.of(), texts, Layers.classPath(repository), classes);
+                if (errors.isEmpty()) {
+                    return;
+                }
+                errors.forEach(this::replaceFileOf);
             }
-            errors.forEach(this::replaceFileOf);
         }
     }
 

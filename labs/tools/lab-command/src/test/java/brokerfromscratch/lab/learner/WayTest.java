@@ -15,6 +15,8 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The way through the labs")
@@ -179,6 +181,7 @@ class WayTest {
 
     @Test
     @DisplayName("is not blocked by what an editor keeps beside a file: Emacs has a link that leads nowhere")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "only administrators may create links there, so Emacs makes none")
     void editorsFile() throws Exception {
         Files.createSymbolicLink(course.file().resolveSibling(".#Segment.java"), Path.of("reader@laptop.4711"));
 
