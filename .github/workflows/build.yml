@@ -1,5 +1,5 @@
-# Runs the README's two commands. If they pass, it publishes the book from main, and attaches the jars to a tag.
-# See "Releases" in CONTRIBUTING.md.
+# Runs the README's two commands on each system, and the long command on Linux. If they pass on Linux, it publishes the
+# book from main, and attaches the jars to a tag. See "Releases" in CONTRIBUTING.md.
 name: build
 
 on:
@@ -12,11 +12,32 @@ permissions:
   contents: read
 
 jobs:
-  readme:
+  linux:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        include:
+          - {jdk: 17, goals: verify}
+          - {jdk: 25, goals: verify}
+          - {jdk: 17, goals: verify -Plong}
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.jdk }}
+      # The image's Chromium is only unpacked, so AppArmor denies it a sandbox. Without it, the tests use Google Chrome.
+      - run: sudo rm -f /usr/bin/chromium /usr/bin/chromium-browser
+      - run: ./lab demo
+      - run: mvn -B -ntp ${{ matrix.goals }}
+
+  macos-and-windows:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
         jdk: [17, 25]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
@@ -26,16 +47,13 @@ jobs:
         with:
           distribution: temurin
           java-version: ${{ matrix.jdk }}
-      - if: runner.os != 'Windows'
-        run: ./lab demo
-      - if: runner.os == 'Windows'
-        run: lab demo
-        shell: cmd
+      # On Windows, the default shell is PowerShell 7.
+      - run: ./lab demo
       - run: mvn -B -ntp verify
 
   site:
     if: github.ref == 'refs/heads/main'
-    needs: readme
+    needs: linux
     runs-on: ubuntu-latest
     timeout-minutes: 20
     concurrency: pages
@@ -61,7 +79,7 @@ jobs:
 
   jars:
     if: github.ref_type == 'tag'
-    needs: readme
+    needs: linux
     runs-on: ubuntu-latest
     timeout-minutes: 20
     permissions:
@@ -72,9 +90,16 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
+      - name: Remove SNAPSHOT from the version, which must be that of the tag
+        shell: bash
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          git grep -lzF "$version-SNAPSHOT" | xargs -0 sed -i "s/\b$version-SNAPSHOT/$version/g"
+          grep -qF "<version>$version</version>" pom.xml
       - run: mvn -B -ntp -Dlab.jars -pl mini-broker/junit -am package
+      - run: cp mini-broker/target/mini-broker.jar "mini-broker-${GITHUB_REF_NAME#v}.jar"
       - run: >-
           gh release create "$GITHUB_REF_NAME" --verify-tag --notes "See CHANGELOG.md."
-          mini-broker/target/mini-broker.jar mini-broker/junit/target/mini-broker-junit-*-SNAPSHOT.jar
+          "mini-broker-${GITHUB_REF_NAME#v}.jar" "mini-broker/junit/target/mini-broker-junit-${GITHUB_REF_NAME#v}.jar"
         env:
           GH_TOKEN: ${{ github.token }}
