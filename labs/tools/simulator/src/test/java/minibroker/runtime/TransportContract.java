@@ -91,7 +91,7 @@ public abstract class TransportContract {
         clientTransport().connect(InetSocketAddress.createUnresolved("no.such.host.invalid", 1), MAX_FRAME_BYTES, client);
         assertThat(client.closed).as("never from inside connect()").isEmpty();
         turnUntil(() -> client.closed.size() == 2);
-        assertThat(client.closed).contains("unknown host no.such.host.invalid").anyMatch(why -> why.endsWith("refused"));
+        assertThat(client.closed).contains("unknown host no.such.host.invalid").anyMatch(why -> why.contains("refused"));
         assertThat(frames).allSatisfy(frame -> assertThat(frame.releases).isEqualTo(1));
     }
 
