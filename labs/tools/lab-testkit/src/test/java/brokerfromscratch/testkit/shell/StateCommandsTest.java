@@ -59,7 +59,7 @@ class StateCommandsTest {
 
         assertThat(group("monitors"))
             .containsExactly(new GroupRow("readings-0", "anna", 1, 2, 1), new GroupRow("readings-1", "anna", -1, 0, -1));
-        consumer.unsubscribe();
+        consumer.close();                       // unlike unsubscribe(), it waits until the member has left
         assertThat(group("monitors")).containsExactly(new GroupRow("readings-0", "-", 1, 2, 1));
     }
 
