@@ -3,6 +3,7 @@ package minibroker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +28,7 @@ final class GeneratedTables {
         if (Boolean.getBoolean("pages.update")) {
             Files.writeString(page, expected);
         }
-        assertThat(page).as("to write the tables again: mvn -pl mini-broker -am test "
+        assertThat(page).usingCharset(StandardCharsets.UTF_8).as("to write the tables again: mvn -pl mini-broker -am test "
                 + "\"-Dtest=SettingsPageTest,RequestsPageTest\" \"-Dpages.update\"").hasContent(expected);
     }
 

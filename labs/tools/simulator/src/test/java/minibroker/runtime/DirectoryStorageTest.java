@@ -8,6 +8,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,10 +21,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class DirectoryStorageTest extends StorageContract {
     @TempDir
     Path directory;
+    private Storage storage;
 
     @Override
     protected Storage storage() throws IOException {
-        return new DirectoryStorage(directory.resolve("data"));
+        storage = new DirectoryStorage(directory.resolve("data"));
+        return storage;
+    }
+
+    /** Windows may refuse to delete a folder in which a file is open. */
+    @AfterEach
+    void closeFiles() {
+        storage.abandon();
     }
 
     @Test

@@ -23,11 +23,13 @@ record Script(Path file) {
     boolean play(PrintStream terminal, List<String> options) throws Exception {
         var said = new ByteArrayOutputStream();
         var both = new PrintStream(new Both(terminal, said), true, StandardCharsets.UTF_8);
-        JavaShellToolBuilder.builder()
-            .in(Files.newInputStream(file), InputStream.nullInputStream())
-            .out(both, terminal, terminal)               // JShell's messages, the input, and the output of the snippets
-            .err(both)
-            .start(options.toArray(String[]::new));
+        try (var lines = Files.newInputStream(file)) {
+            JavaShellToolBuilder.builder()
+                .in(lines, InputStream.nullInputStream())
+                .out(both, terminal, terminal)           // JShell's messages, the input, and the output of the snippets
+                .err(both)
+                .start(options.toArray(String[]::new));
+        }
         return !FAILED.matcher(said.toString(StandardCharsets.UTF_8)).find();
     }
 
