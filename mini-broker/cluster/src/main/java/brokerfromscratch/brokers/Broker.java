@@ -84,13 +84,12 @@ public final class Broker implements Node {
         resume();                                // forgets the pause of a process that somebody else has killed
         beganNanos = System.nanoTime();
         Files.createDirectories(data());
-        Files.deleteIfExists(output());          // it may still contain the line of an earlier start
         var properties = keepsProperties ? properties() : settings().write(properties(), NodeSettings.REWRITTEN);
         var words = command.apply(properties);
         agents = words.stream().filter(word -> word.startsWith("-javaagent:")).toList();
         process = new ProcessBuilder(words)
             .redirectInput(CleanStop.input())
-            .redirectOutput(output().toFile())
+            .redirectOutput(output().toFile())   // empties it; Windows may refuse to delete it just after a kill
             .redirectError(ProcessBuilder.Redirect.appendTo(log().toFile()))
             .start();
         if (stoppedForGood) {
