@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipInputStream;
+import minibroker.controller.Recoveries;
 import minibroker.idempotence.ProducerIdsRecord;
 import minibroker.log.AtomicFile;
 import minibroker.log.DirectoryContents;
@@ -50,6 +51,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  *
  * <p>The archives {@code a9ecf20b} (version 2) and {@code version-3} have the same transactions in "alarms" and in the compacted
  * "states": 20 short ones, of which every second was aborted, an aborted one over several segments, and an open one of "west".
+ *
+ * <p>In {@code version-5-cluster}, broker 1 has 20 records of "t". An unclean election has chosen broker 2, which had 10 of them.
  */
 @DisplayName("A data directory of an older version")
 class OldDataTest {
@@ -92,16 +95,30 @@ class OldDataTest {
         var simulation = new Simulation(1);
         var brokers = new ArrayList<AtomicReference<Broker>>();
         for (int id = 1; id <= 3; id++) {
-            var node = nodeWith("87c3dfb-cluster", id + "/", simulation);
-            var listeners = "PLAINTEXT://10.0.0.%d:9092,CONTROLLER://10.0.0.%d:9093".formatted(id, id);
-            brokers.add(new AtomicReference<>());
-            boot(node, id, Map.of("listeners", listeners, "controller.listener.names", "CONTROLLER",
-                    "controller.quorum.voters", "1@10.0.0.1:9093,2@10.0.0.2:9093,3@10.0.0.3:9093"), brokers.get(id - 1)::set);
+            brokers.add(bootVoter(nodeWith("87c3dfb-cluster", id + "/", simulation), id));
         }
         assertThat(simulation.runUntil(() -> brokers.stream().allMatch(broker -> broker.get() != null), PATIENCE_MS)).isTrue();
         for (var broker : brokers) {
             assertComplete(broker.get());
         }
+    }
+
+    @Test
+    @DisplayName("remembers its clean stop and an unclean election, so a replica that returns keeps what it cuts off")
+    void remembersRecovery() throws IOException {
+        var simulation = new Simulation(1);
+        var returning = nodeWith("version-5-cluster", "1/", simulation);
+        var leader = bootVoter(nodeWith("version-5-cluster", "2/", simulation), 2);
+        bootVoter(nodeWith("version-5-cluster", "3/", simulation), 3);
+        assertThat(simulation.runUntil(() -> leader.get() != null, PATIENCE_MS)).isTrue();
+        var directory = leader.get().partitions().logs().directories().iterator().next();
+        assertThat(List.of(directory.isOlderThan(1), directory.isOlderThan(2))).containsExactly(false, true);
+        var image = leader.get().image();
+        assertThat(Recoveries.lastEpoch(image, image.topic("t").orElseThrow().id(), 0)).isPositive();
+
+        bootVoter(returning, 1);
+        assertThat(simulation.runUntil(() -> returning.disk().exists("cut-records/t-0"), PATIENCE_MS)).isTrue();
+        assertThat(returning.disk().list("cut-records/t-0")).singleElement().asString().matches("0{18}10\\.\\d+\\.log");
     }
 
     @Test
@@ -305,6 +322,15 @@ class OldDataTest {
             node.kill();
         }
         return ready.get() != null;
+    }
+
+    /** Returns the place that gets the broker when it is ready. */
+    private static AtomicReference<Broker> bootVoter(SimNode node, int id) {
+        var broker = new AtomicReference<Broker>();
+        boot(node, id, Map.of("listeners", "PLAINTEXT://10.0.0.%d:9092,CONTROLLER://10.0.0.%d:9093".formatted(id, id),
+                "controller.listener.names", "CONTROLLER",
+                "controller.quorum.voters", "1@10.0.0.1:9093,2@10.0.0.2:9093,3@10.0.0.3:9093"), broker::set);
+        return broker;
     }
 
     private static void boot(SimNode node, int id, Map<String, String> settings, Consumer<Broker> whenReady) {
