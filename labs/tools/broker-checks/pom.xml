@@ -14,7 +14,7 @@
 
   <properties>
     <!-- the profiles overrule these four -->
-    <checks.forks>2</checks.forks>
+    <checks.forks>3</checks.forks>
     <checks.cluster/>
     <checks.groups>${groups}</checks.groups>
     <checks.excludedGroups>needs-apache,differential,${excludedGroups}</checks.excludedGroups>
