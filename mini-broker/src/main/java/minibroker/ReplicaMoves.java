@@ -37,7 +37,8 @@ record ReplicaMoves(BrokerContext context, ClusterMetadata metadata) {
 
     /** Deletes the replicas that were moved away while this broker was not running. The metadata must be complete. */
     void deleteMovedAway(LogDirectory directory) throws IOException {
-        directory.deleteMovedAway(partition -> metadata.image().partition(partition)
-                .filter(now -> !now.replicas().contains(metadata.nodeId())).isPresent());
+        directory.deleteMovedAway(name -> metadata.image().partition(name.topic(), name.partition())
+                .flatMap(metadata.image()::partition).filter(now -> !now.replicas().contains(metadata.nodeId()))
+                .map(now -> now.topicId()));
     }
 }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
@@ -338,16 +338,21 @@ public final class LogDirectory implements Logs {
     }
 
     /**
-     * Deletes the directories of logs that are not open, if {@code hasMoved} is true for them. They belong to replicas that were
-     * moved to other brokers while this one was not running.
+     * Deletes the directories of replicas that were moved to other brokers while this one was not running. One whose id a power
+     * loss has taken is only renamed.
+     *
+     * @param idIfMoved returns the id of the topic, if the partition exists and is not on this broker
      */
-    public void deleteMovedAway(Predicate<TopicIdPartition> hasMoved) throws IOException {
+    public void deleteMovedAway(Function<TopicPartition, Optional<Uuid>> idIfMoved) throws IOException {
         for (var name : checkpoints.unopened()) {
             var directory = PartitionDirectory.of(storage(), name);
-            var topicId = directory.isOurs() ? directory.topicId() : Optional.<Uuid>empty();
-            if (topicId.isPresent() && hasMoved.test(new TopicIdPartition(topicId.get(), name))) {
+            var movedId = idIfMoved.apply(name);
+            if (movedId.isPresent() && directory.topicId().equals(movedId)) {
                 deleteLater(directory.moveAside(PartitionDirectory.DELETE, env.random()), 0);
                 checkpoints.forget(name);
+            } else if (movedId.isPresent() && directory.exists() && !directory.isOurs()) {
+                LOG.warn("{} has no topic id, and its replica was moved away; renamed it to {}", name,
+                        directory.moveAside(PartitionDirectory.STRAY, env.random()).name());
             }
         }
     }
