@@ -157,6 +157,11 @@ public class BrokerCluster implements Cluster {
         return own == 0 ? member.entrance(listener) : own;
     }
 
+    /** Returns the folder that has the folders of the nodes. */
+    public Path folder() {
+        return folder;
+    }
+
     /** Returns the folder for {@code lab run --data}. */
     public Path data() {
         return isReplicated() ? folder : dataOf(1);

@@ -8,7 +8,7 @@ import java.time.Duration;
  * <p>Only this project implements it. A release may add methods.
  */
 public interface NextRequests {
-    /** Counts only the requests of the client with this {@code client.id}. */
+    /** Counts only the requests of the client with this {@code client.id}. A trailing {@code *} makes it a prefix. */
     NextRequests from(String clientId);
 
     /** Counts only the requests to this broker. */

@@ -49,6 +49,9 @@ public interface TestCluster extends AutoCloseable {
         return settings;
     }
 
+    /** Returns {@link #clientSettings()} for Kafka Streams, with a state folder that begins and ends with this cluster. */
+    Map<String, Object> streamsSettings(String applicationId);
+
     /** Returns the settings for an admin client. If there are logins, it is the user {@code admin}, who may do everything. */
     Map<String, Object> adminSettings();
 
@@ -65,13 +68,13 @@ public interface TestCluster extends AutoCloseable {
     /** The same, with settings of the topic such as {@code cleanup.policy}. */
     void createTopic(String name, int partitions, Map<String, String> settings);
 
-    /** Returns the broker that leads a partition. If that one is down or paused, this waits until another has taken over. */
+    /** Returns the broker that leads a partition. If that one is down, paused or cut off, this waits for the next. */
     int leader(String topic, int partition);
 
     /** Lets this broker lead a partition, and returns when it does. If it has no replica, it takes the place of another. */
     void moveLeader(String topic, int partition, int brokerId);
 
-    /** Returns the broker that coordinates a group. If that one is down or paused, this waits until another has taken over. */
+    /** Returns the broker that coordinates a group. If that one is down, paused or cut off, this waits for the next. */
     int coordinator(String group);
 
     /**
@@ -87,8 +90,20 @@ public interface TestCluster extends AutoCloseable {
     /** The same with another timeout. */
     List<String> awaitRecords(String topic, int count, Duration timeout);
 
+    /** Does what {@link #awaitRecords} does, but with complete records, and only with those since {@link #beginTest}. */
+    default List<StoredRecord> awaitNewRecords(String topic, int count) {
+        return awaitNewRecords(topic, count, TIMEOUT);
+    }
+
+    /** The same with another timeout. */
+    List<StoredRecord> awaitNewRecords(String topic, int count, Duration timeout);
+
+    /** Lets {@link #awaitNewRecords} ignore all records so far. {@code WithCluster} calls this before each test. */
+    void beginTest();
+
     /**
-     * Waits until a group of consumers has committed all records of the topics that it is assigned, or has offsets for.
+     * Waits until a group has committed all records of the topics that it is assigned, or has offsets for. A share group must
+     * have finished them. Records of open and aborted transactions do not count, but those after an open transaction do.
      *
      * @throws AssertionError after 30 seconds, with the lag of each partition
      */

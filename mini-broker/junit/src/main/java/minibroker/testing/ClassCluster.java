@@ -108,6 +108,7 @@ final class ClassCluster implements AutoCloseable, ExtensionContext.Store.Closea
 
     synchronized void testBegins(String name) {
         unresolvedTopics.forEach(Clusters::withoutPlaceholder);
+        cluster.beginTest();
         runningTests++;
         if (transcript != null) {
             transcript.accept(name + " begins");

@@ -11,14 +11,20 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import shop.Orders;
 
 @DisplayName("A wait")
-@WithCluster(topics = {"payments", "classic", "consumer"}, partitions = 2)
+@WithCluster(topics = {"payments", "classic", "consumer", "bytes"}, partitions = 2)
 class WaitsTest {
     TestCluster cluster;
 
@@ -46,6 +52,42 @@ class WaitsTest {
         }
     }
 
+    @Test
+    @Tag("long")
+    @DisplayName("counts the records after an open transaction, and those of a commit that has just returned")
+    void afterOpenTransaction() throws Exception {
+        try (var own = Clusters.start(1, Map.of());
+                var open = Orders.producer(own, Map.of("transactional.id", "open", "retry.backoff.ms", 10));
+                var other = Orders.producer(own, Map.of("transactional.id", "other", "retry.backoff.ms", 10));
+                var consumer = Orders.consumer(own, Map.of("group.id", "books"))) {
+            own.createTopic("payments", 1);
+            List.of(open, other).forEach(KafkaProducer::initTransactions);
+            consumer.commitSync(Map.of(new TopicPartition("payments", 0), new OffsetAndMetadata(0)));
+            write(open, "open");
+            write(other, "later").commitTransaction();
+
+            assertThatThrownBy(() -> own.awaitNoLag("books", Duration.ZERO)).hasMessageContaining("payments-0");
+            assertThat(own.awaitRecords("payments", 1)).containsExactly("later");
+            assertThatThrownBy(() -> own.awaitNoLag("books", Duration.ZERO)).hasMessageContaining("lag of 1 record: \"later\"");
+        }
+    }
+
+    @RepeatedTest(2)
+    @DisplayName("for new records returns only those of this test, with keys, headers and bytes")
+    void newRecords(RepetitionInfo test) {
+        var bytes = new byte[] {(byte) 0xff, (byte) test.getCurrentRepetition()};
+        assertThatThrownBy(() -> cluster.awaitNewRecords("bytes", 1, Duration.ZERO)).hasMessageContaining("of this test");
+        try (var producer = new KafkaProducer<>(cluster.clientSettings(), new StringSerializer(), new ByteArraySerializer())) {
+            producer.send(new ProducerRecord<>("bytes", 1, 7L, "till", bytes, List.of(new RecordHeader("v", "2".getBytes()))));
+        }
+
+        assertThat(cluster.awaitNewRecords("bytes", 1)).singleElement().satisfies(record -> {
+            assertThat(List.of(record.partition(), record.timestamp(), record.keyText(), record.header("v").text()))
+                .isEqualTo(List.of(1, 7L, "till", "2"));
+            assertThat(record.value()).isEqualTo(bytes);
+        });
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
     @DisplayName("for a group ends when it has committed, and before that names its lag")
@@ -70,7 +112,7 @@ class WaitsTest {
     @DisplayName("for a misspelled name fails, and names the right ones")
     void misspelled() {
         assertThatThrownBy(() -> cluster.awaitRecords("paymnets", 0, Duration.ZERO))
-            .hasMessageContaining("there is no such topic; the topics are [classic, consumer, payments]");
+            .hasMessageContaining("there is no such topic; the topics are [bytes, classic, consumer, payments]");
         assertThat(cluster.coordinator("nobody")).isEqualTo(1);
         assertThatThrownBy(() -> cluster.awaitNoLag("nobody", Duration.ZERO)).hasMessageContaining("the groups are");
     }

@@ -18,8 +18,10 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -68,11 +70,13 @@ class WaysToWriteTest {
     @Test
     @DisplayName("show the conversation of a failed test, and its rules that have never matched")
     void conversation() {
-        var notes = failuresOf(false, GetsNothing.class).get(0).getSuppressed();
+        var failures = failuresOf(false, GetsNothing.class);
+        assertThat(failures).singleElement().asString().contains("my listener got nothing");
+        var notes = failures.get(0).getSuppressed();
 
         assertThat(notes).hasSize(2);
         assertThat(notes[0]).hasMessageContainingAll("---- GetsNothing: listens(TestCluster) begins", "orders-0: stored at 0",
-            "the end of orders-0", "orders-0 from 1", "orders-0: nothing, high watermark 1");
+            "the end of orders-0", "orders-0 from 1", "orders-0: nothing, high watermark 1").hasMessageNotContaining("earlier");
         assertThat(notes[1]).hasMessageContainingAll("never matched: Produce from tll", "till: ",
             "Produce to broker 1 for orders");
     }
@@ -85,7 +89,8 @@ class WaysToWriteTest {
         // JUnit cannot run in parallel from a thread of its own pool
         CompletableFuture.runAsync(() -> LauncherFactory.create().execute(request, listener), run -> new Thread(run).start())
             .join();
-        assertThat(listener.getSummary().getTestsFoundCount()).isEqualTo(classes.length);
+        assertThat(listener.getSummary().getTestsFoundCount()).isEqualTo(Stream.of(classes)
+            .mapToLong(each -> each == GetsNothing.class ? 2 : 1).sum());
         return listener.getSummary().getFailures().stream().map(TestExecutionSummary.Failure::getException).toList();
     }
 
@@ -186,7 +191,19 @@ class WaysToWriteTest {
     }
 
     @WithCluster(topics = "orders", trace = true)
+    @TestMethodOrder(MethodOrderer.MethodName.class)
     static class GetsNothing {
+        @Test
+        void earlier(TestCluster cluster) {
+            var ofPrefix = cluster.next("Metadata").from("earl*").delayBy(Duration.ZERO);
+            var ofWholeId = cluster.next("Metadata").from("earl").delayBy(Duration.ZERO);
+            try (var consumer = Orders.consumer(cluster, Map.of("client.id", "earlier"))) {
+                consumer.listTopics();
+                consumer.listTopics();
+            }
+            assertThat(List.of(ofPrefix.hits(), ofWholeId.hits())).containsExactly(1, 0);
+        }
+
         @Test
         void listens(TestCluster cluster) {
             cluster.next("Produce").from("tll").loseResponse();

@@ -16,23 +16,32 @@ import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsResponseData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.apache.kafka.common.message.ShareGroupDescribeRequestData;
+import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Asks the brokers about groups of consumers, with either protocol. */
+/** Asks the brokers about groups of consumers, with either protocol, and about share groups. */
 public final class Groups {
     private static final int FIND_VERSION = 3;
     private static final int OFFSETS_VERSION = 7;
     private static final int DESCRIBE_VERSION = 5;
-    private static final int LIST_VERSION = 4;
+    private static final int LIST_VERSION = 5;
 
-    /** @param topics those that members are assigned, and those with committed offsets */
-    public record Group(String state, int members, Set<String> topics, Map<TopicPartition, Long> committed) {}
+    /**
+     * @param topics    those that members are assigned, and those with committed offsets
+     * @param committed for a share group, the first offsets that are not finished
+     */
+    public record Group(String state, int members, Set<String> topics, Map<TopicPartition, Long> committed,
+            boolean isShareGroup) {}
 
     private final DirectRequests brokers;
 
@@ -60,6 +69,11 @@ public final class Groups {
 
     public Group describe(String group) throws IOException {
         var coordinator = find(group);
+        var share = new ListGroupsRequestData().setTypesFilter(List.of("share"));
+        if (((ListGroupsResponseData) withoutErrors(brokers.ask(coordinator, LIST_VERSION, share))).groups().stream()
+                .anyMatch(each -> each.groupId().equals(group))) {
+            return describeShareGroup(coordinator, group);
+        }
         var request = new OffsetFetchRequestData().setGroupId(group).setTopics(null).setRequireStable(true);
         var offsets = (OffsetFetchResponseData) withoutErrors(brokers.ask(coordinator, OFFSETS_VERSION, request));
         var committed = new HashMap<TopicPartition, Long>();
@@ -75,7 +89,7 @@ public final class Groups {
             return describeClassic(coordinator, group, topics, committed);
         }
         modern.members().forEach(member -> member.assignment().topicPartitions().forEach(each -> topics.add(each.topicName())));
-        return new Group(modern.groupState(), modern.members().size(), topics, committed);
+        return new Group(modern.groupState(), modern.members().size(), topics, committed, false);
     }
 
     private Group describeClassic(int coordinator, String group, Set<String> topics, Map<TopicPartition, Long> committed)
@@ -88,7 +102,25 @@ public final class Groups {
                     .forEach(partition -> topics.add(partition.topic()));
             }
         }
-        return new Group(classic.groupState(), classic.members().size(), topics, committed);
+        return new Group(classic.groupState(), classic.members().size(), topics, committed, false);
+    }
+
+    /** A member of a share group may wait for its partitions while the group is stable, so its subscription counts. */
+    private Group describeShareGroup(int coordinator, String group) throws IOException {
+        var response = brokers.ask(coordinator, 1, new ShareGroupDescribeRequestData().setGroupIds(List.of(group)));
+        var described = ((ShareGroupDescribeResponseData) withoutErrors(response)).groups().get(0);
+        var topics = new TreeSet<String>();
+        described.members().forEach(member -> topics.addAll(member.subscribedTopicNames()));
+        var request = new DescribeShareGroupOffsetsRequestData()
+            .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup().setGroupId(group).setTopics(null)));
+        var offsets = (DescribeShareGroupOffsetsResponseData) withoutErrors(brokers.ask(coordinator, 0, request));
+        var unfinished = new HashMap<TopicPartition, Long>();
+        for (var topic : offsets.groups().get(0).topics()) {
+            topics.add(topic.topicName());
+            topic.partitions().stream().filter(each -> each.startOffset() >= 0).forEach(each ->
+                unfinished.put(new TopicPartition(topic.topicName(), each.partitionIndex()), each.startOffset()));
+        }
+        return new Group(described.groupState(), described.members().size(), topics, unfinished, true);
     }
 
     public Set<String> names() throws IOException {

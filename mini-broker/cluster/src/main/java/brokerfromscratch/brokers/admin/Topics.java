@@ -5,11 +5,15 @@ import static brokerfromscratch.brokers.admin.DirectRequests.await;
 
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
@@ -32,6 +36,11 @@ public final class Topics {
     private static final int REASSIGN_VERSION = 0;
     private static final int ELECT_VERSION = 2;
 
+    /** Something that a broker must have learned. */
+    public interface Knowledge {
+        boolean isOn(int brokerId) throws IOException;
+    }
+
     private final DirectRequests brokers;
 
     public Topics(DirectRequests brokers) {
@@ -44,6 +53,22 @@ public final class Topics {
             await("broker " + id + " does not see all others",
                 () -> Optional.of(metadata(id, List.of())).filter(view -> view.brokers().size() == brokers.ids().size()));
         }
+    }
+
+    /**
+     * Waits for each broker that works and is not fenced. One that is cut off from the controller learns nothing, so for that one
+     * the wait ends when it is fenced.
+     */
+    public void awaitOnEach(String failure, Knowledge knowledge) {
+        for (var id : brokers.working()) {
+            await("broker " + id + " " + failure,
+                () -> knowledge.isOn(id) || isFenced(id) ? Optional.of(id) : Optional.empty());
+        }
+    }
+
+    private boolean isFenced(int brokerId) throws IOException {
+        var best = brokers.working().get(0);
+        return best != brokerId && metadata(best, List.of()).brokers().find(brokerId) == null;
     }
 
     public void create(String name, int partitions, Map<String, String> settings) {
@@ -62,51 +87,62 @@ public final class Topics {
             throw new IllegalStateException("the topic \"" + name + "\" cannot be created, because the broker does not answer. "
                 + "Is it cut off?", e);
         }
-        for (var id : brokers.working()) {
-            await("broker " + id + " does not know the topic " + name, () -> Optional.of(partitions(id, name))
-                .filter(all -> !all.isEmpty() && all.stream().allMatch(partition -> partition.leaderId() >= 0)));
-        }
+        awaitOnEach("does not know a running leader for each partition of " + name, id -> {
+            var all = partitions(id, name);
+            return !all.isEmpty() && all.stream().allMatch(partition -> brokers.working().contains(partition.leaderId()));
+        });
     }
 
-    /** A broker that is cut off has an old view, so the answer with the highest leader epoch counts. */
     public int leader(String topic, int index) {
-        return await(topic + "-" + index + " has no leader that runs", () -> {
-            MetadataResponsePartition newest = null;
-            for (var id : brokers.working()) {
-                for (var each : partitions(id, topic)) {
-                    var isNewer = newest == null || each.leaderEpoch() > newest.leaderEpoch();
-                    newest = each.partitionIndex() == index && isNewer ? each : newest;
+        return await(topic + "-" + index + " has no leader that runs", () -> Optional.of(leaders(topic).entrySet().stream()
+                .filter(each -> each.getKey().partition() == index).findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no topic \"" + topic + "\" with a partition " + index))
+                .getValue()).filter(brokers.working()::contains));
+    }
+
+    /**
+     * Returns the leader of each partition. A broker that is cut off has an old view, so the highest leader epoch counts.
+     *
+     * @param topic null for all but Kafka's own
+     */
+    public Map<TopicIdPartition, Integer> leaders(String topic) throws IOException {
+        var leaders = new TreeMap<TopicIdPartition, Integer>(
+            Comparator.comparing(TopicIdPartition::topic).thenComparing(TopicIdPartition::partition));
+        var epochs = new HashMap<TopicPartition, Integer>();
+        for (var id : brokers.working()) {
+            for (var known : metadata(id, topic == null ? null : List.of(new MetadataRequestTopic().setName(topic))).topics()) {
+                for (var each : known.isInternal() && topic == null ? List.<MetadataResponsePartition>of() : known.partitions()) {
+                    var partition = new TopicIdPartition(known.topicId(), each.partitionIndex(), known.name());
+                    if (epochs.merge(partition.topicPartition(), each.leaderEpoch(), Math::max) == each.leaderEpoch()) {
+                        leaders.put(partition, each.leaderId());
+                    }
                 }
             }
-            if (newest == null) {
-                throw new IllegalArgumentException("there is no topic \"" + topic + "\" with a partition " + index);
-            }
-            return Optional.of(newest.leaderId()).filter(brokers.working()::contains);
-        });
+        }
+        return leaders;
     }
 
     /** Kafka elects only the first replica on request, so this changes their order first. */
     public void moveLeader(String topic, int index, int brokerId) {
-        var old = leader(topic, index);
-        await("broker " + old + " does not reorder the replicas of " + topic + "-" + index, () -> {
-            var replicas = partition(old, topic, index).replicaNodes();
+        leader(topic, index);
+        var best = brokers.working().get(0);
+        await("broker " + best + " does not reorder the replicas of " + topic + "-" + index, () -> {
+            var replicas = partition(best, topic, index).replicaNodes();
             var wanted = Stream.concat(Stream.of(brokerId), replicas.stream()).distinct().limit(replicas.size()).toList();
             var move = new ReassignablePartition().setPartitionIndex(index).setReplicas(wanted);
-            var response = brokers.ask(old, REASSIGN_VERSION, new AlterPartitionReassignmentsRequestData()
+            var response = brokers.ask(best, REASSIGN_VERSION, new AlterPartitionReassignmentsRequestData()
                 .setTopics(List.of(new ReassignableTopic().setName(topic).setPartitions(List.of(move)))));
             return Optional.of(DirectRequests.withoutErrors(response));
         });
         var election = new ElectLeadersRequestData().setElectionType(ElectionType.PREFERRED.value);
         election.topicPartitions().add(new TopicPartitions().setTopic(topic).setPartitions(List.of(index)));
-        for (var id : brokers.working()) {
-            await("broker " + id + " does not see broker " + brokerId + " lead " + topic + "-" + index, () -> {
-                if (partition(id, topic, index).leaderId() == brokerId) {
-                    return Optional.of(brokerId);
-                }
-                brokers.ask(brokerId, ELECT_VERSION, election);         // fails until the new leader is in sync
-                return Optional.empty();
-            });
-        }
+        awaitOnEach("does not see broker " + brokerId + " lead " + topic + "-" + index, id -> {
+            var leads = partition(id, topic, index).leaderId() == brokerId;
+            if (!leads) {
+                brokers.ask(best, ELECT_VERSION, election);             // fails until the new leader is in sync
+            }
+            return leads;
+        });
     }
 
     /** Returns the partitions of a topic by their numbers, as one broker sees them; none if there is no such topic. */

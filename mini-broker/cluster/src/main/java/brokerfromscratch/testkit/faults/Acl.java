@@ -4,6 +4,7 @@ import static brokerfromscratch.brokers.admin.DirectRequests.await;
 import static brokerfromscratch.brokers.admin.DirectRequests.withoutErrors;
 
 import brokerfromscratch.brokers.admin.DirectRequests;
+import brokerfromscratch.brokers.admin.Topics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -65,16 +66,19 @@ record Acl(String user, List<AclBinding> bindings) {
             .setFilters(bindings.stream().map(each -> DeleteAclsRequest.deleteAclsFilter(each.toFilter())).toList()));
     }
 
-    /** Returns when each broker that works knows the change. */
+    /** Returns when each broker that is not fenced knows the change. */
     private void change(DirectRequests brokers, ApiMessage request) {
         await("the ACLs cannot be changed", () -> Optional.of(withoutErrors(brokers.askAny(VERSION, request))));
+        var isRemoval = request instanceof DeleteAclsRequestData;
         for (var binding : bindings) {
             var question = new DescribeAclsRequest.Builder(binding.toFilter()).build(VERSION).data();
-            for (var id : brokers.working()) {
-                await("broker " + id + " does not know the change of " + binding,
-                    () -> Optional.of((DescribeAclsResponse) brokers.ask(id, VERSION, question))
-                        .filter(known -> known.acls().isEmpty() == request instanceof DeleteAclsRequestData));
-            }
+            new Topics(brokers).awaitOnEach("does not know the change of " + binding, id -> {
+                var isKnown = ((DescribeAclsResponse) brokers.ask(id, VERSION, question)).acls().isEmpty() == isRemoval;
+                if (!isKnown && isRemoval) {
+                    brokers.ask(id, VERSION, request);          // a broker that has missed the ACL has found nothing to delete
+                }
+                return isKnown;
+            });
         }
     }
 }

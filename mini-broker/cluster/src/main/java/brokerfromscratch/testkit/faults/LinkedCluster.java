@@ -10,16 +10,20 @@ import brokerfromscratch.brokers.admin.Topics;
 import brokerfromscratch.testkit.Cluster;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import minibroker.testing.Fault;
 import minibroker.testing.NextRequests;
+import minibroker.testing.StoredRecord;
 import minibroker.testing.TestCluster;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,12 +36,11 @@ import org.slf4j.LoggerFactory;
 public final class LinkedCluster implements Cluster, TestCluster {
     private static final Logger LOG = LoggerFactory.getLogger("minibroker.testing");
     private static final List<Listener> BETWEEN_BROKERS = List.of(Listener.QUORUM, Listener.BROKERS);
+    private static final Duration ELECTION_POLL = Duration.ofMillis(25);
 
     private final BrokerCluster brokers;
-    private final Set<Set<Integer>> cuts = ConcurrentHashMap.newKeySet();
+    private final Cuts cuts = new Cuts();
     private final Access access;
-    private final DirectRequests direct;
-    private final Topics topics;
     private final TopicNames topicNames = new TopicNames(this);
     private final List<Rule> rules = new CopyOnWriteArrayList<>();
     private final List<Observer> observers = new CopyOnWriteArrayList<>();
@@ -45,6 +48,8 @@ public final class LinkedCluster implements Cluster, TestCluster {
     private final Set<Integer> down = ConcurrentHashMap.newKeySet();
     private final Thread atExit = new Thread(this::end, "close a cluster");
     private final Set<Thread> breakers = new HashSet<>();           // have made faults other than rules; guarded by this
+    private final ThreadLocal<LogEnds> beginningOfTest = new ThreadLocal<>();
+    private volatile LogEnds lastBeginning = LogEnds.NONE;          // for threads that have begun no test
     private volatile boolean isClosed;
 
     private LinkedCluster(ClusterPlan plan, int port, boolean isInThisJvm, Access access) {
@@ -54,13 +59,11 @@ public final class LinkedCluster implements Cluster, TestCluster {
                 .flatMap(id -> IntStream.of(0, BrokerCluster.port(port, id))).boxed().toList());
         if (isInThisJvm && plan.size() > 1) {
             BETWEEN_BROKERS.forEach(listener ->
-                plan.link(listener, id -> new PeerTap(sender -> sender != id && cuts.contains(Set.of(sender, id)))));
+                plan.link(listener, id -> new PeerTap(sender -> cuts.isBetween(sender, id))));
         } else if (access.hasLogins()) {
             plan.link(Listener.BROKERS);
         }
         brokers = plan.start();
-        direct = new DirectRequests(brokerIds(), this::portForDirectRequests, access.loginOfNodes());
-        topics = new Topics(direct);
         Runtime.getRuntime().addShutdownHook(atExit);
     }
 
@@ -79,8 +82,8 @@ public final class LinkedCluster implements Cluster, TestCluster {
         var access = new Access(protocol, users, acls, settings);
         var cluster = new LinkedCluster(access.applyTo(ClusterPlan.threads(count)), port, true, access);
         try {
-            cluster.topics.awaitAllBrokers();
-            access.begin(cluster.direct);
+            cluster.topics().awaitAllBrokers();
+            access.begin(cluster.direct());
             return cluster;
         } catch (RuntimeException e) {
             cluster.close();
@@ -93,9 +96,17 @@ public final class LinkedCluster implements Cluster, TestCluster {
         return new LinkedCluster(plan, port, false, Access.open());
     }
 
+    private DirectRequests direct() {
+        return new DirectRequests(cuts.bestConnectedFirst(brokerIds()), this::portForDirectRequests, access.loginOfNodes());
+    }
+
+    private Topics topics() {
+        return new Topics(direct());
+    }
+
     /** The listener for clients may lack the mechanism with which the nodes log in. */
     private int portForDirectRequests(int id) {
-        if (!isWorking(id)) {
+        if (!isWorking(id) || cuts.leavesBehind(id, brokerIds().stream().filter(this::isWorking).toList())) {
             return 0;
         }
         return access.hasLogins() ? brokers.links(Listener.BROKERS).get(id - 1).port() : brokers.node(id).port();
@@ -142,6 +153,13 @@ public final class LinkedCluster implements Cluster, TestCluster {
         return withAddress(access.settings(Access.ADMIN));
     }
 
+    @Override
+    public Map<String, Object> streamsSettings(String applicationId) {
+        var settings = clientSettings();
+        settings.putAll(Map.of("application.id", applicationId, "state.dir", brokers.folder().resolve("streams").toString()));
+        return settings;
+    }
+
     private Map<String, Object> withAddress(Map<String, String> settings) {
         var all = new TreeMap<String, Object>(settings);
         all.put("bootstrap.servers", bootstrapServers());
@@ -157,35 +175,58 @@ public final class LinkedCluster implements Cluster, TestCluster {
 
     @Override
     public void createTopic(String name, int partitions, Map<String, String> settings) {
-        topics.create(name, partitions, settings);
+        topics().create(name, partitions, settings);
     }
 
     @Override
     public int leader(String topic, int partition) {
-        return topics.leader(topic, partition);
+        return topics().leader(topic, partition);
     }
 
     @Override
     public void moveLeader(String topic, int partition, int brokerId) {
-        if (!isWorking(existing(brokerId))) {
-            throw new IllegalStateException("broker " + brokerId + " cannot lead, because it is down or paused");
+        if (portForDirectRequests(existing(brokerId)) == 0) {
+            throw new IllegalStateException("broker " + brokerId + " cannot lead, because it is down, paused or cut off");
         }
-        topics.moveLeader(topic, partition, brokerId);
+        topics().moveLeader(topic, partition, brokerId);
     }
 
     @Override
     public int coordinator(String group) {
-        return new Groups(direct).coordinator(group);
+        return new Groups(direct()).coordinator(group);
     }
 
     @Override
     public List<String> awaitRecords(String topic, int count, Duration timeout) {
-        return new Waits(direct, timeout).records(topic, count);
+        return new ArrayList<>(new Waits(direct(), timeout).records(topic, count, LogEnds.NONE).stream()
+            .map(StoredRecord::valueText).toList());
+    }
+
+    @Override
+    public List<StoredRecord> awaitNewRecords(String topic, int count, Duration timeout) {
+        var since = Objects.requireNonNullElse(beginningOfTest.get(), lastBeginning);
+        return new Waits(direct(), timeout).records(topic, count, since);
+    }
+
+    @Override
+    public void beginTest() {
+        var ends = LogEnds.of(direct());
+        var deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (!ends.isComplete() && isRepaired() && deadline - System.nanoTime() > 0) {
+            LockSupport.parkNanos(ELECTION_POLL.toNanos());
+            ends = LogEnds.of(direct());
+        }
+        beginningOfTest.set(ends);
+        lastBeginning = ends;
+    }
+
+    private synchronized boolean isRepaired() {
+        return breakers.isEmpty() && !isClosed;
     }
 
     @Override
     public void awaitNoLag(String group, Duration timeout) {
-        new Waits(direct, timeout).noLag(group);
+        new Waits(direct(), timeout).noLag(group);
     }
 
     TopicNames topicNames() {
@@ -196,19 +237,19 @@ public final class LinkedCluster implements Cluster, TestCluster {
 
     @Override
     public synchronized void allow(String acl) {
-        access.allow(direct, acl);
+        access.allow(direct(), acl);
     }
 
     @Override
     public synchronized void deny(String acl) {
         needsRepair();
-        access.deny(direct, acl);
+        access.deny(direct(), acl);
     }
 
     @Override
     public synchronized void changePassword(String user, String password) {
         needsRepair();
-        access.changePassword(direct, user, password);
+        access.changePassword(direct(), user, password);
         restartOneByOne();
     }
 
@@ -247,7 +288,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
     }
 
     private boolean canBecomeReady(int brokerId) {
-        return isWorking(brokerId) && cuts.stream().noneMatch(pair -> pair.contains(brokerId))
+        return isWorking(brokerId) && !cuts.touches(brokerId)
             && brokerIds().stream().filter(this::isWorking).count() > brokerIds().size() / 2;
     }
 
@@ -278,7 +319,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
         if (brokers.links(Listener.QUORUM).isEmpty()) {
             throw new UnsupportedOperationException("this cluster's network cannot be cut");
         }
-        cuts.add(Set.of(oneBrokerId, otherBrokerId));
+        cuts.add(oneBrokerId, otherBrokerId);
         needsRepair();
     }
 
@@ -325,11 +366,11 @@ public final class LinkedCluster implements Cluster, TestCluster {
             heal();
             paused.forEach(this::resume);
             down.forEach(this::restart);
-            if (access.repair(direct)) {
+            if (access.repair(direct())) {
                 restartOneByOne();
             }
             if (brokers.isReplicated()) {
-                topics.awaitAllBrokers();
+                topics().awaitAllBrokers();
             }
             breakers.clear();
         }

@@ -15,7 +15,7 @@ import org.apache.kafka.common.protocol.Message;
 /**
  * The requests that a rule is for.
  *
- * @param clientId null for all clients
+ * @param clientId null for all clients; a prefix if it ends with *
  * @param brokerId null for all brokers
  * @param topic    null for all topics
  */
@@ -35,8 +35,13 @@ record Selection(LinkedCluster cluster, int count, ApiKeys kind, String clientId
     }
 
     boolean includes(Call call) {
-        return call.header().apiKey() == kind && (clientId == null || clientId.equals(call.header().clientId()))
+        return call.header().apiKey() == kind && (clientId == null || isFrom(call.header().clientId()))
             && (brokerId == null || brokerId == call.broker()) && (topic == null || topicsOf(call).contains(topic));
+    }
+
+    private boolean isFrom(String client) {
+        return clientId.endsWith("*") ? client != null && client.startsWith(clientId.substring(0, clientId.length() - 1))
+            : clientId.equals(client);
     }
 
     /** Returns true if the rule is for this entry of a list of topics. */

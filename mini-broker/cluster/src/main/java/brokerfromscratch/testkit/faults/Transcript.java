@@ -15,7 +15,8 @@ import org.apache.kafka.common.requests.FetchRequest;
 
 /**
  * Keeps the last lines of a trace, for a test that fails. {@link #accept} adds a heading, and {@link #toString} returns the
- * text; both are methods of the JDK, so that the other side of the class loader can call them. Thread-safe.
+ * text since the last heading of the same thread. Both are methods of the JDK, so that the other side of the class loader can
+ * call them. Thread-safe.
  */
 public final class Transcript implements Consumer<String> {
     private static final int LINES_KEPT = 5_000;
@@ -25,8 +26,10 @@ public final class Transcript implements Consumer<String> {
     private record Fetched(Call call, AbstractResponse response) {}
 
     private final LinkedCluster cluster;
-    private final Deque<String> lines = new ArrayDeque<>();                 // guarded by this, like the next one
+    private final Deque<String> lines = new ArrayDeque<>();                 // guarded by this, like the next two
     private final Map<String, Fetched> lastFetches = new TreeMap<>();       // by client and broker, since the last heading
+    private long added;
+    private final ThreadLocal<Long> addedBeforeHeading = ThreadLocal.withInitial(() -> 0L);
 
     private Transcript(LinkedCluster cluster) {
         this.cluster = cluster;
@@ -49,6 +52,7 @@ public final class Transcript implements Consumer<String> {
 
     private synchronized void add(String line) {
         lines.addLast(line);
+        added++;
         if (lines.size() > LINES_KEPT) {
             lines.removeFirst();
         }
@@ -61,13 +65,15 @@ public final class Transcript implements Consumer<String> {
 
     @Override
     public synchronized void accept(String heading) {
+        addedBeforeHeading.set(added);
         add(HEADING + heading);
         lastFetches.clear();
     }
 
     @Override
     public synchronized String toString() {
-        var exchanges = withoutRepetitions(String.join("\n", lines));
+        var older = Math.max(0, lines.size() - (added - addedBeforeHeading.get()));
+        var exchanges = withoutRepetitions(String.join("\n", lines.stream().skip(older).toList()));
         var text = new ArrayList<>(exchanges.subList(Math.max(0, exchanges.size() - EXCHANGES_SHOWN), exchanges.size()));
         if (!lastFetches.isEmpty()) {
             text.add(HEADING + "the last Fetch of each consumer");

@@ -7,13 +7,17 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import minibroker.testing.StoredRecord;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.ListTransactionsRequestData;
+import org.apache.kafka.common.message.ListTransactionsResponseData;
 
 /** One wait of a test. If it fails, it says what was there at its last look. Not thread-safe. */
 final class Waits {
@@ -37,21 +41,25 @@ final class Waits {
         this.timeout = timeout;
     }
 
-    List<String> records(String topic, int count) {
+    /** Returns the records from {@code since} on. */
+    List<StoredRecord> records(String topic, int count, LogEnds since) {
         if (count < 0) {
             throw new IllegalArgumentException("a topic cannot have " + count + " records");
         }
-        var readers = new HashMap<TopicPartition, PartitionReader>();
-        var all = new ArrayList<String>();
-        await(topic + " does not have " + records(count), found -> {
+        since.require(topic);
+        var readers = new HashMap<TopicIdPartition, PartitionReader>();
+        var all = new ArrayList<StoredRecord>();
+        await(topic + " does not have " + records(count) + (since == LogEnds.NONE ? "" : " of this test"), found -> {
             all.clear();
-            var leaders = leaders(topic);
+            var leaders = topics.leaders(topic);
             for (var each : leaders.entrySet()) {
-                var reader = readers.computeIfAbsent(each.getKey(), partition -> new PartitionReader(brokers, partition, 0));
-                var values = reader.readOn(each.getValue());
-                all.addAll(values);
-                found.add(each.getKey() + " has " + words(values)
-                    + (reader.hasOpenTransaction() ? "; a transaction is open" : ""));
+                var reader = readers.computeIfAbsent(each.getKey(),
+                    partition -> new PartitionReader(brokers, partition.topicPartition(), since.of(partition)));
+                var records = reader.readOn(each.getValue());
+                all.addAll(records);
+                found.add(each.getKey().topicPartition() + " has " + words(records)
+                    + (reader.openTransactions().isEmpty() ? "" : "; a transaction is open")
+                    + (reader.isReplicated() ? "" : "; more are not replicated yet"));
             }
             if (all.isEmpty()) {
                 found.add((leaders.isEmpty() ? "there is no such topic; " : "") + "the topics are "
@@ -72,13 +80,8 @@ final class Waits {
                 return false;
             }
             for (var topic : group.topics()) {
-                for (var each : leaders(topic).entrySet()) {
-                    var offset = group.committed().get(each.getKey());
-                    var rest = new PartitionReader(brokers, each.getKey(), offset == null ? 0 : offset).readOn(each.getValue());
-                    if (!rest.isEmpty()) {
-                        found.add("%s is %s, and has a lag of %s".formatted(each.getKey(),
-                            offset == null ? "not committed" : "committed at " + offset, words(rest)));
-                    }
+                for (var each : topics.leaders(topic).entrySet()) {
+                    lag(group, each.getKey().topicPartition(), each.getValue()).ifPresent(found::add);
                 }
             }
             var isDone = found.isEmpty() && SETTLED.contains(group.state());
@@ -87,18 +90,35 @@ final class Waits {
         });
     }
 
-    /** A broker that is cut off has an old view, so the answer with the highest leader epoch counts. */
-    private Map<TopicPartition, Integer> leaders(String topic) throws IOException {
-        var leaders = new LinkedHashMap<TopicPartition, Integer>();
-        var epochs = new HashMap<Integer, Integer>();
-        for (var id : brokers.working()) {
-            for (var each : topics.partitions(id, topic)) {
-                if (epochs.merge(each.partitionIndex(), each.leaderEpoch(), Math::max) == each.leaderEpoch()) {
-                    leaders.put(new TopicPartition(topic, each.partitionIndex()), each.leaderId());
-                }
-            }
+    /** A commit returns before its markers are written. So a transaction counts as open only if its coordinator says so. */
+    private Optional<String> lag(Groups.Group group, TopicPartition partition, int leader) throws IOException {
+        var offset = group.committed().get(partition);
+        var reader = new PartitionReader(brokers, partition, offset == null ? 0 : offset);
+        var rest = reader.readOn(leader);
+        var ongoing = Set.<Long>of();
+        if (rest.isEmpty() && !reader.openTransactions().isEmpty()) {
+            ongoing = ongoingTransactions();
+            rest = reader.readOn(leader);                       // the producer may have begun its next transaction
         }
-        return leaders;
+        if (!rest.isEmpty()) {
+            return Optional.of(group.isShareGroup() ? partition + " has, from its first unfinished job on, " + words(rest)
+                : "%s is %s, and has a lag of %s".formatted(partition,
+                    offset == null ? "not committed" : "committed at " + offset, words(rest)));
+        }
+        if (!ongoing.containsAll(reader.openTransactions())) {
+            return Optional.of(partition + " waits for the marker of a transaction");
+        }
+        return reader.isReplicated() ? Optional.empty() : Optional.of(partition + " has records that are not replicated yet");
+    }
+
+    /** Returns the ids of their producers. */
+    private Set<Long> ongoingTransactions() throws IOException {
+        var ids = new HashSet<Long>();
+        for (var id : brokers.working()) {
+            var response = brokers.ask(id, 0, new ListTransactionsRequestData().setStateFilters(List.of("Ongoing")));
+            ((ListTransactionsResponseData) response.data()).transactionStates().forEach(each -> ids.add(each.producerId()));
+        }
+        return ids;
     }
 
     private void await(String failure, Look look) {
@@ -118,8 +138,8 @@ final class Waits {
         throw new AssertionError(failure + " after " + timeout.toMillis() + " ms:\n  " + String.join("\n  ", found));
     }
 
-    private static String words(List<String> values) {
-        var shown = values.stream().limit(VALUES_SHOWN).map(Waits::quoted).collect(Collectors.joining(", "));
+    private static String words(List<StoredRecord> values) {
+        var shown = values.stream().limit(VALUES_SHOWN).map(each -> quoted(each.valueText())).collect(Collectors.joining(", "));
         return records(values.size()) + (values.isEmpty() ? "" : ": " + shown) + (values.size() > VALUES_SHOWN ? ", ..." : "");
     }
 
