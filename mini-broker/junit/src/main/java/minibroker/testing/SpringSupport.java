@@ -29,6 +29,7 @@ final class SpringSupport implements ContextCustomizerFactory, TestExecutionList
             var cluster = ClassCluster.of(key).cluster(context.getEnvironment()::resolveRequiredPlaceholders);
             var addresses = new HashMap<String, Object>();
             PROPERTIES.forEach(name -> addresses.put(name, cluster.bootstrapServers()));
+            addresses.put("spring.kafka.streams.state-dir", cluster.streamsSettings("any").get("state.dir"));
             var login = new HashMap<String, Object>();
             cluster.clientSettings().forEach((name, value) -> {
                 if (name.equals("security.protocol")) {
@@ -41,6 +42,7 @@ final class SpringSupport implements ContextCustomizerFactory, TestExecutionList
             var sources = context.getEnvironment().getPropertySources();
             sources.addFirst(new MapPropertySource("mini-broker", addresses));
             sources.addLast(new MapPropertySource("mini-broker-login", login));         // the application's own login wins
+            context.getBeanFactory().addBeanPostProcessor(new ProductionProperties(cluster.clientSettings()));
             context.getBeanFactory().registerSingleton("testCluster", cluster);
         }
     }
