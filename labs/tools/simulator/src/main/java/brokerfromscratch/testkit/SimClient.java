@@ -47,6 +47,7 @@ public final class SimClient implements FrameHandler {
     private Connection connection;                                         // null until the next request opens it
     private int lastCorrelationId;
     private int connections;
+    private long timeoutMs = TIMEOUT_MS;
 
     /**
      * Creates a client with the environment and the event loop of its own node. With several brokers, each new connection goes to
@@ -56,6 +57,12 @@ public final class SimClient implements FrameHandler {
         this.env = env;
         this.loop = loop;
         this.brokers = List.of(brokers);
+    }
+
+    /** Sets how long later requests wait for their responses. The default is five seconds. */
+    public SimClient waitingAtMost(long timeoutMs) {
+        this.timeoutMs = timeoutMs;
+        return this;
     }
 
     /**
@@ -68,7 +75,7 @@ public final class SimClient implements FrameHandler {
             connection = env.transport().connect(broker, MAX_FRAME_BYTES, this);
         }
         var header = new RequestHeader(api, version, "sim", ++lastCorrelationId);
-        var timeout = loop.schedule(TIMEOUT_MS, () -> disconnect("no answer in time"));
+        var timeout = loop.schedule(timeoutMs, () -> disconnect("no answer in time"));
         pending.put(header.correlationId(), new PendingRequest(header, then, timeout));
         connection.send(new Frame(RequestUtils.serialize(header.data(), header.headerVersion(), body, version)));
     }

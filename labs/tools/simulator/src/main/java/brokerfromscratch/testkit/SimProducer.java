@@ -118,6 +118,11 @@ public final class SimProducer {
                 .toArray(SimpleRecord[]::new);
         var bytes = MemoryRecords.withIdempotentRecords(Compression.NONE, identity.data().producerId(),
                 identity.data().producerEpoch(), batch.baseSequence(), records);
+        return request(partition, bytes);
+    }
+
+    /** Returns a Produce request for one partition, with {@code acks=all}. */
+    public static ProduceRequestData request(TopicPartition partition, MemoryRecords bytes) {
         var topic = new TopicProduceData().setName(partition.topic())
                 .setPartitionData(List.of(new PartitionProduceData().setIndex(partition.partition()).setRecords(bytes)));
         return new ProduceRequestData().setAcks(ACKS_ALL).setTimeoutMs(3_000)

@@ -62,10 +62,12 @@ public final class SimReader {
     }
 
     private void fetch() {
-        client.askUntil(ApiKeys.FETCH, FETCH_VERSION, request(), FetchResponse.class::cast, SimReader::isGood, this::read);
+        client.askUntil(ApiKeys.FETCH, FETCH_VERSION, request(partition, position), FetchResponse.class::cast,
+                SimReader::isGood, this::read);
     }
 
-    private FetchRequestData request() {
+    /** Returns the Fetch request of a consumer, for versions that contain topic names. */
+    public static FetchRequestData request(TopicPartition partition, long position) {
         var from = new FetchPartition().setPartition(partition.partition()).setFetchOffset(position)
                 .setPartitionMaxBytes(1 << 20);
         return new FetchRequestData().setMaxWaitMs(500).setMinBytes(1).setMaxBytes(1 << 20)

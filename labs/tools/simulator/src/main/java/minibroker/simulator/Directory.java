@@ -3,6 +3,7 @@ package minibroker.simulator;
 import java.util.Comparator;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** A directory with two lists of names: as the running process sees them, and as they would be after a power loss now. */
 final class Directory implements Inode {
@@ -16,10 +17,10 @@ final class Directory implements Inode {
     }
 
     @Override
-    public void losePower(SplittableRandom random) {
+    public void losePower(SplittableRandom random, Supplier<PowerLoss> survival) {
         entries.clear();
         entries.putAll(durable);
-        entries.values().forEach(inode -> inode.losePower(random));
+        entries.values().forEach(inode -> inode.losePower(random, survival));
     }
 
     /**

@@ -3,6 +3,7 @@ package minibroker.simulator;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 
 /**
  * The bytes of one simulated file: as they were written, and as they would be after a power loss now.
@@ -61,9 +62,9 @@ final class FileContent implements Inode {
     }
 
     @Override
-    public void losePower(SplittableRandom random) {
+    public void losePower(SplittableRandom random, Supplier<PowerLoss> chance) {
         if (!isForced()) {
-            var survival = PowerLoss.draw(random);
+            var survival = chance.get();
             var image = forcedBytes(0);
             var left = Arrays.copyOf(image, survival.length(image.length, size, random));      // missing sectors read as zeros
             for (int sector = equalUpTo / SECTOR_BYTES * SECTOR_BYTES; sector < left.length; sector += SECTOR_BYTES) {

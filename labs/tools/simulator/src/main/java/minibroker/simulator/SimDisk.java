@@ -40,6 +40,7 @@ public final class SimDisk implements Storage {
     private int mostOpenFiles = Integer.MAX_VALUE;
     private int openFiles;
     private boolean renamesOpenFiles;
+    private boolean keepsOnlyForced;
     private boolean off;
     private int generation;            // number of processes that have died on this disk
     private long operationsToCrash;    // 0 if no crash is planned
@@ -71,15 +72,24 @@ public final class SimDisk implements Storage {
     /** Ends the process, and loses a random part of what it had not forced. */
     public void losePower() {
         kill();
-        var survival = PowerLoss.draw(random);
+        var survival = drawPowerLoss();
         for (var change : unforced) {
             if (survival.next(random) && change.stillApplies()) {
                 change.makeDurable();
             }
         }
         unforced.clear();
-        root.losePower(random);
+        root.losePower(random, this::drawPowerLoss);
         usedBytes = recount(root);
+    }
+
+    /** Makes each power loss the worst case, in which nothing survives that was not forced. */
+    public void keepOnlyForced() {
+        keepsOnlyForced = true;
+    }
+
+    private PowerLoss drawPowerLoss() {
+        return keepsOnlyForced ? PowerLoss.NONE : PowerLoss.draw(random);
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import minibroker.runtime.FrameHandler;
 
 /**
@@ -32,6 +33,7 @@ public final class SimNetwork {
     private final TreeMap<String, Long> cuts = new TreeMap<>();                    // from a direction to the number of its cut
     private final TreeMap<String, Long> slow = new TreeMap<>();                    // from a line to its longest delay in ns
     private final TreeSet<String> firewalls = new TreeSet<>();                     // directions in which connecting is refused
+    private Predicate<Sent> isLost = frame -> false;
     private double dropProbability;
     private long cutsMade;
     private long numbers;
@@ -47,6 +49,14 @@ public final class SimNetwork {
     /** Breaks a connection with this probability for each frame that is sent. The frame is lost. */
     public void dropConnections(double probabilityPerFrame) {
         dropProbability = probabilityPerFrame;
+    }
+
+    /** A frame on its way, without its length prefix. The bytes must not be changed or kept. */
+    public record Sent(SimNode from, int fromPort, SimNode to, int toPort, byte[] bytes) {}
+
+    /** Shows each frame that is sent to {@code isLost}. If that returns true, the frame is lost and its connection breaks. */
+    public void loseFrames(Predicate<Sent> isLost) {
+        this.isLost = isLost;
     }
 
     /** Stops all packets between two nodes. Neither of them is told. */
@@ -170,7 +180,7 @@ public final class SimNetwork {
         if (from.hasLostFrame) {
             return;                                                // as in TCP, nothing arrives after a lost frame
         }
-        if (packet instanceof Packet.Frame && dropProbability > 0 && random.nextDouble() < dropProbability) {
+        if (packet instanceof Packet.Frame frame && isLost(from, frame)) {
             from.hasLostFrame = true;
             breakLater(from, delay(), "Connection reset");
             breakLater(to, delay(), "Connection reset");
@@ -178,6 +188,11 @@ public final class SimNetwork {
         }
         to.inFlight.add(packet);
         scheduleArrival(to);
+    }
+
+    private boolean isLost(SimConnection from, Packet.Frame frame) {
+        return dropProbability > 0 && random.nextDouble() < dropProbability || isLost.test(new Sent(from.process().node(),
+                from.localAddress().getPort(), from.peer.process().node(), from.peer.localAddress().getPort(), frame.bytes()));
     }
 
     private void scheduleArrival(SimConnection to) {

@@ -113,6 +113,12 @@ public final class SimNode {
         running().pause(TimeUnit.MILLISECONDS.toNanos(virtualMs));
     }
 
+    /** Ends a pause early, like SIGCONT. */
+    public void resume() {
+        simulation.trace().add(name, "resume", "", 0, 0);
+        simulation.schedule(0, running()::resume);
+    }
+
     /** Switches the machine off without warning. Peers are not told, and data that was not forced may be lost. */
     public void losePower() {
         if (isUp()) {

@@ -57,12 +57,21 @@ final class SimProcess {
 
     void pause(long nanos) {
         if (postponed == null) {
-            postponed = new ArrayList<>(List.of(() -> {}));
+            var events = new ArrayList<Runnable>(List.of(() -> {}));
+            postponed = events;
             simulation.schedule(nanos, () -> {
-                var events = postponed;
-                postponed = null;
-                events.forEach(this::perform);
+                if (postponed == events) {         // otherwise this pause has ended early
+                    resume();
+                }
             });
+        }
+    }
+
+    void resume() {
+        if (postponed != null) {
+            var events = postponed;
+            postponed = null;
+            events.forEach(this::perform);
         }
     }
 
