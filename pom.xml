@@ -52,6 +52,7 @@
     <module>solutions/30-next-generation-groups</module>
     <module>solutions/39-queues</module>
     <module>mini-broker</module>
+    <module>labs/tools/playground</module>
     <module>mini-broker/cluster</module>
     <module>mini-broker/cluster-containers</module>
     <module>mini-broker/junit</module>
@@ -285,6 +286,11 @@
       <dependency>
         <groupId>brokerfromscratch</groupId>
         <artifactId>assertions</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>playground</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

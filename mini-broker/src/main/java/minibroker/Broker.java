@@ -182,6 +182,11 @@ public final class Broker {
         return metadata.image();
     }
 
+    /** Returns true if this broker acts as the controller. After a pause, another one may already have replaced it. */
+    public boolean isController() {
+        return coordination.isController();
+    }
+
     /** Returns the attributes of each metric, by its name in JMX. */
     public Map<String, Map<String, Number>> metrics() {
         return context.metrics().copy();

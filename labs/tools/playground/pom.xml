@@ -1,0 +1,25 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>brokerfromscratch</groupId>
+    <artifactId>broker-from-scratch</artifactId>
+    <version>5-SNAPSHOT</version>
+    <relativePath>../../../pom.xml</relativePath>
+  </parent>
+  <artifactId>playground</artifactId>
+  <name>labs/tools/playground</name>
+  <description>Three brokers in virtual time for the book's reader to break: moves go in, and scenes come out</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>mini-broker</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>stories</artifactId>
+    </dependency>
+  </dependencies>
+</project>

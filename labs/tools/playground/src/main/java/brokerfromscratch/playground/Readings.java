@@ -1,0 +1,43 @@
+package brokerfromscratch.playground;
+
+import brokerfromscratch.recording.Logs.Entry;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+
+/** The records of a game. The picture shows one as a letter, and its value is "reading" with that letter. */
+final class Readings {
+    static final TopicPartition PARTITION = new TopicPartition("readings", 0);
+    static final int MOST = 26;
+    private static final String PREFIX = "reading ";
+
+    private Readings() {}
+
+    static String letter(int number) {
+        return String.valueOf((char) ('a' + number));
+    }
+
+    static SimpleRecord record(String letter, long timestampMs) {
+        return new SimpleRecord(timestampMs, null, (PREFIX + letter).getBytes(StandardCharsets.UTF_8));
+    }
+
+    static List<Entry> in(MemoryRecords records) {
+        var entries = new ArrayList<Entry>();
+        for (var batch : records.batches()) {
+            batch.forEach(record -> entries.add(new Entry((int) record.offset(),
+                StandardCharsets.UTF_8.decode(record.value()).toString().substring(PREFIX.length()),
+                batch.partitionLeaderEpoch())));
+        }
+        return entries;
+    }
+
+    /** Returns the letter of the first record in a request or response, or an empty text. */
+    static String firstIn(byte[] frame) {
+        var text = new String(frame, StandardCharsets.ISO_8859_1);
+        var start = text.indexOf(PREFIX) + PREFIX.length();
+        return start < PREFIX.length() || start == text.length() ? "" : text.substring(start, start + 1);
+    }
+}
