@@ -75,6 +75,10 @@
     </dependency>
     <dependency>
       <groupId>brokerfromscratch</groupId>
+      <artifactId>playground</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
       <artifactId>solution-08-assignment</artifactId>
     </dependency>
     <dependency>
@@ -274,11 +278,6 @@
       <dependencies>
         <dependency>
           <groupId>brokerfromscratch</groupId>
-          <artifactId>mini-broker</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>brokerfromscratch</groupId>
           <artifactId>zookeeper-server</artifactId>
           <type>pom</type>
         </dependency>
@@ -336,6 +335,7 @@
           labs/tools/console-and-registry/src/main/resources/page/queues.js
           labs/tools/console-and-registry/src/main/resources/page/graphs.js
           book/theme/reading.js
+          book/theme/playground.js
           slides/theme/recordings.js</player.scripts>
       </properties>
       <build>

@@ -1,7 +1,7 @@
 // Lets the presenter's keys step a recording: each step after the first is an empty fragment of its slide.
 'use strict';
 
-for (const recording of document.querySelectorAll('figure.recording')) {
+for (const recording of document.querySelectorAll('figure.recording:not(.challenge *)')) {
   const slider = /** @type {HTMLInputElement} */ (recording.querySelector('input'));
   recording.insertAdjacentHTML('beforeend', '<span class="fragment"></span>'.repeat(Number(slider.max)));
 

@@ -26,7 +26,8 @@ final class Decks {
         Map.entry("revealjs_plugin_search", "disabled"));
 
     private static final String SCRIPTS = """
-        <script src="player.js"></script><script src="recordings.js"></script><script src="deck.js"></script>""";
+        <script src="player.js"></script><script src="recordings.js"></script><script src="engine.js"></script>\
+        <script src="playground.js"></script><script src="deck.js"></script>""";
 
     private static final Pattern TRANSCRIPT = Pattern.compile("(?s)<span class=\"prompt\">jshell.*?(?=</code>)");
 
@@ -59,6 +60,7 @@ final class Decks {
         Files.copy(root.resolve("slides/theme/recordings.js"), folder.resolve("recordings.js"));
         Files.copy(root.resolve("book/theme/code.css"), folder.resolve("code.css"));
         Recordings.copyPlayerTo(folder);
+        ChallengeBlocks.copyFilesTo(root, folder);
         Files.copy(root.resolve("book/pictures/picture.css"), folder.resolve("picture.css"));
         Files.writeString(folder.resolve("index.html"), index(decks));
     }

@@ -3,6 +3,8 @@ package brokerfromscratch.book;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.logging.Logger;
 import org.asciidoctor.Asciidoctor;
 import org.asciidoctor.Attributes;
@@ -25,6 +27,7 @@ final class PageRenderer implements AutoCloseable {
     private final Path work;
     private final Problems problems;
     private final Asciidoctor asciidoctor;
+    private final Optional<String> cloneAddress;
     private Path current;
 
     /** @param work a folder for pictures. Diagrams are written to it; the other pictures must already be there */
@@ -32,6 +35,7 @@ final class PageRenderer implements AutoCloseable {
         this.root = root;
         this.work = work;
         this.problems = problems;
+        this.cloneAddress = CloneAddress.of(root);
         CONSOLE.setUseParentHandlers(false);              // its warnings are in the problems
         Locale.setDefault(Locale.ROOT);                   // PlantUML does not work with a Turkish locale
         asciidoctor = Asciidoctor.Factory.create();
@@ -39,8 +43,11 @@ final class PageRenderer implements AutoCloseable {
         asciidoctor.requireLibrary("asciidoctor-diagram");
         asciidoctor.javaExtensionRegistry().treeprocessor(new WithoutLessonMarks()).treeprocessor(new FileNames(root));
         asciidoctor.javaExtensionRegistry().blockMacro(new TypicalMistakes(root));
-        asciidoctor.javaExtensionRegistry().blockMacro(new Recordings(work,
-            (line, problem) -> problems.add(Sources.where(root, root.relativize(current), line), problem)));
+        BiConsumer<String, String> report =
+            (line, problem) -> problems.add(Sources.where(root, root.relativize(current), line), problem);
+        var recordings = new Recordings(work, report);
+        asciidoctor.javaExtensionRegistry().blockMacro(recordings).blockMacro(new RecordingList(root, recordings))
+            .blockMacro(new ChallengeBlocks(recordings, report));
     }
 
     /** The title of a page, and its text as HTML without the frame of the page. */
@@ -98,6 +105,7 @@ final class PageRenderer implements AutoCloseable {
             .attribute("idprefix", "")
             .attribute("idseparator", "-")
             .attribute("sectanchors", "");
+        cloneAddress.ifPresent(address -> attributes.attribute("repository", address));
         more.forEach(attributes::attribute);
         return Options.builder().backend(backend).safe(SafeMode.UNSAFE).standalone(standalone).mkDirs(true).sourcemap(true)
             .attributes(attributes.build()).build();

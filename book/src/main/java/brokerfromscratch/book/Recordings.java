@@ -8,8 +8,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.asciidoctor.ast.StructuralNode;
 import org.asciidoctor.extension.BlockMacroProcessor;
@@ -21,6 +23,7 @@ import org.asciidoctor.extension.BlockMacroProcessor;
 final class Recordings extends BlockMacroProcessor {
     private final Path pictures;
     private final BiConsumer<String, String> problems;
+    private final Map<String, Recording> played = new HashMap<>();
 
     /** @param problems gets the text by which the line can be found, and what is wrong */
     Recordings(Path pictures, BiConsumer<String, String> problems) {
@@ -35,7 +38,8 @@ final class Recordings extends BlockMacroProcessor {
         try {
             var recording = recorded(name, attributes.get("rule"));
             if (List.of("html5", "revealjs").contains(parent.getDocument().getAttribute("backend"))) {
-                return createBlock(parent, "pass", PlayerHtml.of(recording));
+                return createBlock(parent, "pass", parent.getDocument().getAttribute("backend").equals("html5")
+                    ? withId(PlayerHtml.of(recording), "recording-" + name) : PlayerHtml.of(recording));
             }
             parseContent(parent, stills(name, recording));
         } catch (IOException e) {
@@ -52,16 +56,30 @@ final class Recordings extends BlockMacroProcessor {
         }
     }
 
-    private static Recording recorded(String name, Object rule) {
+    /** With an id, each step of a recording has an address. */
+    static String withId(String figure, String id) {
+        return figure.replace("<figure ", "<figure id=\"" + id + "\" ");
+    }
+
+    /** Returns nothing if the script fails, because its own page reports that. */
+    Optional<String> title(String name) {
+        try {
+            return Optional.of(recorded(name, null).title());
+        } catch (RuntimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Recording recorded(String name, Object rule) {
         if (!Scripts.BY_NAME.containsKey(name)) {
             throw new IllegalArgumentException("Scripts.java has no script of this name");
         }
-        var all = Scripts.BY_NAME.get(name).get();
+        var all = played.computeIfAbsent(name, script -> Scripts.BY_NAME.get(script).get());
         return rule == null ? all : new Recording(all.title(), all.runs().get(Integer.parseInt(rule.toString()) - 1));
     }
 
     /** Returns a table for each run, with two stills in a row. */
-    private List<String> stills(String name, Recording recording) throws IOException {
+    List<String> stills(String name, Recording recording) throws IOException {
         var lines = new ArrayList<String>();
         for (var run : recording.runs()) {
             var stills = recording.stills(run);

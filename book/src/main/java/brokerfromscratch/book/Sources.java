@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** The source files of the pages, in reading order. */
 record Sources(Path root, Course course) {
     /** These files are no pages, or have a fixed position. */
-    private static final Set<String> NO_PAGES = Set.of("README.adoc", "index.adoc", "outline.adoc");
+    private static final Set<String> NO_PAGES = Set.of("README.adoc", "index.adoc", "playground.adoc", "outline.adoc");
 
     static Sources of(Path root) throws IOException {
         return new Sources(root, Course.read(root.resolve("book/outline.adoc")));
@@ -23,6 +23,7 @@ record Sources(Path root, Course course) {
     List<Path> pages() throws IOException {
         var pages = new ArrayList<Path>();
         pages.add(Path.of("book", "index.adoc"));
+        pages.addAll(adocs("book").stream().filter(page -> page.endsWith("playground.adoc")).toList());
         pages.addAll(beforeYouStart());
         pages.add(Path.of("book", "outline.adoc"));
         course.parts().stream().flatMap(Sources::pagesOf)

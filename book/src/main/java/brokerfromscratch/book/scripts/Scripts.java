@@ -20,7 +20,6 @@ public final class Scripts {
         Map.entry("zombie", Zombie::recording),
         Map.entry("stable-offset", StableOffset::recording),
         Map.entry("shared-jobs", SharedJobs::recording),
-        Map.entry("killed-leader", KilledLeader::recording),
         Map.entry("high-watermark", HighWatermark::recording),
         Map.entry("lost-reading", LostReading::recording),
         Map.entry("slow-leader", SlowLeader::recording),

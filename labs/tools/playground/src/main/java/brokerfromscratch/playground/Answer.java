@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 record Answer(Game game) {
     private static final int STEPS_LISTED = 40;
 
-    /** @param withFilm true to add the pictures of all steps, so that the page can play the game from its start */
+    /** @param withFilm true to add the pictures of the last steps, so that the page can play them again */
     String json(boolean withFilm) {
         var history = game.history();
         var last = history.size() - 1;
@@ -21,7 +21,7 @@ record Answer(Game game) {
             .put("main", mainButton()).put("groups", isGuided() ? List.of() : groups()).put("isGuided", isGuided())
             .put("settings", Stream.of(Option.values()).map(this::setting).toList()).put("verdict", verdict())
             .put("history", history.subList(Math.max(0, last + 1 - STEPS_LISTED), last + 1).stream().map(this::line).toList())
-            .put("film", IntStream.rangeClosed(0, withFilm ? last : -1)
+            .put("film", IntStream.rangeClosed(Math.max(0, last + 1 - STEPS_LISTED), withFilm ? last : -1)
                 .mapToObj(step -> frame(history.get(step), history.get(Math.max(0, step - 1)))).toList()).toString();
     }
 
@@ -62,7 +62,7 @@ record Answer(Game game) {
             var label = game.scene().writes().records() < Readings.MOST ? "Send a record" : "No letters are left";
             return button(new Button(label, label, Move.SEND)).put("prompt", "");
         }
-        return next >= guide.size() ? null : new Json().put("label", guide.get(next).label()).put("name", guide.get(next).label())
+        return next >= guide.size() || game.wonAt() >= 0 ? null : new Json().put("label", guide.get(next).label()).put("name", guide.get(next).label())
             .put("move", guide.get(next).move()).put("isPossible", game.isQuiet())
             .put("prompt", game.isQuiet() ? guide.get(next).text() : "");
     }
@@ -106,7 +106,7 @@ record Answer(Game game) {
         }
         return challenge.change().filter(change -> game.isQuiet() && !game.made().isEmpty())
             .filter(change -> setup.equals(challenge.setup().with(change.option(), change.value())))
-            .map(change -> verdict("changed", "With " + change.label() + ", it ends differently.", change.effect())).orElse(null);
+            .map(change -> verdict("changed", "With " + change.label() + ", these moves fail.", change.effect())).orElse(null);
     }
 
     private static Json verdict(String kind, String title, String text) {

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * @param chapter  the file name of the chapter that explains it, without its ending
  * @param solution the words of its moves. In a challenge that cannot be won, a good attempt
  * @param lesson   why the solution works
- * @param change   the one setting with which the same moves fail
+ * @param change   the one setting with which the same moves fail; empty if no moves succeed
  */
 public record Challenge(String name, String title, String goal, String opening, String chapter, Setup setup, Rules rules,
         Predicate<Game> isReached, List<String> hints, String solution, String lesson, Optional<Change> change) {
@@ -72,6 +72,10 @@ public record Challenge(String name, String title, String goal, String opening, 
     int words(ClusterScene scene) {
         return rules.guide().isEmpty() ? 3 : scene.nodes().stream().anyMatch(Node::isDown) ? 2
             : scene.node(1).log().isEmpty() ? 0 : 1;
+    }
+
+    public boolean canBeWon() {
+        return change.isPresent();
     }
 
     /** Returns the request for the start of this challenge. */

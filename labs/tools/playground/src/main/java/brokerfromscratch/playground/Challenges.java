@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /** All challenges, from the easiest to the one that cannot be won. */
 public final class Challenges {
-    static final Predicate<Game> WRITES_STOP = game -> game.waitedMs() >= 30_000;
+    static final Predicate<Game> WRITES_STOP = game -> game.scene().writes().waitedMs() >= 30_000;
     private static final Predicate<Game> ACKNOWLEDGED_IS_LOST =
         game -> game.scene().lost().stream().anyMatch(game.scene()::isAcknowledged);
     private static final Rules EVERYTHING =

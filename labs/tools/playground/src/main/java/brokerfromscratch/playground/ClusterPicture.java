@@ -183,7 +183,7 @@ final class ClusterPicture {
     }
 
     private void timer(Timer timer) {
-        svg.part("timer", "timer", 2, 332);
+        svg.part("timer", "countdown", 2, 332);
         svg.add("><rect class='slot' width='356' height='22' rx='6'/><rect class='rest' width='%d' height='22' rx='6'/>",
                 356 * timer.leftMs() / timer.totalMs())
             .add("<text x='8' y='15.5'>%s</text></g>", timer.toString());
@@ -196,7 +196,7 @@ final class ClusterPicture {
         var done = writes.acknowledged().size();
         var status = writes.records() == 0 ? "writes records" : !writes.isWaiting() ? "told: " + Readings.letter(done - 1) + " is stored"
             : switch (writes.attempt().failure()) {
-                case "" -> "waits for " + writes.current();
+                case "" -> "no response to " + writes.current() + " yet";
                 case Attempt.NO_CONNECTION, Attempt.NO_RESPONSE -> writes.attempt().failure();
                 case "NOT_ENOUGH_REPLICAS", "NOT_ENOUGH_REPLICAS_AFTER_APPEND" -> "told: too few in sync";
                 case "REQUEST_TIMED_OUT" -> "told: timed out";
@@ -204,6 +204,9 @@ final class ClusterPicture {
                 default -> "told: error";
             };
         client("producer", 2, status);
+        if (writes.waitedMs() >= 1_000) {
+            svg.add("<text class='alarm end' x='168' y='22'>waits %d s</text>", writes.waitedMs() / 1_000);
+        }
         var shown = last(writes.records(), number -> now.lost().contains(Readings.letter(number)) || number == done);
         for (int number : shown) {
             var letter = Readings.letter(number);

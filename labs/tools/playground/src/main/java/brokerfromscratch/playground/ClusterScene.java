@@ -54,7 +54,7 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
     }
 
     /** The producer. {@code leader} is the broker to which it would send a record now. */
-    record Writes(int records, List<Acknowledged> acknowledged, Attempt attempt, int leader) {
+    record Writes(int records, List<Acknowledged> acknowledged, Attempt attempt, int leader, int waitedMs) {
         boolean isWaiting() {
             return acknowledged.size() < records;
         }

@@ -84,7 +84,9 @@ final class Game {
     /** Steps that end in silence are written as one {@link Move#WAIT}, which also fits a game with other settings. */
     private void step() {
         var news = new ArrayList<News>();
-        cluster.simulation.runUntil(() -> look(news), LONGEST_STEP_MS);
+        if (!cluster.simulation.runUntil(() -> look(news), LONGEST_STEP_MS)) {
+            look(news);                                    // the clock has moved since the last event
+        }
         steps++;
         show(news.stream().reduce(News::and).orElse(null));
         var silentMs = nowMs() - history.get(history.size() - 1).atMs();
@@ -121,7 +123,7 @@ final class Game {
     private void show(News news) {
         var isWon = wonAt < 0 && challenge().isReached().test(this);
         var told = news != null ? news
-            : isWon ? News.major("The producer has waited for " + waitedMs() / 1000 + " seconds.") : null;
+            : isWon ? News.major("The producer has waited for " + scene.writes().waitedMs() / 1000 + " seconds.") : null;
         var words = Math.max(challenge().words(scene), now == null ? 0 : now.scene().marks().words());
         var marks = new Marks(told == null ? Optional.empty() : told.message(), told != null && told.isMessageLost(),
             timers.next(scene), words);
@@ -155,10 +157,6 @@ final class Game {
     /** Returns the moves that are more than the passing of time. */
     List<Move> made() {
         return moves.stream().filter(move -> !move.isTime()).toList();
-    }
-
-    long waitedMs() {
-        return cluster.producer().waitedMs();
     }
 
     /** Returns true if a broker has acknowledged a record after another one had become the leader. */

@@ -14,7 +14,7 @@ public final class Playground {
     /**
      * Plays a game, and returns what the page shows of it, as JSON. An exception of a broker is not caught.
      *
-     * @param request the text of an {@link Address}; after {@code film&}, the answer has the pictures of all steps. If it cannot
+     * @param request the text of an {@link Address}; after {@code film&}, the answer has the pictures of its steps. If it cannot
      *                be played, the answer has only the field {@code error}
      */
     public String answer(String request) {

@@ -118,7 +118,7 @@ final class Producer {
     }
 
     Writes look() {
-        return new Writes(records, List.copyOf(acknowledged), attempt, route.leader());
+        return new Writes(records, List.copyOf(acknowledged), attempt, route.leader(), (int) waitedMs());
     }
 
     private long nowMs() {

@@ -66,7 +66,8 @@ public final class PlayerHtml {
         html.raw("</li>\n");
     }
 
-    private static String withCode(String sentence) {
+    /** Returns the HTML of plain text with names between backticks. */
+    public static String withCode(String sentence) {
         return new Markup().add("%s", sentence).toString().replaceAll("`(.*?)`", "<code>$1</code>");
     }
 }

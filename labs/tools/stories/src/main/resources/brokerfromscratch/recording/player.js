@@ -38,6 +38,7 @@ class Player {
 
   /** @param {HTMLElement} figure */
   constructor(figure) {
+    this.figure = figure;
     this.runs = [...figure.querySelectorAll('.run')].map(readRun);
     this.last = this.runs[0].steps.length - 1;
     /** The first step at which the runs differ. */
@@ -119,6 +120,22 @@ class Player {
     this.pause();
     if (step >= 0 && step <= this.last && (step !== this.step || run !== this.run)) {
       this.show(step, run, words);
+      this.writeAddress();
+    }
+  }
+
+  /** The address of a step is `#ID/RUN/STEP`, counted from 1. */
+  writeAddress() {
+    if (this.figure.id) {
+      history.replaceState(null, '', `#${this.figure.id}/${this.run + 1}/${this.step + 1}`);
+    }
+  }
+
+  readAddress() {
+    const [, id, run, step] = /^#(.+)\/([1-9])\/([1-9]\d*)$/.exec(location.hash) ?? [];
+    if (id === this.figure.id && Number(run) <= this.runs.length) {
+      this.go(Number(step) - 1, Number(run) - 1);
+      this.figure.scrollIntoView();
     }
   }
 
@@ -136,6 +153,7 @@ class Player {
    */
   play(step) {
     this.show(step, this.run);
+    this.writeAddress();
     const {sentence, choices} = this.runs[this.run].steps[step];
     if (step === this.last || choices.length > 0) {
       this.pause();
@@ -301,6 +319,9 @@ function button(label, onclick, className = '') {
 }
 
 for (const figure of document.querySelectorAll('figure.recording')) {
-  figure.append(new Player(/** @type {HTMLElement} */ (figure)).root);
+  const player = new Player(/** @type {HTMLElement} */ (figure));
+  figure.append(player.root);
   figure.classList.add('has-player');
+  addEventListener('load', () => player.readAddress());
+  addEventListener('hashchange', () => player.readAddress());
 }

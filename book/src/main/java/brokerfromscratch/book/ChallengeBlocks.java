@@ -1,0 +1,90 @@
+package brokerfromscratch.book;
+
+import brokerfromscratch.playground.Challenge;
+import brokerfromscratch.playground.Challenges;
+import brokerfromscratch.playground.Solution;
+import brokerfromscratch.recording.Recording;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.asciidoctor.ast.StructuralNode;
+import org.asciidoctor.extension.BlockMacroProcessor;
+
+/**
+ * The macro {@code challenge::NAME,NAME[]}, or {@code challenge::all[]}: plays the solutions of these challenges, and puts them
+ * into the page. On paper, a challenge is its goal and the stills of its solution.
+ */
+final class ChallengeBlocks extends BlockMacroProcessor {
+    /** What a page needs for its challenges, from the book's theme. */
+    private static final List<String> FILES = List.of("playground.js", "playground.css");
+
+    private final Recordings recordings;
+    private final BiConsumer<String, String> problems;
+    private final Map<String, Solution> solutions = new HashMap<>();
+
+    /** @param problems gets the text by which the line can be found, and what is wrong */
+    ChallengeBlocks(Recordings recordings, BiConsumer<String, String> problems) {
+        super("challenge");
+        this.recordings = recordings;
+        this.problems = problems;
+    }
+
+    static void copyFilesTo(Path root, Path folder) throws IOException {
+        for (var file : FILES) {
+            Files.copy(root.resolve("book/theme").resolve(file), folder.resolve(file));
+        }
+    }
+
+    @Override
+    public StructuralNode process(StructuralNode parent, String names, Map<String, Object> attributes) {
+        try {
+            var backend = parent.getDocument().getAttribute("backend");
+            if (backend.equals("html5") || backend.equals("revealjs")) {
+                var isChapter = String.valueOf(parent.getDocument().getAttribute("docdir")).endsWith("chapters");
+                var toBook = backend.equals("revealjs") ? null : isChapter ? "../" : "";
+                return createBlock(parent, "pass", new ChallengeHtml(toBook, this::solution).of(named(names)));
+            }
+            parseContent(parent, names.equals("all") ? goals() : onPaper(named(names)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (RuntimeException e) {
+            problems.accept("challenge::" + names + "[", names + ": " + e.getMessage());
+        }
+        return null;
+    }
+
+    private static List<Challenge> named(String names) {
+        return names.equals("all") ? Stream.concat(Challenges.ALL.stream(), Stream.of(Challenges.FREE_PLAY)).toList()
+            : Stream.of(names.split(",")).map(name -> Challenges.named(name)
+                .orElseThrow(() -> new IllegalArgumentException("Challenges.java has no challenge " + name))).toList();
+    }
+
+    private Solution solution(Challenge challenge) {
+        return solutions.computeIfAbsent(challenge.name(), name -> Solution.of(challenge));
+    }
+
+    /** The chapters have the solutions, so the list of all does not repeat them. */
+    private static List<String> goals() {
+        return Challenges.ALL.stream().map(challenge -> ". *%s.* %s (%s)".formatted(challenge.title(), challenge.goal(),
+            challenge == Challenges.ALL.get(0) ? "first page" : "chapter " + challenge.chapter().substring(0, 2))).toList();
+    }
+
+    private List<String> onPaper(List<Challenge> challenges) throws IOException {
+        var lines = new ArrayList<String>();
+        for (var challenge : challenges) {
+            var played = solution(challenge).recording();
+            lines.addAll(List.of("*Challenge: " + challenge.goal() + "* " + challenge.opening(), ""));
+            lines.addAll(recordings.stills("challenge-" + challenge.name(),
+                new Recording(played.title() + ": " + solution(challenge).moves(), played.runs())));
+            lines.addAll(List.of(challenge.canBeWon() ? challenge.lesson() : challenge.hints().get(challenge.hints().size() - 1), ""));
+        }
+        return lines;
+    }
+}

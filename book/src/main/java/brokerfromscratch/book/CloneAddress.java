@@ -1,0 +1,28 @@
+package brokerfromscratch.book;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Finds the address from which the reader can clone the repository, for the attribute {@code repository}. */
+final class CloneAddress {
+    private CloneAddress() {}
+
+    /** Returns the address of the remote {@code origin}, or nothing without Git or without a remote on another machine. */
+    static Optional<String> of(Path root) {
+        try {
+            var git = new ProcessBuilder("git", "config", "--local", "--get", "remote.origin.url").directory(root.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD).start();
+            return publishable(new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** A site is public, so this removes a user and a password, and rejects the path of a folder. */
+    static Optional<String> publishable(String remote) {
+        return Optional.of(remote.replaceFirst("^https://[^/]*@", "https://"))
+            .filter(address -> address.matches("(https://[\\w.:-]+/|git@[\\w.-]+:)[\\w./~-]+"));
+    }
+}
