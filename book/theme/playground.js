@@ -21,6 +21,7 @@
  * @property {boolean} isGuided true if there is only one button
  * @property {?string} undo the address before the last move
  * @property {string} limit empty, or why the game cannot go on
+ * @property {string} setup the settings in one line
  * @property {?Offer} main
  * @property {{title: string, isColumn: boolean, buttons: Offer[]}[]} groups
  * @property {{name: string, meaning: string, choices: Replay[]}[]} settings
@@ -35,24 +36,24 @@
 const PACES = {
   run: {tickMs: 250, sentenceMs: 1100, letterMs: 18},
   slow: {tickMs: 1000, sentenceMs: 3000, letterMs: 30},
-  guided: {tickMs: 350, sentenceMs: 1500, letterMs: 22},
+  guided: {tickMs: 350, sentenceMs: 1300, letterMs: 22},
   film: {tickMs: 0, sentenceMs: 800, letterMs: 8},
 };
 
 const BOARD = `
-  <div class="screen"></div>
-  <p class="sentence" aria-live="polite" aria-atomic="true"></p>
+  <div class="stage"><div class="screen"></div><p class="sentence" aria-live="polite" aria-atomic="true"></p></div>
   <div class="panel">
     <p class="trouble" role="alert"></p>
     <div class="outcome" role="status"></div>
     <p class="prompt" aria-live="polite"></p>
     <div class="first-row"><button class="main"></button><button class="undo">Undo</button></div>
     <div class="moves" role="group" aria-label="Faults and repairs"></div>
-    <div class="time" role="group" aria-label="Time">
-      <span class="clock"></span>
-      <span class="switch"><button value="run">Run</button><button value="slow">Slow</button><button value="stop">Stop</button></span>
-      <button class="next-event">Next event</button>
-    </div>
+  </div>
+  <div class="time" role="group" aria-label="Time">
+    <span class="clock"></span>
+    <span class="switch"><button value="run">Run</button><button value="slow">Slow</button><button value="stop">Stop</button></span>
+    <button class="next-event">Next event</button>
+    <p class="setup"></p>
   </div>`;
 
 const TOOLS = `
@@ -160,7 +161,7 @@ class Board {
 
   /** @param {string} address */
   replay(address) {
-    this.part('.board').scrollIntoView({block: 'nearest'});
+    this.part('.board .screen').scrollIntoView({block: 'nearest'});
     this.ask(() => `film&${address}`);
   }
 
@@ -249,7 +250,10 @@ class Board {
     }
     this.show(answer);
     const pace = answer.isGuided ? PACES.guided : this.speed === 'slow' ? PACES.slow : PACES.run;
-    if (!isJustWon) {
+    if (isJustWon) {
+      this.root.dispatchEvent(new Event('won'));
+      this.part('.outcome').scrollIntoView({block: 'nearest'});
+    } else {
       this.goOn(answer.isNews ? readingMs(answer, pace) : pace.tickMs);
     }
   }
@@ -267,6 +271,8 @@ class Board {
     this.root.classList.toggle('is-guided', answer.isGuided);
     this.root.classList.toggle('is-untouched', !answer.undo);
     this.part('.trouble').textContent = answer.limit;
+    this.part('.setup').textContent = answer.setup;
+    this.root.classList.toggle('is-quiet', answer.isQuiet);
     this.showOutcome(answer.verdict);
     this.showButtons(answer);
     this.showDrawers(answer);
@@ -423,9 +429,26 @@ function choose(chosen) {
     if (board.root.hidden) {
       clearTimeout(board.timer);
     } else {
+      tabs[index]?.parentElement?.scrollTo({left: /** @type {HTMLElement} */ (tabs[index]).offsetLeft - 80});
       board.goOn(PACES.run.sentenceMs);
     }
   });
+}
+
+/**
+ * Returns the button that chooses a challenge. It gets a mark when that is won.
+ * @param {HTMLElement} root
+ */
+function tabOf(root) {
+  const tab = button(find(root, '.kicker').textContent, () => {
+    choose(root);
+    if (root.id) {
+      history.replaceState(null, '', `#${root.id}`);
+    }
+  });
+  tab.title = find(root, '.goal').textContent;
+  root.addEventListener('won', () => tab.classList.add('won'));
+  return tab;
 }
 
 /** Opens the game or the solution that the address of the page names. */
@@ -447,12 +470,7 @@ const boards = [...document.querySelectorAll('.challenge')].map(root => new Boar
 for (const group of document.querySelectorAll('.challenges')) {
   const members = boards.filter(board => board.root.parentElement === group);
   if (members.length > 1) {
-    group.prepend(element('div', 'tabs', ...members.map(({root}) => button(find(root, '.kicker').textContent, () => {
-      choose(root);
-      if (root.id) {
-        history.replaceState(null, '', `#${root.id}`);
-      }
-    }))));
+    group.prepend(element('div', 'tabs', ...members.map(({root}) => tabOf(root))));
   }
   choose(members[0].root);
 }

@@ -59,8 +59,6 @@ class PlayerTest {
         entry("chapters/22-read-committed.html", List.of(List.of("x aborted y read z read",
             "x skipped y read offsets 0 to 2, skip A from 0"))),
         entry("chapters/39-queues.html", List.of(List.of("c accepted d archived e count 0 start offset 4"))),
-        entry("index.html",
-            List.of(List.of("broker 3 follower x epoch 0 z epoch 1 high watermark 1 Fetch from 2, last epoch 1"))),
         entry(CHAPTER_14, List.of(List.of("z epoch 2 high watermark 1 Fetch from 1 Fetch from 1 acknowledged x lost",
             "broker 1 follower x epoch 0 z epoch 2 high watermark 2"))),
         entry("chapters/13-replication.html",
@@ -116,7 +114,7 @@ class PlayerTest {
     void ends() {
         assertThat(ENDS.values().stream().flatMap(List::stream)).as("one for each script").hasSize(Scripts.BY_NAME.size());
         ENDS.forEach((page, recordings) -> {
-            var players = browser.open(SITE.resolve(page), ".player");
+            var players = browser.open(SITE.resolve(page), ".player:not(.challenge *)");
             assertThat(players).as(page).hasSameSizeAs(recordings);
             for (int i = 0; i < players.size(); i++) {
                 for (int run = 0; run < recordings.get(i).size(); run++) {
@@ -146,6 +144,17 @@ class PlayerTest {
         part(player, ".rules [aria-pressed=false]").click();
         assertThat(part(player, ".count").getText()).isEqualTo("7 of 12");
         assertThat(part(player, ".screen svg").getAccessibleName()).contains("3 has x0");
+    }
+
+    @Test
+    @DisplayName("gives each step an address, which opens that step of that rule")
+    void addressOfAStep() {
+        browser.open(SITE.resolve(CHAPTER_14).toUri() + "#recording-lost-reading/2/3");
+        browser.awaitText(".player .count", "3 of ");
+        assertThat(browser.run("return document.querySelector('.rules :last-child').ariaPressed")).isEqualTo("true");
+
+        browser.click(".player .next");
+        assertThat(browser.run("return location.hash")).isEqualTo("#recording-lost-reading/2/4");
     }
 
     @Test

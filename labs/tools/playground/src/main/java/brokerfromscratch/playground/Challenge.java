@@ -24,7 +24,7 @@ public record Challenge(String name, String title, String goal, String opening, 
      * The faults that are allowed. Sending, waiting and repairing always are.
      *
      * @param spared a broker that must be left alone, or {@link ClusterScene#NONE}
-     * @param guide  the only moves until the goal is reached; empty if the reader chooses
+     * @param guide  the only moves, each after the effects of the one before; empty if the reader chooses
      */
     record Rules(List<Kind> faults, int mostKills, int mostPowerCuts, int spared, List<Prompt> guide) {
         static Rules of(Kind... faults) {
@@ -58,9 +58,14 @@ public record Challenge(String name, String title, String goal, String opening, 
     record Change(Option option, String value, String label, String effect) {}
 
     boolean allows(Move move, Game game) {
+        if (!rules.guide().isEmpty()) {
+            var next = game.made().size();
+            return game.isQuiet() && next < rules.guide().size() && rules.guide().get(next).move().equals(move.toString());
+        }
         var made = game.made().stream().filter(each -> each.kind() == move.kind()).count();
         return rules.offers(move.kind()) && move.first() != rules.spared()
-            && (move.kind() != Kind.KILL || made < rules.mostKills()) && (move.kind() != Kind.POWER || made < rules.mostPowerCuts());
+            && (move.kind() != Kind.KILL || made < rules.mostKills())
+            && (move.kind() != Kind.POWER || made < rules.mostPowerCuts());
     }
 
     /** Returns true while the mere passing of time may still reach the goal. */

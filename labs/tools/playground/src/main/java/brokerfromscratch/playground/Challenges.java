@@ -37,12 +37,12 @@ public final class Challenges {
     private static final Setup TWO_COPIES = Setup.SAFE.with(REPLICAS, "2").with(MINIMUM, "1");
 
     /** No goal, and all moves. */
-    public static final Challenge FREE_PLAY = new Challenge("free", "Free play", "Do whatever you like.",
+    public static final Challenge FREE_PLAY = new Challenge("free", "Free play", "Break whatever you like.",
         "All moves are allowed. If you change a setting, your moves so far are played again with it.", "19-high-availability",
         Setup.SAFE, EVERYTHING, game -> false, List.of(), "send,wait,pause-1,wait,resume-1,wait", "", Optional.empty());
 
     public static final List<Challenge> ALL = List.of(
-        new Challenge("first-kill", "The first kill", "Kill a broker. Can the other two carry on?",
+        new Challenge("first-kill", "The first kill", "Kill a broker, and keep writing.",
             "Three servers, called brokers, keep the records that one program writes and another reads.", "13-replication",
             Setup.SAFE, Rules.of(KILL).guidedBy(
                 new Prompt("Begin with a record.", "Send a record", "send"),

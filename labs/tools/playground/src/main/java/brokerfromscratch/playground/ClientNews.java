@@ -2,6 +2,7 @@ package brokerfromscratch.playground;
 
 import brokerfromscratch.playground.ClusterScene.Acknowledged;
 import brokerfromscratch.playground.ClusterScene.Attempt;
+import brokerfromscratch.playground.ClusterScene.Label;
 import brokerfromscratch.playground.ClusterScene.Loss;
 import brokerfromscratch.playground.ClusterScene.State;
 import brokerfromscratch.playground.Move.Kind;
@@ -22,9 +23,9 @@ final class ClientNews {
         } else if (attempt.number() > 0 && !attempt.equals(before.writes().attempt())) {
             attempt(attempt, before.writes().attempt(), now).filter(this::isNew).ifPresent(news::add);
         }
-        if (now.network().lastLoss() != before.network().lastLoss()) {
-            Optional.of(loss(now.network().lastLoss())).filter(each -> !now.network().lastLoss().isCut() || isNew(each))
-                .ifPresent(news::add);
+        var losses = now.network().losses();
+        if (!losses.isEmpty()) {
+            Optional.of(losses(losses)).filter(each -> !losses.get(0).isCut() || isNew(each)).ifPresent(news::add);
         }
         var read = now.reads().seen().subList(before.reads().seen().size(), now.reads().seen().size());
         if (read.stream().anyMatch(now.reads()::isRepeated)) {
@@ -84,13 +85,16 @@ final class ClientNews {
         return isResponse ? news.with(attempt.broker(), ClusterScene.PRODUCER, "error") : news;
     }
 
-    private static News loss(Loss loss) {
+    /** Only copies are sent to two brokers in the same moment. */
+    private static News losses(List<Loss> losses) {
+        var loss = losses.get(0);
         var letter = "`" + loss.value() + "`";
         var what = loss.kind() == Kind.LOSE_RESPONSE ? "the response to " + letter
-            : loss.kind() == Kind.LOSE_COPY ? "the copy of " + letter + " for broker " + loss.to()
-            : letter + " on its way to broker " + loss.to();
-        return News.major((loss.isCut() ? "The cut stops " : "The network loses ") + what + ".")
-            .withLost(loss.from(), loss.to(), loss.kind() == Kind.LOSE_RESPONSE ? "response" : loss.value());
+            : loss.kind() == Kind.LOSE_RECORD ? letter + " on its way to broker " + loss.to()
+            : losses.size() > 1 ? "both copies of " + letter : "the copy of " + letter + " for broker " + loss.to();
+        return new News((loss.isCut() ? "The cut stops " : "The network loses ") + what + ".", true, losses.stream()
+            .map(each -> new Label(each.from(), each.to(), each.kind() == Kind.LOSE_RESPONSE ? "response" : each.value(), true))
+            .toList());
     }
 
     private static News lost(String value, ClusterScene now) {

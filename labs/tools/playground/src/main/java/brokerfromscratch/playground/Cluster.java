@@ -122,7 +122,7 @@ final class Cluster {
     }
 
     ClusterScene look() {
-        return lookout.scene(producer.look(), consumer.look(), new Network(List.copyOf(cuts), losses.planned(), losses.last()));
+        return lookout.scene(producer.look(), consumer.look(), new Network(List.copyOf(cuts), losses.planned(), losses.take()));
     }
 
     Producer producer() {

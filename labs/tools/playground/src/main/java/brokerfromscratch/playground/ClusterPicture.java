@@ -5,11 +5,11 @@ import static brokerfromscratch.playground.ClusterScene.NONE;
 import static brokerfromscratch.playground.ClusterScene.PRODUCER;
 
 import brokerfromscratch.playground.ClusterScene.Attempt;
+import brokerfromscratch.playground.ClusterScene.Label;
 import brokerfromscratch.playground.ClusterScene.Link;
 import brokerfromscratch.playground.ClusterScene.Node;
 import brokerfromscratch.playground.ClusterScene.Timer;
 import brokerfromscratch.recording.Markup;
-import brokerfromscratch.recording.Message;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -61,7 +61,7 @@ final class ClusterPicture {
     }
 
     String svg() {
-        svg.scene(356, String.join(". ", now.facts()));
+        svg.scene(timerTop() + 24, String.join(". ", now.facts()));
         Move.LINKS.stream().filter(link -> link.first() != PRODUCER || link.second() == producerTarget()
             || now.network().cuts().contains(link)).forEach(this::link);
         if (now.reads().broker() != NONE) {
@@ -75,7 +75,7 @@ final class ClusterPicture {
             controller();
             now.marks().timer().ifPresent(this::timer);
         }
-        now.marks().message().ifPresent(this::message);
+        now.marks().messages().forEach(this::message);
         return svg.raw("</svg>").toString();
     }
 
@@ -116,14 +116,15 @@ final class ClusterPicture {
         svg.raw("</g>");
     }
 
-    private void message(Message message) {
+    private void message(Label message) {
         var link = Link.between(message.from(), message.to());
         var line = line(link);
         var start = message.from() == link.first() ? line.start : line.end;
-        var isLost = now.marks().isMessageLost();
-        var text = message.text() + (isLost ? " is lost" : "");
+        var isLost = message.isLost();
+        var text = (isLost ? "lost: " : "") + message.text();
         var width = 7 * text.length() + 20;
-        svg.part("message " + message + isLost, "message" + when(isLost, "wrong"), Math.max(width / 2, line.middle().x), line.middle().y);
+        svg.part("message " + message.from() + " " + message.to() + " " + text, "message" + when(isLost, "wrong"),
+            Math.max(width / 2, line.middle().x), line.middle().y);
         svg.add(" data-from='%d %d'><rect x='%d' y='-11' width='%d' height='22' rx='11'/>", start.x, start.y, -width / 2, width)
             .add("<text class='middle' y='4.5'>%s</text></g>", text);
     }
@@ -183,10 +184,15 @@ final class ClusterPicture {
     }
 
     private void timer(Timer timer) {
-        svg.part("timer", "countdown", 2, 332);
+        svg.part("timer", "countdown", 2, timerTop());
         svg.add("><rect class='slot' width='356' height='22' rx='6'/><rect class='rest' width='%d' height='22' rx='6'/>",
                 356 * timer.leftMs() / timer.totalMs())
             .add("<text x='8' y='15.5'>%s</text></g>", timer.toString());
+    }
+
+    /** Returns where the timer is. The first challenge has no line with the in-sync replicas above it. */
+    private int timerTop() {
+        return now.marks().words() > 2 ? 332 : 312;
     }
 
     // ---- the clients ----

@@ -3,7 +3,6 @@ package brokerfromscratch.playground;
 import brokerfromscratch.playground.Move.Kind;
 import brokerfromscratch.playground.Setup.Option;
 import brokerfromscratch.recording.Logs.Entry;
-import brokerfromscratch.recording.Message;
 import brokerfromscratch.recording.Scene;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,13 +82,14 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
         }
     }
 
-    /** The {@code number}-th message that did not arrive. */
-    record Loss(int number, Kind kind, int from, int to, String value, boolean isCut) {
-        static final Loss NONE = new Loss(0, Kind.LOSE_RECORD, 0, 0, "", false);
-    }
+    /** A message that did not arrive. */
+    record Loss(Kind kind, int from, int to, String value, boolean isCut) {}
 
-    /** {@code planned} are the kinds of messages of which the next one is lost. */
-    record Network(List<Link> cuts, List<Kind> planned, Loss lastLoss) {}
+    /** {@code planned} are the kinds of messages of which the next one is lost; {@code losses} are since the last scene. */
+    record Network(List<Link> cuts, List<Kind> planned, List<Loss> losses) {}
+
+    /** A message as the picture shows it. */
+    record Label(int from, int to, String text, boolean isLost) {}
 
     record Timer(String purpose, int leftMs, int totalMs) {
         @Override
@@ -103,8 +103,8 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
      *
      * @param words 0 for only the names of the machines, 1 with their roles, 2 with the controller, and 3 for everything
      */
-    record Marks(Optional<Message> message, boolean isMessageLost, Optional<Timer> timer, int words) {
-        static final Marks NONE = new Marks(Optional.empty(), false, Optional.empty(), 3);
+    record Marks(List<Label> messages, Optional<Timer> timer, int words) {
+        static final Marks NONE = new Marks(List.of(), Optional.empty(), 3);
     }
 
     ClusterScene with(Marks added) {

@@ -6,7 +6,6 @@ import brokerfromscratch.playground.Move.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Plays moves, and keeps a step for each of them and for each event that deserves a sentence.
@@ -16,7 +15,8 @@ import java.util.Optional;
 final class Game {
     static final int MOST_MOVES = 200;
     static final int LONGEST_MS = 600_000;
-    private static final int LONGEST_STEP_MS = 1_000;
+    /** After exactly a second, the followers would be between two fetches, which is rare and would surprise the reader. */
+    private static final int LONGEST_STEP_MS = 1_050;
     /** No timeout of a broker or client is longer, so after this time without news, there will be none. */
     private static final int PATIENCE_MS = Route.REQUEST_TIMEOUT_MS + 1_000;
     /** Retries can go on for ever. */
@@ -125,8 +125,7 @@ final class Game {
         var told = news != null ? news
             : isWon ? News.major("The producer has waited for " + scene.writes().waitedMs() / 1000 + " seconds.") : null;
         var words = Math.max(challenge().words(scene), now == null ? 0 : now.scene().marks().words());
-        var marks = new Marks(told == null ? Optional.empty() : told.message(), told != null && told.isMessageLost(),
-            timers.next(scene), words);
+        var marks = new Marks(told == null ? List.of() : told.messages(), timers.next(scene), words);
         now = new Step(scene.with(marks), told == null ? now.news() : told, nowMs(), moves.size(), steps);
         if (told != null) {
             history.add(now);

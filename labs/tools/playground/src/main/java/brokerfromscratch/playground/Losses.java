@@ -12,9 +12,9 @@ import minibroker.simulator.SimNetwork.Sent;
 final class Losses implements Predicate<Sent> {
     private final Cluster cluster;
     private final List<Kind> planned = new ArrayList<>();
+    private final List<Loss> lost = new ArrayList<>();
     private int producerPort;                              // of the connection with the last record
     private String produced = "";
-    private Loss last = Loss.NONE;
 
     Losses(Cluster cluster) {
         this.cluster = cluster;
@@ -28,8 +28,11 @@ final class Losses implements Predicate<Sent> {
         return List.copyOf(planned);
     }
 
-    Loss last() {
-        return last;
+    /** Returns the losses since the last call. */
+    List<Loss> take() {
+        var taken = List.copyOf(lost);
+        lost.clear();
+        return taken;
     }
 
     @Override
@@ -54,7 +57,7 @@ final class Losses implements Predicate<Sent> {
         var isCut = cluster.isCut(Link.between(from, to));
         var isLost = !isCut && planned.remove(kind);
         if (isLost || isCut) {
-            last = new Loss(last.number() + 1, kind, from, to, letter, isCut);
+            lost.add(new Loss(kind, from, to, letter, isCut));
         }
         return isLost;
     }

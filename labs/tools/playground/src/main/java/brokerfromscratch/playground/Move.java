@@ -27,7 +27,7 @@ record Move(Kind kind, int first, int second) {
 
     enum Kind {
         SEND("send"),
-        /** Time passes until something happens, but for at most a second. */
+        /** Time passes until something happens, but for at most about a second. */
         STEP("step"),
         /** Time passes until something happens. */
         NEXT("next"),

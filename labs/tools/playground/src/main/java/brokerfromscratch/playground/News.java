@@ -1,8 +1,9 @@
 package brokerfromscratch.playground;
 
+import brokerfromscratch.playground.ClusterScene.Label;
 import brokerfromscratch.playground.ClusterScene.Writes;
-import brokerfromscratch.recording.Message;
-import java.util.Optional;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What has just happened.
@@ -10,27 +11,23 @@ import java.util.Optional;
  * @param sentence plain text, with names between backticks
  * @param isMajor  false for what happens to every record
  */
-record News(String sentence, boolean isMajor, Optional<Message> message, boolean isMessageLost) {
+record News(String sentence, boolean isMajor, List<Label> messages) {
     static News major(String sentence) {
-        return new News(sentence, true, Optional.empty(), false);
+        return new News(sentence, true, List.of());
     }
 
     static News routine(String sentence) {
-        return new News(sentence, false, Optional.empty(), false);
+        return new News(sentence, false, List.of());
     }
 
     News with(int from, int to, String text) {
-        return new News(sentence, isMajor, Optional.of(new Message(from, to, text)), false);
-    }
-
-    News withLost(int from, int to, String text) {
-        return new News(sentence, isMajor, Optional.of(new Message(from, to, text)), true);
+        return new News(sentence, isMajor, List.of(new Label(from, to, text, false)));
     }
 
     /** Joins two things that have happened in the same moment. */
     News and(News next) {
-        var shown = message.isPresent() ? this : next;
-        return new News(sentence + " " + next.sentence, isMajor || next.isMajor, shown.message, shown.isMessageLost);
+        return new News(sentence + " " + next.sentence, isMajor || next.isMajor,
+            Stream.concat(messages.stream(), next.messages.stream()).toList());
     }
 
     /** Describes a move of the reader. */

@@ -46,6 +46,13 @@ record Setup(List<String> values) {
         return get(Option.ACKS).equals("all");
     }
 
+    /** Returns the three settings that always matter, and the others if they differ from {@link #SAFE}. */
+    String inWords() {
+        return get(Option.REPLICAS) + (number(Option.REPLICAS) == 1 ? " copy" : " copies") + " · acks=" + get(Option.ACKS)
+            + " · min.insync.replicas=" + get(Option.MINIMUM) + (isOn(Option.IDEMPOTENCE) ? "" : " · no idempotence")
+            + (isOn(Option.UNCLEAN) ? " · unclean elections" : "") + (isOn(Option.FLUSH) ? " · flush.messages=1" : "");
+    }
+
     /** As in Kafka's producer, idempotence needs {@code acks=all}. So a change of one of them may change the other. */
     Setup with(Option option, String value) {
         var changed = new ArrayList<>(values);

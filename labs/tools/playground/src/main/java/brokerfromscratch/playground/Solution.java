@@ -33,7 +33,7 @@ public record Solution(String start, Recording recording, String moves) {
     /** Returns the last step, and the last one before it at which the producer was told something, or else a move was made. */
     private static List<Step> stills(List<Step> steps) {
         var turn = steps.size() - 2;
-        while (turn > 1 && steps.get(turn).news().message().filter(sent -> sent.to() == ClusterScene.PRODUCER).isEmpty()) {
+        while (turn > 1 && steps.get(turn).news().messages().stream().noneMatch(sent -> sent.to() == ClusterScene.PRODUCER)) {
             turn--;
         }
         return List.of(steps.get(turn), steps.get(steps.size() - 1));

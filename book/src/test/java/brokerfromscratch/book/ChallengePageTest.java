@@ -1,0 +1,127 @@
+package brokerfromscratch.book;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import brokerfromscratch.browser.Browser;
+import brokerfromscratch.playground.Playground;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+
+/** The test answers the page's requests itself, so it does not need the compiled brokers. */
+@DisplayName("On a phone, a challenge")
+@EnabledIf(value = "brokerfromscratch.browser.Browser#isInstalled",
+    disabledReason = "the challenges are tested only if chromium and chromedriver are on the PATH")
+@Tag("long")
+class ChallengePageTest {
+    private static final Path SITE = Path.of(System.getProperty("book.root"), "book/target/site").toAbsolutePath().normalize();
+    private static final String SHOWN = ".challenge:not([hidden]) ";
+
+    @TempDir
+    private static Path profile;
+    private static Browser browser;
+    private final Playground playground = new Playground();
+
+    @BeforeAll
+    static void start() throws IOException {
+        browser = Browser.phone(profile);
+    }
+
+    @AfterEach
+    void noErrors() {
+        assertThat(browser.errors()).isEmpty();
+        assertThat(browser.run("return document.documentElement.scrollWidth")).isEqualTo(390L);
+    }
+
+    @AfterAll
+    static void end() {
+        browser.close();
+    }
+
+    @Test
+    @DisplayName("fills the first screen of the book, with one button that is in view")
+    void firstScreen() {
+        var buttons = open("index.html", ".challenge button").stream().filter(WebElement::isDisplayed).toList();
+
+        assertThat(buttons).extracting(WebElement::getAccessibleName).containsExactly("Send a record");
+        assertThat(buttons.get(0).getRect().y + buttons.get(0).getRect().height).isLessThan(750);
+        assertThat(browser.texts(".board").get(0)).doesNotContain("leader", "controller", "sync", "acks");
+    }
+
+    @Test
+    @DisplayName("is won with the keyboard in its chapter, and then plays the same moves with another setting")
+    void winAndReplay() {
+        open("chapters/13-replication.html", "body");
+        press(".switch [value=stop]");
+        press("[aria-label='Cut off broker 1']");
+        await(".moves", "Reconnect");
+        assertThat(browser.run("return document.activeElement.ariaLabel")).isEqualTo("Reconnect broker 1");
+        press(".main");
+        await(".sentence", "The producer sends the record a");
+        press(".next-event");
+        await(".sentence", "Broker 1 stores a");
+        assertThat(browser.run("return location.hash")).isEqualTo("#challenge=acks-1&seed=1&moves=isolate-1,send,step");
+
+        press(".switch [value=run]");
+        await(".outcome", "You did it");
+        press(".outcome button");
+        await(".outcome", "With acks=all, these moves fail");
+    }
+
+    @Test
+    @DisplayName("opens the game in an address, undoes its last move, and shows a wrong address only as an error")
+    void addresses() {
+        open("playground.html", "body");
+        browser.run("location.hash = 'challenge=twice&moves=lose-response,send,wait'");
+        await(".outcome", "You did it");
+        press(".undo");
+        await(".sentence", "The network will lose the next response");
+
+        browser.run("location.hash = 'challenge=twice&moves=<i id=intruder>'");
+        await(".trouble", "a move that does not exist");
+        assertThat(browser.texts("#intruder")).isEmpty();
+    }
+
+    @Test
+    @DisplayName("shows its solution as a recording if the site has no brokers")
+    void withoutBrokers() {
+        open("chapters/20-idempotence.html", "body");
+        browser.run("window.playgroundEngine = () => Promise.reject(new Error('no brokers'))");
+        browser.run("document.querySelector('.main').click()");
+
+        browser.awaitText(".no-engine", "so here is a recording");
+        browser.run("document.querySelector('.solution .player').dispatchEvent(new KeyboardEvent('keydown', {key: 'End'}))");
+        browser.awaitText(".solution .now", "the same record twice");
+    }
+
+    private static List<WebElement> open(String page, String selector) {
+        var found = browser.open(SITE.resolve(page), selector);
+        browser.run("window.asked = []; window.playgroundEngine = text => new Promise(answer => asked.push({text, answer}))");
+        return found;
+    }
+
+    private static void press(String button) {
+        ((WebElement) browser.run("return document.querySelector(arguments[0])", SHOWN + button)).sendKeys(Keys.ENTER);
+    }
+
+    /** Answers requests until this part of the challenge has this text. */
+    private void await(String part, String text) {
+        Browser.eventually(() -> {
+            if (browser.run("return asked[0]?.text") instanceof String request) {
+                browser.run("asked.shift().answer(arguments[0])", playground.answer(request));
+            }
+            assertThat(browser.run("return document.querySelector(arguments[0]).textContent", SHOWN + part)).asString()
+                .contains(text);
+        });
+    }
+}
