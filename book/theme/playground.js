@@ -219,7 +219,7 @@ class Board {
   /** @param {Board['speed']} speed */
   setSpeed(speed) {
     this.speed = speed;
-    this.show(this.answer, false);
+    this.show(this.answer);
     this.goOn(0);
   }
 
@@ -261,13 +261,11 @@ class Board {
   // ---- showing ----
 
   /** @param {Answer} answer */
-  show(answer, withPicture = true) {
+  show(answer) {
     const hadFocus = this.root.contains(document.activeElement);
     const hasMoved = answer.address !== this.answer.address;
     this.answer = answer;
-    if (withPicture) {
-      this.showFrame(answer);
-    }
+    this.showFrame(answer);
     this.root.classList.toggle('is-guided', answer.isGuided);
     this.root.classList.toggle('is-untouched', !answer.undo);
     this.part('.trouble').textContent = answer.limit;

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * challenge=acks-1&seed=7&acks=all&moves=send,step3,kill-1,wait}. Only the first part is required.
  */
 record Address(Challenge challenge, long seed, Setup setup, List<Move> moves) {
-    static final int MOST_LETTERS = 4_000;
+    static final int MOST_LETTERS = 8_000;
     static final long USUAL_SEED = 1;
 
     /** Thrown for an address that cannot be played. Its message is for the reader, and never repeats what was in the address. */

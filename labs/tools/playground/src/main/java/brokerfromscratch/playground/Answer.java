@@ -65,7 +65,7 @@ record Answer(Game game) {
         }
         return next >= guide.size() || game.wonAt() >= 0 ? null : new Json().put("label", guide.get(next).label()).put("name", guide.get(next).label())
             .put("move", guide.get(next).move()).put("isPossible", game.isQuiet())
-            .put("prompt", game.isQuiet() ? guide.get(next).text() : "");
+            .put("prompt", game.isQuiet() ? guide.get(next).before() : guide.get(next).after());
     }
 
     private List<Json> groups() {

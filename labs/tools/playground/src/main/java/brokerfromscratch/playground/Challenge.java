@@ -52,7 +52,8 @@ public record Challenge(String name, String title, String goal, String opening, 
         }
     }
 
-    record Prompt(String text, String label, String move) {}
+    /** {@code before} is shown above the button, and {@code after} while its move has effects. Each fits one line of a phone. */
+    record Prompt(String before, String label, String move, String after) {}
 
     /** {@code label} is on the button, and {@code effect} is shown after the same moves have failed. */
     record Change(Option option, String value, String label, String effect) {}

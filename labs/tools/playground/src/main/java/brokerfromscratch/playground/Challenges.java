@@ -45,9 +45,9 @@ public final class Challenges {
         new Challenge("first-kill", "The first kill", "Kill a broker, and keep writing.",
             "Three servers, called brokers, keep the records that one program writes and another reads.", "13-replication",
             Setup.SAFE, Rules.of(KILL).guidedBy(
-                new Prompt("Begin with a record.", "Send a record", "send"),
-                new Prompt("Every record goes to broker 1 first. What if it dies?", "Kill broker 1", "kill-1"),
-                new Prompt("Does writing still work?", "Send another record", "send")),
+                new Prompt("Begin with a record.", "Send a record", "send", "The leader writes; followers copy."),
+                new Prompt("What if the leader dies?", "Kill broker 1", "kill-1", "The controller chooses the leader."),
+                new Prompt("Does writing still work?", "Send another record", "send", "The producer must find the leader.")),
             game -> game.scene().node(1).isDown() && game.scene().reads().seen().size() > 1,
             List.of("Press the coloured button, and watch where the record goes."), "send,wait,kill-1,wait,send,wait",
             "Nothing is lost, because the other brokers had copies. The next challenges do more damage.",
@@ -158,9 +158,9 @@ public final class Challenges {
         var repairs = offered.stream().filter(move -> move.kind().fault() != move.kind()).toList();
         var chosen = new ArrayList<Move>();
         for (int i = 0; i < moves; i++) {
-            chosen.add(random.nextInt(4) == 0 ? Move.SEND : offered.get(random.nextInt(offered.size())));
-            repairs.stream().filter(repair -> random.nextInt(5) == 0).forEach(chosen::add);
-            chosen.addAll(Collections.nCopies(random.nextInt(7), Move.STEP));
+            chosen.add(random.nextInt(3) == 0 ? Move.SEND : offered.get(random.nextInt(offered.size())));
+            repairs.stream().filter(repair -> random.nextInt(4) == 0).forEach(chosen::add);
+            chosen.addAll(random.nextInt(4) == 0 ? List.of(Move.WAIT) : Collections.nCopies(random.nextInt(5), Move.STEP));
         }
         return new Address(challenge, seed, challenge.setup(), chosen).toString();
     }

@@ -36,6 +36,11 @@ final class ClientNews {
         now.lost().stream().filter(value -> !before.lost().contains(value)).forEach(value -> news.add(lost(value, now)));
     }
 
+    /** After a move of the reader, even the same failure is news again. */
+    void forget() {
+        reported.clear();
+    }
+
     private boolean isNew(News news) {
         return !reported.contains(news.sentence()) && reported.add(news.sentence());
     }

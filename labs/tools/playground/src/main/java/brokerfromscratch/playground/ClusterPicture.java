@@ -184,8 +184,8 @@ final class ClusterPicture {
     }
 
     private void timer(Timer timer) {
-        svg.part("timer", "countdown", 2, timerTop());
-        svg.add("><rect class='slot' width='356' height='22' rx='6'/><rect class='rest' width='%d' height='22' rx='6'/>",
+        svg.add("<g class='countdown' transform='translate(2 %d)'>", timerTop())       // no part: its text must not fade in
+            .add("<rect class='slot' width='356' height='22' rx='6'/><rect class='rest' width='%d' height='22' rx='6'/>",
                 356 * timer.leftMs() / timer.totalMs())
             .add("<text x='8' y='15.5'>%s</text></g>", timer.toString());
     }

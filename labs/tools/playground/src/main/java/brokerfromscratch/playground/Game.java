@@ -66,6 +66,7 @@ final class Game {
         steps = 0;
         lastMoveMs = nowMs();
         isQuiet = false;
+        clientNews.forget();
         cluster.make(move);
         scene = cluster.look();
         show(News.of(move, scene));

@@ -19,9 +19,10 @@ final class Words {
         return listed(entries.stream().map(Entry::value).toList());
     }
 
-    /** Returns the records between backticks, which a page shows as names. */
+    /** Returns the records between backticks, which a page shows as names; or their number, if they are many. */
     static String marked(List<Entry> entries) {
-        return listed(entries.stream().map(entry -> "`" + entry.value() + "`").toList());
+        return entries.size() > 4 ? entries.size() + " records"
+            : listed(entries.stream().map(entry -> "`" + entry.value() + "`").toList());
     }
 
     static String brokers(List<Integer> ids) {
