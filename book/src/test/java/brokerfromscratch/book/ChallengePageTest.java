@@ -75,7 +75,7 @@ class ChallengePageTest {
         press(".switch [value=run]");
         await(".outcome", "You did it");
         press(".outcome button");
-        await(".outcome", "With acks=all, these moves fail");
+        await(".outcome", "With acks=all, these moves miss the goal");
     }
 
     @Test

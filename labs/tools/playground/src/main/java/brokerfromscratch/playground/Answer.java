@@ -61,7 +61,9 @@ record Answer(Game game) {
         var next = game.made().size() - (game.isQuiet() ? 0 : 1);
         if (guide.isEmpty()) {
             var label = game.scene().writes().records() < Readings.MOST ? "Send a record" : "No letters are left";
-            return button(new Button(label, label, Move.SEND)).put("prompt", "");
+            return button(new Button(label, label, Move.SEND))
+                .put("prompt", game.challenge().isReached() == Challenges.WRITES_STOP && game.wonAt() < 0
+                    ? "The seconds count while a record waits." : "");
         }
         return next >= guide.size() || game.wonAt() >= 0 ? null : new Json().put("label", guide.get(next).label()).put("name", guide.get(next).label())
             .put("move", guide.get(next).move()).put("isPossible", game.isQuiet())
@@ -107,7 +109,7 @@ record Answer(Game game) {
         }
         return challenge.change().filter(change -> game.isQuiet() && !game.made().isEmpty())
             .filter(change -> setup.equals(challenge.setup().with(change.option(), change.value())))
-            .map(change -> verdict("changed", "With " + change.label() + ", these moves fail.", change.effect())).orElse(null);
+            .map(change -> verdict("changed", "With " + change.label() + ", these moves miss the goal.", change.effect())).orElse(null);
     }
 
     private static Json verdict(String kind, String title, String text) {

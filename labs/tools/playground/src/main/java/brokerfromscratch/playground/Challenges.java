@@ -83,7 +83,7 @@ public final class Challenges {
             "If every broker is required, each one is a single point of failure, and so is each restart for an upgrade.",
             change(MINIMUM, "2", "min.insync.replicas=2", "Two brokers are still in sync, and that is enough.")),
 
-        new Challenge("two-leaders", "Two leaders", "Get acknowledgements from two brokers that lead at the same time.",
+        new Challenge("two-leaders", "Two leaders", "While two brokers act as the leader, get an acknowledgement from each.",
             "The producer uses `acks=1`. It stays with a broker until a request fails.", "15-controller",
             Setup.SAFE.with(ACKS, "1"), Rules.of(KILL, ISOLATE, CUT), Challenges::hasTwoLeaders,
             List.of("A leader that cannot hear the controller does not learn that it was replaced.",

@@ -23,7 +23,8 @@ final class Controls {
             case STEP, NEXT, WAIT -> true;
             case SEND -> scene.writes().records() < Readings.MOST;
             case LOSE_RECORD, LOSE_COPY, LOSE_RESPONSE -> !scene.network().planned().contains(move.kind());
-            case KILL, POWER -> !scene.node(move.first()).isDown();
+            case KILL -> !scene.node(move.first()).isDown();
+            case POWER -> scene.node(move.first()).state() != State.WITHOUT_POWER;
             case START -> scene.node(move.first()).isDown();
             case PAUSE -> !scene.node(move.first()).isSilent();
             case RESUME -> scene.node(move.first()).state() == State.PAUSED;

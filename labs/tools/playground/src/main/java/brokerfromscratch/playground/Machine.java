@@ -76,7 +76,11 @@ final class Machine {
 
     void losePower() {
         fault = State.WITHOUT_POWER;
-        node.losePower();
+        if (node.isUp()) {
+            node.losePower();
+        } else {
+            node.disk().losePower();                       // the process is dead, but its machine still had its writes in memory
+        }
     }
 
     void pause() {

@@ -44,7 +44,7 @@ class PlaygroundTest {
 
             assertThat(won.wonAt()).as("seed %d: %s", seed, sentences(won)).isPositive();
             assertThat(changed.wonAt()).as("seed %d: %s", seed, sentences(changed)).isNegative();
-            assertThat(new Answer(changed).json(false)).contains("these moves fail");
+            assertThat(new Answer(changed).json(false)).contains("these moves miss the goal");
         }
     }
 
