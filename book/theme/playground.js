@@ -71,7 +71,7 @@ const LEGEND = [
   ['entry epoch-0 committed', 'The broker knows that the record is committed, so consumers may read it.'],
   ['entry void', 'The producer has no acknowledgement yet; or a broker without power had it only in memory.'],
   ['promised', 'A broker has acknowledged the record: it has told the producer that the record is stored.'],
-  ['promised lost struck', 'The record is lost: it was acknowledged or read, but the leader does not have it.'],
+  ['promised lost struck', 'The record is lost: it was acknowledged or read, but a new consumer does not find it.'],
 ];
 const WORDS = [
   ['leader', 'The broker that takes the writes. The followers copy from it.'],

@@ -83,7 +83,8 @@ final class ChallengeBlocks extends BlockMacroProcessor {
             lines.addAll(List.of("*Challenge: " + challenge.goal() + "* " + challenge.opening(), ""));
             lines.addAll(recordings.stills("challenge-" + challenge.name(),
                 new Recording(played.title() + ": " + solution(challenge).moves(), played.runs())));
-            lines.addAll(List.of(challenge.canBeWon() ? challenge.lesson() : challenge.hints().get(challenge.hints().size() - 1), ""));
+            var hints = challenge.hints();
+            lines.addAll(List.of(challenge.canBeWon() ? challenge.lesson() : hints.get(hints.size() - 1), ""));
         }
         return lines;
     }

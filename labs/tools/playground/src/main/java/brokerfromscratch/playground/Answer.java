@@ -17,7 +17,8 @@ record Answer(Game game) {
         var last = history.size() - 1;
         var before = history.get(game.now() == history.get(last) ? Math.max(0, last - 1) : last);
         return frame(game.now(), before).put("address", game.address().toString()).put("hash", game.hash())
-            .put("isNews", game.now() == history.get(last)).put("isQuiet", game.isQuiet()).put("undo", undo()).put("limit", limit())
+            .put("isNews", game.now() == history.get(last)).put("isQuiet", game.isQuiet())
+            .put("undo", undo()).put("limit", limit())
             .put("main", mainButton()).put("groups", isGuided() ? List.of() : groups()).put("isGuided", isGuided())
             .put("setup", game.scene().setup().inWords())
             .put("settings", Stream.of(Option.values()).map(this::setting).toList()).put("verdict", verdict())
@@ -65,9 +66,12 @@ record Answer(Game game) {
                 .put("prompt", game.challenge().isReached() == Challenges.WRITES_STOP && game.wonAt() < 0
                     ? "The seconds count while a record waits." : "");
         }
-        return next >= guide.size() || game.wonAt() >= 0 ? null : new Json().put("label", guide.get(next).label()).put("name", guide.get(next).label())
-            .put("move", guide.get(next).move()).put("isPossible", game.isQuiet())
-            .put("prompt", game.isQuiet() ? guide.get(next).before() : guide.get(next).after());
+        if (next >= guide.size() || game.wonAt() >= 0) {
+            return null;
+        }
+        var prompt = guide.get(next);
+        return new Json().put("label", prompt.label()).put("name", prompt.label()).put("move", prompt.move())
+            .put("isPossible", game.isQuiet()).put("prompt", game.isQuiet() ? prompt.before() : prompt.after());
     }
 
     private List<Json> groups() {
@@ -109,7 +113,8 @@ record Answer(Game game) {
         }
         return challenge.change().filter(change -> game.isQuiet() && !game.made().isEmpty())
             .filter(change -> setup.equals(challenge.setup().with(change.option(), change.value())))
-            .map(change -> verdict("changed", "With " + change.label() + ", these moves miss the goal.", change.effect())).orElse(null);
+            .map(change -> verdict("changed", "With " + change.label() + ", these moves miss the goal.", change.effect()))
+            .orElse(null);
     }
 
     private static Json verdict(String kind, String title, String text) {

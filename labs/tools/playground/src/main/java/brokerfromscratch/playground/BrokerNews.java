@@ -71,8 +71,8 @@ record BrokerNews(ClusterScene before, ClusterScene now) {
         } else if (!removed.isEmpty()) {
             news.add(News.major(name + " deletes " + Words.marked(removed) + ", because its log must match the leader's."));
         } else if (!added.isEmpty()) {
-            news.add(is.leadsEpoch() == ClusterScene.NONE ? News.routine(name + " copies " + Words.marked(added) + " from the leader.")
-                : stored(was, is, added));
+            news.add(is.leadsEpoch() != ClusterScene.NONE ? stored(was, is, added)
+                : News.routine(name + " copies " + Words.marked(added) + " from the leader."));
         } else if (before.isOldLeader(is.id()) && is.leadsEpoch() == ClusterScene.NONE) {
             news.add(News.major(name + " learns that it no longer leads."));
         }

@@ -104,6 +104,6 @@ final class ClientNews {
 
     private static News lost(String value, ClusterScene now) {
         return News.major("`" + value + "` is lost: " + (now.isAcknowledged(value) ? "it was acknowledged" : "it was read")
-            + ", but broker " + now.leadership().leader() + " leads without it.");
+            + ", but a new consumer does not find it on the leader.");
     }
 }

@@ -34,7 +34,7 @@ final class Cluster {
     private final Losses losses = new Losses(this);
     private final Lookout lookout;
     private Producer producer;
-    private Consumer consumer;
+    private Reader consumer;
 
     /** Starts the brokers, creates the topic, and returns when broker 1 leads it. */
     Cluster(long seed, Setup setup) {
@@ -45,15 +45,15 @@ final class Cluster {
         this.consumerNode = simulation.addNode("consumer");
         machines.forEach(Machine::start);
         await(() -> machines.stream().allMatch(machine -> machine.state() == State.RUNNING), "the brokers did not start");
-        producerNode.boot(node -> createTopic(new SimClient(node.env(), node.loop(), machine(3).node.address(Machine.CLIENT_PORT))));
+        producerNode.boot(node -> createTopic(Route.clients(node, machines, Route.REQUEST_TIMEOUT_MS).get(2)));
         await(() -> producer != null, "the topic was not created");
         simulation.runFor(200);                            // the followers connect
         consumerNode.boot(node -> {
-            consumer = new Consumer(new Route(node, machines));
-            consumer.fetch();
+            consumer = new Reader(new Route(node, machines));
+            consumer.poll();
         });
         simulation.network().loseFrames(losses);
-        lookout = new Lookout(machines, setup);
+        lookout = new Lookout(machines, setup, new Auditor(consumerNode, machines));
     }
 
     private void await(BooleanSupplier isDone, String failure) {
@@ -63,7 +63,8 @@ final class Cluster {
     }
 
     private void createTopic(SimClient client) {
-        var topic = new CreatableTopic().setName(Readings.PARTITION.topic()).setNumPartitions(-1).setReplicationFactor((short) -1);
+        var topic = new CreatableTopic().setName(Readings.PARTITION.topic()).setNumPartitions(-1)
+            .setReplicationFactor((short) -1);
         topic.assignments().add(new CreatableReplicaAssignment().setBrokerIds(IDS.subList(0, setup.number(Option.REPLICAS))));
         configure(topic, "min.insync.replicas", setup.get(Option.MINIMUM));
         configure(topic, "unclean.leader.election.enable", Boolean.toString(setup.isOn(Option.UNCLEAN)));

@@ -44,7 +44,8 @@ final class ClusterPicture {
     /** A curve with two control points. */
     private record Line(Point start, Point first, Point second, Point end) {
         Point middle() {
-            return new Point((start.x + 3 * first.x + 3 * second.x + end.x) / 8, (start.y + 3 * first.y + 3 * second.y + end.y) / 8);
+            return new Point((start.x + 3 * first.x + 3 * second.x + end.x) / 8,
+                (start.y + 3 * first.y + 3 * second.y + end.y) / 8);
         }
     }
 
@@ -99,7 +100,8 @@ final class ClusterPicture {
         var from = left(link.first()) + BROKER_WIDTH / 2 + (isFar ? -20 : 20);
         var end = to + (isFar ? 20 : -20);
         var depth = BROKER_BOTTOM + (isFar ? 62 : 26);
-        return new Line(new Point(from, BROKER_BOTTOM), new Point(from, depth), new Point(end, depth), new Point(end, BROKER_BOTTOM));
+        return new Line(new Point(from, BROKER_BOTTOM), new Point(from, depth), new Point(end, depth),
+            new Point(end, BROKER_BOTTOM));
     }
 
     private void link(Link link) {
@@ -200,7 +202,8 @@ final class ClusterPicture {
     private void producer() {
         var writes = now.writes();
         var done = writes.acknowledged().size();
-        var status = writes.records() == 0 ? "writes records" : !writes.isWaiting() ? "told: " + Readings.letter(done - 1) + " is stored"
+        var status = writes.records() == 0 ? "writes records"
+            : !writes.isWaiting() ? "told: " + Readings.letter(done - 1) + " is stored"
             : switch (writes.attempt().failure()) {
                 case "" -> "no response to " + writes.current() + " yet";
                 case Attempt.NO_CONNECTION, Attempt.NO_RESPONSE -> writes.attempt().failure();

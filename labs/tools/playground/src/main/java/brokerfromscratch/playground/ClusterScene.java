@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param nodes      the brokers 1, 2 and 3
  * @param controller a broker, or {@link #NONE}
- * @param lost       the records that were acknowledged or read, and that the last leader does not have
+ * @param lost       the records that were acknowledged or read, and that the {@link Auditor} does not find any more
  */
 record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int controller, Writes writes, Reads reads,
         Network network, List<String> lost, Marks marks) implements Scene {

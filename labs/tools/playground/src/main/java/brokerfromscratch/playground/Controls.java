@@ -61,7 +61,8 @@ final class Controls {
     }
 
     private static List<Button> forLinks(List<Link> links, ClusterScene scene) {
-        return links.stream().map(link -> either(scene, forLink("Heal", Kind.HEAL, link), forLink("Cut", Kind.CUT, link))).toList();
+        return links.stream().map(link -> either(scene, forLink("Heal", Kind.HEAL, link), forLink("Cut", Kind.CUT, link)))
+            .toList();
     }
 
     private static Button forLink(String verb, Kind kind, Link link) {

@@ -74,7 +74,8 @@ final class Game {
 
     boolean isPossible(Move move) {
         return !isOver()
-            && (move.isTime() || made().size() < MOST_MOVES && challenge().allows(move, this) && Controls.isPossible(move, scene));
+            && (move.isTime() || made().size() < MOST_MOVES && challenge().allows(move, this)
+                && Controls.isPossible(move, scene));
     }
 
     /** Returns true if the limit of moves or of time is reached. */

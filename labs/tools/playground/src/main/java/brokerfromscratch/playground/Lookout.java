@@ -7,7 +7,7 @@ import brokerfromscratch.playground.ClusterScene.Node;
 import brokerfromscratch.playground.ClusterScene.Reads;
 import brokerfromscratch.playground.ClusterScene.Writes;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import minibroker.metadata.EligibleReplicas;
 import minibroker.metadata.MetadataImage;
 import org.apache.kafka.common.TopicIdPartition;
@@ -19,6 +19,7 @@ import org.apache.kafka.common.TopicIdPartition;
 final class Lookout {
     private final List<Machine> machines;
     private final Setup setup;
+    private final Auditor auditor;
     private final TopicIdPartition partition;
     private final MetadataImage[] images = new MetadataImage[3];
     private final boolean[] actsAsController = new boolean[3];
@@ -28,9 +29,10 @@ final class Lookout {
     private int controller = ClusterScene.NONE;
     private List<String> lost = List.of();
 
-    Lookout(List<Machine> machines, Setup setup) {
+    Lookout(List<Machine> machines, Setup setup, Auditor auditor) {
         this.machines = machines;
         this.setup = setup;
+        this.auditor = auditor;
         this.partition = machines.get(0).image().partition(Readings.PARTITION.topic(), 0).orElseThrow();
     }
 
@@ -72,12 +74,12 @@ final class Lookout {
         }
     }
 
-    /** A record is lost if a client was told that it is stored, and the current leader does not have it. */
+    /** A record is lost if a client was told that it is stored, and the current leader does not return it. */
     private void findLost(Node leader, Writes writes, Reads reads) {
-        var promised = new TreeSet<String>();
-        writes.acknowledged().forEach(each -> promised.add(each.value()));
-        reads.seen().forEach(each -> promised.add(each.value()));
+        var promised = new TreeMap<String, Integer>();
+        reads.seen().forEach(each -> promised.put(each.value(), each.offset()));
+        writes.acknowledged().forEach(each -> promised.put(each.value(), each.offset()));
         leader.log().forEach(each -> promised.remove(each.value()));
-        lost = List.copyOf(promised);
+        lost = auditor.confirm(promised, leader.id());
     }
 }

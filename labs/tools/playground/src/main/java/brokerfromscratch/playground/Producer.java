@@ -82,7 +82,7 @@ final class Producer {
             acknowledge((int) result.baseOffset());
             return;
         }
-        if (error == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER) {    // the broker lacks earlier records; Kafka's producer does this, too
+        if (error == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER) {    // the broker lacks earlier records; as in Kafka, start anew
             epoch++;
             sequence = 0;
         }

@@ -14,7 +14,7 @@ import org.apache.kafka.common.requests.MetadataResponse;
  */
 final class Route {
     static final int REQUEST_TIMEOUT_MS = 7_000;
-    private static final int METADATA_TIMEOUT_MS = 1_000;
+    static final int METADATA_TIMEOUT_MS = 1_000;
     private static final int RETRY_BACKOFF_MS = 250;
     private static final short METADATA_VERSION = 9;
 
@@ -26,11 +26,12 @@ final class Route {
 
     Route(SimNode node, List<Machine> brokers) {
         this.node = node;
-        this.forRequests = clients(brokers, REQUEST_TIMEOUT_MS);
-        this.forMetadata = clients(brokers, METADATA_TIMEOUT_MS);
+        this.forRequests = clients(node, brokers, REQUEST_TIMEOUT_MS);
+        this.forMetadata = clients(node, brokers, METADATA_TIMEOUT_MS);
     }
 
-    private List<SimClient> clients(List<Machine> brokers, int timeoutMs) {
+    /** Returns a client on {@code node} for each broker. */
+    static List<SimClient> clients(SimNode node, List<Machine> brokers, int timeoutMs) {
         return brokers.stream().map(broker -> broker.node.address(Machine.CLIENT_PORT))
             .map(address -> new SimClient(node.env(), node.loop(), address).waitingAtMost(timeoutMs)).toList();
     }

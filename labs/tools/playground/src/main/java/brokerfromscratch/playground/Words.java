@@ -12,7 +12,8 @@ final class Words {
     static String listed(List<?> items) {
         var texts = items.stream().map(String::valueOf).toList();
         var last = texts.size() - 1;
-        return last < 0 ? "nothing" : last == 0 ? texts.get(0) : String.join(", ", texts.subList(0, last)) + " and " + texts.get(last);
+        return last < 0 ? "nothing" : last == 0 ? texts.get(0)
+            : String.join(", ", texts.subList(0, last)) + " and " + texts.get(last);
     }
 
     static String records(List<Entry> entries) {

@@ -2,7 +2,7 @@
  * The playground: three complete brokers, a producer and a consumer in virtual time, and a reader who tries to break them.
  *
  * <pre>
- *   Address ──Moves──▶ Game ──▶ Cluster: Machines, Producer, Consumer, Losses
+ *   Address ──Moves──▶ Game ──▶ Cluster: Machines, Producer, Reader, Auditor, Losses
  *                       │ ◀──ClusterScene──┘          after each event of the simulation
  *                       ├─▶ Narrator                  a sentence if two scenes differ, and then time stops
  *                       ├─▶ Challenge                 is the goal reached?

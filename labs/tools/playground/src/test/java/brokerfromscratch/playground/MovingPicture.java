@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 final class MovingPicture {
     private static final int MOVE_MS = 600;
     private static final int LETTERS_IN_A_LINE = 30;
-    private static final Pattern PART =
-        Pattern.compile("<g data-key='([^']*)' class='([^']*)' transform='translate\\((\\S+) (\\S+)\\)' data-from='(\\S+) (\\S+)'");
+    private static final Pattern PART = Pattern.compile(
+        "<g data-key='([^']*)' class='([^']*)' transform='translate\\((\\S+) (\\S+)\\)' data-from='(\\S+) (\\S+)'");
 
     private MovingPicture() {}
 

@@ -84,8 +84,8 @@ class PlaygroundTest {
     void pausedLeader() {
         assertThat(played(FREE + "pause-1,step").now().scene().facts()).contains("The controller gives up on broker 1 in 2 s");
         assertThat(String.join(" ", sentences(played(FREE + "pause-1,wait,resume-1,wait")))).containsSubsequence(
-            "silent for too long", "Broker 2 becomes the leader, because it was in sync", "Broker 1 learns that it no longer leads",
-            "Broker 1 has caught up");
+            "silent for too long", "Broker 2 becomes the leader, because it was in sync",
+            "Broker 1 learns that it no longer leads", "Broker 1 has caught up");
     }
 
     @ParameterizedTest(name = "{0}")
@@ -96,6 +96,15 @@ class PlaygroundTest {
 
         assertThat(sentences(game)).filteredOn(sentence -> sentence.contains("The network loses")).hasSize(1);
         assertThat(game.scene().facts()).contains("Acknowledged: a", "The consumer has read a", "Broker 3, follower, has a");
+    }
+
+    @Test
+    @DisplayName("calls a record lost that only a killed leader has, or that was only in the memory of its machine")
+    void lostRecords() {
+        assertThat(played("challenge=free&acks=1&moves=isolate-1,send,step3,kill-1,wait").scene().lost()).containsExactly("a");
+        assertThat(played("challenge=free&replicas=1&moves=send,wait,kill-1,start-1,wait").scene().lost()).isEmpty();
+        assertThat(played("challenge=free&replicas=1&moves=send,wait,kill-1,power-1,start-1,wait").scene().lost())
+            .containsExactly("a");
     }
 
     @Test
