@@ -339,6 +339,18 @@
       </dependency>
       <dependency>
         <groupId>brokerfromscratch</groupId>
+        <artifactId>playground-compiler</artifactId>
+        <version>${project.version}</version>
+        <!-- only for the script in its jar -->
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
         <artifactId>testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -616,6 +628,7 @@
       <modules>
         <!-- it has no parent, so all its tests run -->
         <module>labs/take-it-to-work</module>
+        <module>labs/tools/playground-compiler</module>
       </modules>
       <properties>
         <!-- all classes, so that only the tags decide, and neither a name nor the includes of a module -->
@@ -624,6 +637,13 @@
         <excludedGroups/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
+    </profile>
+    <!-- -Pplayground: the book's site gets the playground's brokers, compiled to JavaScript -->
+    <profile>
+      <id>playground</id>
+      <modules>
+        <module>labs/tools/playground-compiler</module>
+      </modules>
     </profile>
     <!-- -Dtest=NAME runs this test, whether it is long or not. Most modules do not have it, so Surefire cannot insist on it;
          the script fails the build if it was executed nowhere -->

@@ -267,6 +267,16 @@
         </plugins>
       </build>
     </profile>
+    <!-- the compiled brokers, for a site that needs no `lab book`; the profile `long` has them, too -->
+    <profile>
+      <id>playground</id>
+      <dependencies>
+        <dependency>
+          <groupId>brokerfromscratch</groupId>
+          <artifactId>playground-compiler</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- what the pages run; `lab book` needs none of it -->
     <profile>
       <id>printed</id>
@@ -330,10 +340,17 @@
     <!-- The linter and the type checker for the player. Only they need Node.js; npx keeps them outside of the repository. -->
     <profile>
       <id>long</id>
+      <dependencies>
+        <dependency>
+          <groupId>brokerfromscratch</groupId>
+          <artifactId>playground-compiler</artifactId>
+        </dependency>
+      </dependencies>
       <properties>
         <player.scripts>labs/tools/stories/src/main/resources/brokerfromscratch/recording/player.js
           labs/tools/console-and-registry/src/main/resources/page/queues.js
           labs/tools/console-and-registry/src/main/resources/page/graphs.js
+          book/theme/engine.js
           book/theme/reading.js
           book/theme/playground.js
           slides/theme/recordings.js</player.scripts>

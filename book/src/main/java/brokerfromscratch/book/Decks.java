@@ -61,6 +61,7 @@ final class Decks {
         Files.copy(root.resolve("book/theme/code.css"), folder.resolve("code.css"));
         Recordings.copyPlayerTo(folder);
         ChallengeBlocks.copyFilesTo(root, folder);
+        PlaygroundEngine.copyTo(folder, root);
         Files.copy(root.resolve("book/pictures/picture.css"), folder.resolve("picture.css"));
         Files.writeString(folder.resolve("index.html"), index(decks));
     }

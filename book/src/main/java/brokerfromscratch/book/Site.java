@@ -25,6 +25,8 @@ final class Site {
             new Site(root, target).make();
             stamp.save();
         }
+        PlaygroundEngine.copyTo(target.resolve("site/theme"), root);         // depends on Maven's profile, not on a source
+        PlaygroundEngine.writeClassPath(target);
     }
 
     private void make() throws IOException {

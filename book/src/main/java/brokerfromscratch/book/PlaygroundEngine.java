@@ -1,0 +1,32 @@
+package brokerfromscratch.book;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+
+/** Provides the two ways in which a page can run the playground's brokers. {@code theme/engine.js} chooses one. */
+final class PlaygroundEngine {
+    private static final String BROKERS = "brokers.js";
+
+    private PlaygroundEngine() {}
+
+    /** Copies the engine's script, with the compiled brokers if Maven has put them on the class path. */
+    static void copyTo(Path folder, Path root) throws IOException {
+        for (var file : List.of("engine.js", BROKERS)) {
+            Files.copy(root.resolve("book/theme").resolve(file), folder.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+        }
+        try (var compiled = ClassLoader.getSystemResourceAsStream(BROKERS)) {
+            if (compiled != null) {
+                Files.copy(compiled, folder.resolve(BROKERS), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+    }
+
+    /** Writes the class path with which {@code lab book} runs the playground, one entry in each line. */
+    static void writeClassPath(Path target) throws IOException {
+        Files.write(target.resolve("class-path.txt"), List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
+    }
+}
