@@ -40,7 +40,7 @@
         <executions>
           <execution>
             <id>decks</id>
-            <phase>package</phase>
+            <phase>process-classes</phase>
             <goals>
               <goal>exec</goal>
             </goals>

@@ -122,7 +122,7 @@ final class Build {
     static boolean needsLabs(String... arguments) {
         var command = arguments.length == 0 ? "" : arguments[0];
         return WITH_CHECKS.contains(command)
-            || List.of("run", "demo", "console").contains(command) && Arrays.asList(arguments).contains("--mine");
+            || List.of("run", "demo", "console", "book").contains(command) && Arrays.asList(arguments).contains("--mine");
     }
 
     /** True for {@code lab author}, whose commands are in a module of their own. */

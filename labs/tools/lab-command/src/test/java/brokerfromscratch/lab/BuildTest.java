@@ -88,6 +88,8 @@ class BuildTest {
         assertThat(Build.needsConsole("demo")).isFalse();
         assertThat(Build.needsLabs("console")).isFalse();
         assertThat(Build.needsLabs("console", "--mine")).isTrue();
+        assertThat(Build.needsLabs("book")).isFalse();
+        assertThat(Build.needsLabs("book", "--mine")).isTrue();
     }
 
     @Test

@@ -92,10 +92,19 @@ public final class LearnerCode {
 
     /** Compiles the learner's code of all labs, tells what is the learner's, and returns the class path. Fails if nothing is. */
     public static List<Path> classPath(Repository repository, Consumer<String> say) {
+        return announced(repository, say).classPath();
+    }
+
+    /** The same, but returns only the folder with the learner's classes. */
+    public static Path folder(Repository repository, Consumer<String> say) {
+        return announced(repository, say).classes;
+    }
+
+    private static LearnerCode announced(Repository repository, Consumer<String> say) {
         var mine = of(repository);
         mine.requireAny();
         mine.inWords().forEach(say);
-        return mine.classPath();
+        return mine;
     }
 
     private void compile() {

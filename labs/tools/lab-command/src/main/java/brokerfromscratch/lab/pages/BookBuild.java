@@ -76,9 +76,10 @@ final class BookBuild {
         }
     }
 
+    /** Makes no jars, because it would replace the jar of a broker that runs in another terminal. */
     private static List<String> command(Publication reading) {
         var command = new ArrayList<>(ChildProcess.maven());
-        command.addAll(List.of("-B", "-q", "-Dlab.jars", "-pl", reading.module(), "-am", "package"));
+        command.addAll(List.of("-B", "-q", "-Dlab.jars", "-pl", reading.module(), "-am", "process-classes"));
         if (reading == Publication.PAPER || reading == Publication.EPUB) {
             command.add(reading == Publication.PAPER ? "-Ppaper" : "-Pepub");
         }

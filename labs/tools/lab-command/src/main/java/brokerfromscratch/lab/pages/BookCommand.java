@@ -22,6 +22,9 @@ public final class BookCommand extends ReadCommand implements Callable<Integer> 
     @Option(names = "--epub", description = "Build the EPUB, too, and show where it is (downloads 14 MB more, once).")
     private boolean epub;
 
+    @Option(names = "--mine", description = "In the playground's brokers, use your code of all steps that are green.")
+    private boolean mine;
+
     @Override
     public Integer call() throws Exception {
         var chapters = namesIn(Repository.ofThisCommand().root().resolve("book/chapters"));
@@ -32,7 +35,7 @@ public final class BookCommand extends ReadCommand implements Callable<Integer> 
         if (epub) {
             make(Publication.EPUB);
         }
-        read(Publication.BOOK, page);
+        read(Publication.BOOK, page, mine);
         return 0;
     }
 }

@@ -2,6 +2,7 @@ package brokerfromscratch.lab.pages;
 
 import brokerfromscratch.lab.LabException;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.BindException;
@@ -10,43 +11,49 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
-/** A web server for the files of one folder. Only this machine can reach it. */
+/** A web server for the files of one folder, and for the playground. Only this machine can reach it. */
 final class PageServer implements AutoCloseable {
     private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8", "css", "text/css; charset=utf-8",
         "js", "text/javascript; charset=utf-8", "svg", "image/svg+xml", "txt", "text/plain; charset=utf-8", "png", "image/png");
 
     private final Path folder;
+    private final HttpHandler playground;
     private final HttpServer server;
+    private final ExecutorService threads = Executors.newFixedThreadPool(8);      // pages are served while a move takes long
 
-    private PageServer(Path folder, HttpServer server) {
+    private PageServer(Path folder, HttpHandler playground, HttpServer server) {
         this.folder = folder;
+        this.playground = playground;
         this.server = server;
     }
 
     /** Uses this port, or any free one if it is in use. */
-    static PageServer preferring(int port, Path folder) throws IOException {
+    static PageServer preferring(int port, Path folder, HttpHandler playground) throws IOException {
         try {
-            return on(port, folder);
+            return on(port, folder, playground);
         } catch (BindException e) {
-            return on(0, folder);
+            return on(0, folder, playground);
         }
     }
 
     /** Uses exactly this port; 0 lets the system choose. */
-    static PageServer at(int port, Path folder) throws IOException {
+    static PageServer at(int port, Path folder, HttpHandler playground) throws IOException {
         try {
-            return on(port, folder);
+            return on(port, folder, playground);
         } catch (BindException e) {
             throw new LabException("port " + port + " cannot be used (" + e.getMessage()
                 + "). Without --port, a free one is used", e);
         }
     }
 
-    private static PageServer on(int port, Path folder) throws IOException {
+    private static PageServer on(int port, Path folder, HttpHandler playground) throws IOException {
         var loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
-        var pages = new PageServer(folder.toRealPath(), HttpServer.create(new InetSocketAddress(loopback, port), 0));
+        var pages = new PageServer(folder.toRealPath(), playground, HttpServer.create(new InetSocketAddress(loopback, port), 0));
         pages.server.createContext("/", pages::answer);
+        pages.server.setExecutor(pages.threads);
         pages.server.start();
         return pages;
     }
@@ -59,24 +66,30 @@ final class PageServer implements AutoCloseable {
         try (exchange) {
             var asked = exchange.getRequestURI().getPath();
             var file = folder.resolve("." + (asked.endsWith("/") ? asked + "index.html" : asked)).normalize();
-            var isThere = file.startsWith(folder) && Files.isRegularFile(file);
-            var content = isThere ? Files.readAllBytes(file) : ("There is no page " + asked).getBytes();
-            exchange.getResponseHeaders().set("Content-Type", isThere ? type(file) : TYPES.get("txt"));
-            exchange.getResponseHeaders().set("Cache-Control", "no-store");      // the next build may have changed it
-            exchange.sendResponseHeaders(isThere ? 200 : 404, exchange.getRequestMethod().equals("HEAD") ? -1 : content.length);
-            if (!exchange.getRequestMethod().equals("HEAD")) {
-                exchange.getResponseBody().write(content);
+            if (asked.endsWith(PlaygroundHandler.FILE)) {
+                playground.handle(exchange);
+            } else if (file.startsWith(folder) && Files.isRegularFile(file)) {
+                respond(exchange, 200, asked.endsWith("/") ? "html" : asked.substring(asked.lastIndexOf('.') + 1),
+                    Files.readAllBytes(file));
+            } else {
+                respond(exchange, 404, "txt", ("There is no page " + asked).getBytes());
             }
         }
     }
 
-    private static String type(Path file) {
-        var name = file.getFileName().toString();
-        return TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "application/octet-stream");
+    /** @param extension of a file name; it determines the type of the content */
+    static void respond(HttpExchange exchange, int status, String extension, byte[] content) throws IOException {
+        exchange.getResponseHeaders().set("Content-Type", TYPES.getOrDefault(extension, "application/octet-stream"));
+        exchange.getResponseHeaders().set("Cache-Control", "no-store");      // the next build may have changed it
+        exchange.sendResponseHeaders(status, exchange.getRequestMethod().equals("HEAD") ? -1 : content.length);
+        if (!exchange.getRequestMethod().equals("HEAD")) {
+            exchange.getResponseBody().write(content);
+        }
     }
 
     @Override
     public void close() {
         server.stop(0);
+        threads.shutdownNow();
     }
 }

@@ -19,8 +19,8 @@ enum Publication {
     EPUB("book", "book/target", "broker-from-scratch.epub"),
     SLIDES("slides", "slides/target/decks", "index.html");
 
-    /** Pages include code from the layers and from the labs' checks, so a change there is a change of the book. */
-    private static final List<String> SOURCES = List.of("book", "slides", "solutions", "labs");
+    /** Pages include or run code of the broker and of the labs' checks, so a change there is a change of the book. */
+    private static final List<String> SOURCES = List.of("book", "slides", "solutions", "labs", "mini-broker");
     private static final List<String> NO_SOURCES = List.of("target", "lab-author", "lab-command", "lab-testkit");
 
     private final String module;
@@ -56,8 +56,14 @@ enum Publication {
         return folder(repository).resolve(first);
     }
 
+    /** Returns the class path with which the book was built, which has the playground. It is empty before a build. */
+    static List<Path> classPath(Repository repository) throws IOException {
+        var file = repository.root().resolve("book/target/class-path.txt");
+        return Files.exists(file) ? Files.readAllLines(file).stream().map(Path::of).toList() : List.of();
+    }
+
     boolean isUpToDate(Repository repository) throws IOException {
-        if (!Files.isRegularFile(frontPage(repository))) {
+        if (!Files.isRegularFile(frontPage(repository)) || !isClassPathUsable(repository)) {
             return false;
         }
         var time = Files.getLastModifiedTime(frontPage(repository));
@@ -67,6 +73,13 @@ enum Publication {
             }
         }
         return true;
+    }
+
+    /** Returns false if the repository was moved or copied since the build, or if a module was cleaned. */
+    private static boolean isClassPathUsable(Repository repository) throws IOException {
+        var entries = classPath(repository);
+        return !entries.isEmpty() && entries.stream().allMatch(Files::exists)
+            && entries.get(0).toRealPath().startsWith(repository.root().toRealPath());
     }
 
     private static boolean isAnythingNewer(Path tree, FileTime time) throws IOException {

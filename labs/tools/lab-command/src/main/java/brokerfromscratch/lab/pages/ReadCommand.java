@@ -3,9 +3,11 @@ package brokerfromscratch.lab.pages;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.course.LearnerCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,15 +29,24 @@ abstract class ReadCommand {
         description = "The port for the browser (default: 8080, or a free one if that is in use).")
     private Integer port;
 
-    final void read(Publication reading, String page) throws IOException, InterruptedException {
+    /** @param mine whether the playground's brokers have the reader's classes */
+    final void read(Publication reading, String page, boolean mine) throws IOException, InterruptedException {
         var repository = Repository.ofThisCommand();
         var terminal = Terminal.ofThisProcess();
         requirePossiblePort();
+        if (mine && noServe) {
+            throw new WrongUse("--mine runs your code while the book is served, so it cannot be combined with --no-serve");
+        }
+        var readersFolders = mine ? List.of(LearnerCode.folder(repository, System.out::println)) : List.<Path>of();
         new BookBuild(repository, terminal).print(reading);
         if (noServe) {
             terminal.say("Open in a browser: %s", repository.show(reading.folder(repository).resolve(page)));
         } else {
-            serve(reading.folder(repository), page, terminal);
+            var classPath = new ArrayList<>(Publication.classPath(repository));
+            classPath.add(repository.plainCommandJar());
+            try (var playground = new PlaygroundProcess(readersFolders, classPath)) {
+                serve(reading.folder(repository), page, new PlaygroundHandler(playground), terminal);
+            }
         }
     }
 
@@ -54,8 +65,10 @@ abstract class ReadCommand {
         terminal.say("The %s: %s", reading.title(), repository.show(reading.frontPage(repository)));
     }
 
-    private void serve(Path folder, String page, Terminal terminal) throws IOException, InterruptedException {
-        try (var server = port == null ? PageServer.preferring(PREFERRED_PORT, folder) : PageServer.at(port, folder)) {
+    private void serve(Path folder, String page, PlaygroundHandler playground, Terminal terminal)
+            throws IOException, InterruptedException {
+        try (var server = port == null ? PageServer.preferring(PREFERRED_PORT, folder, playground)
+                : PageServer.at(port, folder, playground)) {
             terminal.say("Open in a browser: %s", server.url() + (page.equals("index.html") ? "" : page));
             terminal.say("Ctrl-C ends this.");
             new CountDownLatch(1).await();

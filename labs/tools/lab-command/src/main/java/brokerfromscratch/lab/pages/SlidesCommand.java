@@ -27,7 +27,7 @@ public final class SlidesCommand extends ReadCommand implements Callable<Integer
             terminal.say(decks.isEmpty() ? "There are no slides yet." : "The slides:");
             decks.forEach(deck -> terminal.say("  %s slides %s", OperatingSystem.labCommand(), deck));
         } else {
-            read(Publication.SLIDES, chosen(typed, decks, "deck") + (solutions ? "-solutions.html" : ".html"));
+            read(Publication.SLIDES, chosen(typed, decks, "deck") + (solutions ? "-solutions.html" : ".html"), false);
         }
         return 0;
     }

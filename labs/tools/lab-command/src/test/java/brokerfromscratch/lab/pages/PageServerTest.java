@@ -33,7 +33,7 @@ class PageServerTest {
         folder = Files.createDirectories(parent.resolve("site"));
         Files.writeString(folder.resolve("index.html"), "front");
         Files.writeString(Files.createDirectories(folder.resolve("chapters")).resolve("02.html"), "two");
-        server = PageServer.at(0, folder);
+        server = PageServer.at(0, folder, null);
     }
 
     @AfterEach
@@ -63,10 +63,11 @@ class PageServerTest {
     @DisplayName("takes another port when the preferred one is taken, but not instead of one that was asked for")
     void takenPort() throws Exception {
         var taken = URI.create(server.url()).getPort();
-        try (var other = PageServer.preferring(taken, folder)) {
+        try (var other = PageServer.preferring(taken, folder, null)) {
             assertThat(other.url()).isNotEqualTo(server.url());
         }
-        assertThatThrownBy(() -> PageServer.at(taken, folder)).isInstanceOf(LabException.class).hasMessageContaining("" + taken);
+        assertThatThrownBy(() -> PageServer.at(taken, folder, null)).isInstanceOf(LabException.class)
+            .hasMessageContaining("" + taken);
     }
 
     private HttpResponse<String> get(String path) throws Exception {
