@@ -70,7 +70,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-      - run: mvn -B -ntp -Dlab.jars -pl book -am package
+      - run: mvn -B -ntp -Pplayground -Dlab.jars -pl book -am package
       - uses: actions/upload-pages-artifact@v4
         with:
           path: book/target/site
