@@ -40,20 +40,23 @@ record BrokerNews(ClusterScene before, ClusterScene now) {
         }
     }
 
-    private static News fencing(Node node) {
+    private News fencing(Node node) {
         return node.state() == State.STARTING ? News.routine("Broker " + node.id() + " may not lead until its start is complete.")
             : News.major("The controller gives up on broker " + node.id()
-                + (node.isDown() ? ", which no longer answers." : ", which has been silent for too long."));
+                + (now.refuses(node.id(), now.controller()) ? ", which refuses connections."
+                    : ", which has been silent for too long."));
     }
 
     private String whyElected(int leader, Leadership was) {
-        if (was.isr().contains(leader)) {
+        if (now.node(leader).isDown()) {
+            return "because the controller does not know yet that it is dead.";
+        } else if (was.isr().contains(leader)) {
             return "because it was in sync.";
         } else if (was.eligible().contains(leader)) {
             return "because nothing was committed after it had left.";
         }
         return now.setup().isOn(Option.UNCLEAN) ? "although it may lack records: an unclean election."
-            : "because no other candidate has a longer log.";
+            : "because no other running broker has a longer log.";
     }
 
     private static String whyLeft(Node node) {
@@ -69,7 +72,7 @@ record BrokerNews(ClusterScene before, ClusterScene now) {
             news.add(News.major(name + " is back" + (!removed.isEmpty() ? ", but without " + Words.marked(removed) + "."
                 : is.log().isEmpty() ? "." : ", with " + Words.marked(is.log()) + ".")));
         } else if (!removed.isEmpty()) {
-            news.add(News.major(name + " deletes " + Words.marked(removed) + ", because its log must match the leader's."));
+            news.add(News.major(name + " removes " + Words.marked(removed) + " from its log, which must match the leader's."));
         } else if (!added.isEmpty()) {
             news.add(is.leadsEpoch() != ClusterScene.NONE ? stored(was, is, added)
                 : News.routine(name + " copies " + Words.marked(added) + " from the leader."));

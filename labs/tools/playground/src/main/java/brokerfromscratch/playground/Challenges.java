@@ -140,7 +140,7 @@ public final class Challenges {
             Setup.SAFE, EVERYTHING.withOnePowerCut(), ACKNOWLEDGED_IS_LOST,
             List.of("Get a record onto only two brokers, and let one of them forget it.",
                 "Now try to make the controller choose a broker that lacks the record.",
-                "We know no way. Two brokers have each acknowledged record, and the controller waits for the one that kept it."),
+                "We know no way. Each acknowledged record is on two brokers, and the controller waits for the one that kept it."),
             "kill-2,wait,send,wait,kill-3,power-1,start-1,start-2,wait,start-3,wait",
             "You have found a bug in the broker, which should make this impossible. Please send us the address of this game.",
             Optional.empty()));

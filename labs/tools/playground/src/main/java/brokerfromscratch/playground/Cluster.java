@@ -48,6 +48,7 @@ final class Cluster {
         producerNode.boot(node -> createTopic(Route.clients(node, machines, Route.REQUEST_TIMEOUT_MS).get(2)));
         await(() -> producer != null, "the topic was not created");
         simulation.runFor(200);                            // the followers connect
+        machines.forEach(Machine::forceFolders);
         consumerNode.boot(node -> {
             consumer = new Reader(new Route(node, machines));
             consumer.poll();

@@ -220,8 +220,8 @@ final class ClusterPicture {
         for (int number : shown) {
             var letter = Readings.letter(number);
             var place = new Point(10 + shown.indexOf(number) * PITCH, 30);
-            record("sent " + letter, number >= done ? "entry void" : "promised" + when(now.lost().contains(letter), "lost struck"),
-                letter, place, place, number < done && !before.isAcknowledged(letter));
+            var looks = number >= done ? "entry void" : "promised" + when(now.lost().contains(letter), "lost struck");
+            record("sent " + letter, looks, letter, place, place, number < done && !before.isAcknowledged(letter));
         }
     }
 

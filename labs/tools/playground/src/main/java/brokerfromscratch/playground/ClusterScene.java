@@ -124,6 +124,11 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
         return !node(one).isSilent() && !node(other).isSilent() && !network.cuts().contains(Link.between(one, other));
     }
 
+    /** Returns true if {@code caller} can find out without a timeout that a broker is dead: its machine refuses connections. */
+    boolean refuses(int id, int caller) {
+        return node(id).state() == State.KILLED && !network.cuts().contains(Link.between(id, caller));
+    }
+
     /** Returns true if a broker still acts as the leader, although the controller has taken that from it. */
     boolean isOldLeader(int id) {
         return node(id).leadsEpoch() != NONE && node(id).leadsEpoch() < leadership.epoch() && leadership.leader() != id;

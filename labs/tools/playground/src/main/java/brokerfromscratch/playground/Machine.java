@@ -69,6 +69,15 @@ final class Machine {
         });
     }
 
+    /** Makes the topic's folder survive a power cut, as in a topic that is older than a few seconds. */
+    void forceFolders() {
+        try {
+            node.disk().forceDirectory("");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     void kill() {
         fault = State.KILLED;
         node.kill();

@@ -48,16 +48,18 @@ final class Timers {
     private Map<String, Integer> running(ClusterScene scene) {
         controller = scene.controller() == ClusterScene.NONE ? controller : scene.controller();
         var leader = scene.leadership().leader();
+        var hasMajority = Cluster.IDS.stream().anyMatch(other -> other != controller && scene.canTalk(controller, other));
         var running = new TreeMap<String, Integer>();
         for (var node : scene.nodes()) {
             var id = node.id();
             if (id == controller) {
-                continue;
-            }
-            var hasMajority = Cluster.IDS.stream().anyMatch(other -> other != controller && scene.canTalk(controller, other));
-            if (hasMajority && scene.controller() == controller && !node.isFenced() && !scene.canTalk(controller, id)) {
+                if (!hasMajority && scene.controller() == id && !node.isSilent()) {
+                    running.put("The controller resigns", cluster.machine(id).fetchTimeoutMs() * 3 / 2);
+                }
+            } else if (hasMajority && scene.controller() == controller && !node.isFenced() && !scene.canTalk(controller, id)
+                    && !scene.refuses(id, controller)) {
                 running.put("The controller gives up on broker " + id, Machine.SESSION_TIMEOUT_MS);
-            } else if (!hasMajority && !node.isSilent()) {
+            } else if (!hasMajority && !node.isSilent() && !scene.refuses(controller, id)) {
                 running.put("The others look for a new controller", cluster.machine(id).fetchTimeoutMs());
             }
         }

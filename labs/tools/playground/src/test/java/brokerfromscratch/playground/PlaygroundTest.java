@@ -88,6 +88,15 @@ class PlaygroundTest {
             "Broker 1 learns that it no longer leads", "Broker 1 has caught up");
     }
 
+    @Test
+    @DisplayName("shows no timer for a killed broker, unless a cut hides that it refuses connections")
+    void killedLeader() {
+        assertThat(played(FREE + "kill-1").now().scene().marks().timer()).isEmpty();
+        assertThat(played(FREE + "kill-1,next").now().news().sentence()).contains("broker 1, which refuses connections");
+        assertThat(played(FREE + "cut-1-3,kill-1").now().scene().facts()).contains("The controller gives up on broker 1 in 3 s");
+        assertThat(played(FREE + "cut-1-3,kill-1,next").now().news().sentence()).contains("silent for too long");
+    }
+
     @ParameterizedTest(name = "{0}")
     @ValueSource(strings = {"record", "copy", "response"})
     @DisplayName("loses one message, and an idempotent producer's record is stored once nevertheless")
