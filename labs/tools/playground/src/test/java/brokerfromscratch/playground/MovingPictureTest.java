@@ -2,6 +2,7 @@ package brokerfromscratch.playground;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.recording.MovingPicture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
