@@ -20,7 +20,7 @@ record Answer(Game game) {
             .put("isNews", game.now() == history.get(last)).put("isQuiet", game.isQuiet())
             .put("undo", undo()).put("limit", limit())
             .put("main", mainButton()).put("groups", isGuided() ? List.of() : groups()).put("isGuided", isGuided())
-            .put("setup", game.scene().setup().inWords())
+            .put("setup", isGuided() ? "" : game.scene().setup().inWords())
             .put("settings", Stream.of(Option.values()).map(this::setting).toList()).put("verdict", verdict())
             .put("history", history.subList(Math.max(0, last + 1 - STEPS_LISTED), last + 1).stream().map(this::line).toList())
             .put("film", IntStream.rangeClosed(Math.max(0, last + 1 - STEPS_LISTED), withFilm ? last : -1)
