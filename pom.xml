@@ -52,6 +52,7 @@
     <module>solutions/30-next-generation-groups</module>
     <module>solutions/39-queues</module>
     <module>mini-broker</module>
+    <module>labs/tools/playground</module>
     <module>mini-broker/cluster</module>
     <module>mini-broker/cluster-containers</module>
     <module>mini-broker/junit</module>
@@ -289,6 +290,11 @@
       </dependency>
       <dependency>
         <groupId>brokerfromscratch</groupId>
+        <artifactId>playground</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
         <artifactId>stories</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -324,6 +330,18 @@
         <!-- only so that its jar is built before the tests that start it -->
         <type>pom</type>
         <scope>test</scope>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>brokerfromscratch</groupId>
+        <artifactId>playground-compiler</artifactId>
+        <version>${project.version}</version>
+        <!-- only for the script in its jar -->
         <exclusions>
           <exclusion>
             <groupId>*</groupId>
@@ -610,6 +628,7 @@
       <modules>
         <!-- it has no parent, so all its tests run -->
         <module>labs/take-it-to-work</module>
+        <module>labs/tools/playground-compiler</module>
       </modules>
       <properties>
         <!-- all classes, so that only the tags decide, and neither a name nor the includes of a module -->
@@ -618,6 +637,13 @@
         <excludedGroups/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
+    </profile>
+    <!-- -Pplayground: the book's site gets the playground's brokers, compiled to JavaScript -->
+    <profile>
+      <id>playground</id>
+      <modules>
+        <module>labs/tools/playground-compiler</module>
+      </modules>
     </profile>
     <!-- -Dtest=NAME runs this test, whether it is long or not. Most modules do not have it, so Surefire cannot insist on it;
          the script fails the build if it was executed nowhere -->
