@@ -33,12 +33,13 @@ def requests() -> Iterator[Request]:
         "/versions", "/versions?deleted=true", "/versions/1", "/versions/1?deleted=true", "/versions/latest", "/versions/-1",
         "/versions/2/schema", "/versions/9")]
     lookups += [("POST", s, A), ("POST", s, BREAKING), ("GET", "/subjects", None), ("GET", "/subjects?deleted=true", None),
-                ("POST", f"/compatibility{s}/versions/latest", B), ("POST", f"/compatibility{s}/versions/1", BREAKING)]
+                ("POST", f"/compatibility{s}/versions/1", BREAKING)]
     yield from lookups
-    yield from [("GET", "/config", None), ("GET", f"/config/{RUN}", None), ("DELETE", s, None)]
+    yield from [("GET", "/config", None), ("DELETE", s, None)]
     for body in (A, A, {"schema": A["schema"].replace(" ", "  ")}, B, A, BREAKING):
         yield "POST", s + "/versions", body
-    yield from [("POST", other + "/versions", B), ("GET", other + "/versions/1", None), *lookups]
+    yield from [("POST", other + "/versions", B), ("GET", other + "/versions/1", None), *lookups,
+                ("POST", f"/compatibility{s}/versions/latest", B)]
     for path in ("/schemas/ids/ID1", "/schemas/ids/ID2/versions", "/schemas/ids/999999", "/schemas/ids/x", s + "/versions/0",
                  s + "/versions/x", f"/config/{RUN}", f"/config/{RUN}?defaultToGlobal=true"):
         yield "GET", path, None

@@ -2,7 +2,6 @@ package workbook.schemas;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import workbook.schemas.Refusal.Code;
 import workbook.schemas.RegistryState.Deletion;
@@ -32,19 +31,24 @@ public final class Registry implements AutoCloseable {
     }
 
     /** Returns the version of the subject that has this schema, and adds it first if necessary. */
-    public synchronized Version register(String subject, String text) {
+    public Version register(String subject, String schema) {
+        return register(subject, new SchemaText(schema), false);
+    }
+
+    /** @param normalize whether a new schema is stored in the spelling of Avro's library */
+    public synchronized Version register(String subject, SchemaText text, boolean normalize) {
         requireValid(subject);
-        var schema = Avro.normalized(text);
         catchUp();
         // tag::register[]
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            var schema = candidate(text, false);
             var history = state.versions(subject, false);
-            var existing = withSchema(schema, history);
+            var existing = schema.among(history);
             if (existing.isPresent()) {
                 return existing.get();
             }
             requireCompatible(subject, schema, history);
-            var proposal = state.subjects.propose(subject, schema);
+            var proposal = state.subjects.propose(subject, schema.spelling(normalize));
             topic.append(RegistryState.newVersionKey(), RegistryState.json(proposal));    // replays up to this record
         }
         // end::register[]
@@ -87,19 +91,38 @@ public final class Registry implements AutoCloseable {
     }
 
     /** Returns the version of the subject that has this schema. */
-    public Version find(String subject, String text, boolean withDeleted) {
+    public synchronized Version find(String subject, SchemaText text, boolean withDeleted) {
         var versions = versions(subject, withDeleted);
-        return withSchema(Avro.normalized(text), versions)
+        return candidate(text, withDeleted).among(versions)
             .orElseThrow(() -> Code.SCHEMA_NOT_FOUND.because("Subject '%s' does not have this schema.", subject));
     }
 
-    /** Compares a schema with one version, or with all of them if the subject's level is transitive. Registers nothing. */
-    public synchronized List<String> problems(String subject, int number, String text) {
-        var schema = Avro.normalized(text);
+    public Version find(String subject, String schema, boolean withDeleted) {
+        return find(subject, new SchemaText(schema), withDeleted);
+    }
+
+    /**
+     * Compares a schema with one version, or with all of them if the subject's level is transitive. Registers nothing. The first
+     * schema of a subject is compatible with its latest version.
+     */
+    public synchronized List<String> problems(String subject, int number, SchemaText text) {
         catchUp();
+        var schema = candidate(text, false);
         var history = state.versions(subject, false);
-        var version = numbered(number, history);
-        return problems(subject, schema, levelInUse(subject).isTransitive() ? history : List.of(version));
+        var named = number == LATEST ? history : List.of(numbered(number, history));
+        return schema.problems(levelInUse(subject), levelInUse(subject).isTransitive() ? history : named);
+    }
+
+    /** Returns the versions that refer to this one. */
+    public List<Version> referringTo(Version used, boolean withDeleted) {
+        return referringTo(List.of(used), withDeleted);
+    }
+
+    private List<Version> referringTo(List<Version> used, boolean withDeleted) {
+        return all(withDeleted).stream().filter(version -> !used.contains(version))
+            .filter(version -> SchemaText.ofStored(version.schema()).references().stream().anyMatch(reference -> used.stream()
+                .anyMatch(each -> each.subject().equals(reference.subject()) && each.version() == reference.version())))
+            .toList();
     }
 
     /** Deletes all versions of a subject, and returns them. A permanent deletion must follow a soft one. */
@@ -111,7 +134,7 @@ public final class Registry implements AutoCloseable {
                 : Code.SUBJECT_DELETED.because("Subject '%s' is deleted already.", subject);
         }
         var deleted = permanent ? all : live;
-        deleted.forEach(version -> markDeleted(version, permanent));
+        markDeleted(subject, deleted, permanent);
         return deleted;
     }
 
@@ -122,18 +145,15 @@ public final class Registry implements AutoCloseable {
             throw permanent ? Code.VERSION_NOT_DELETED.because("Delete this version without permanent=true first.")
                 : Code.VERSION_DELETED.because("Version %d is deleted already.", version.version());
         }
-        markDeleted(version, permanent);
+        markDeleted(subject, List.of(version), permanent);
         return version;
     }
 
     /** Returns the level that was set for the subject, or else the default if that is asked for. */
     public synchronized Level level(String subject, boolean orDefault) {
         catchUp();
-        if (state.level(subject).isEmpty() && !subject.equals(ALL_SUBJECTS)) {
-            versions(subject, true);
-            if (!orDefault) {
-                throw Code.NO_LEVEL.because("Subject '%s' has no compatibility level of its own.", subject);
-            }
+        if (state.level(subject).isEmpty() && !subject.equals(ALL_SUBJECTS) && !orDefault) {
+            throw Code.NO_LEVEL.because("Subject '%s' has no compatibility level of its own.", subject);
         }
         return levelInUse(subject);
     }
@@ -158,26 +178,34 @@ public final class Registry implements AutoCloseable {
         return state.level(subject).or(() -> state.level(ALL_SUBJECTS)).orElse(Level.BACKWARD);
     }
 
-    private void requireCompatible(String subject, String schema, List<Version> history) {
-        var problems = problems(subject, schema, history);
+    /** Replaces {@link #LATEST} in the references, because an id must keep its meaning. */
+    private Candidate candidate(SchemaText text, boolean withDeleted) {
+        var references = text.references().stream().map(each -> state.versions(each.subject(), withDeleted).stream()
+            .filter(version -> each.version() == LATEST || each.version() == version.version()).reduce((earlier, later) -> later)
+            .map(version -> new Reference(each.name(), each.subject(), version.version()))
+            .orElseThrow(() -> Code.INVALID_SCHEMA.because("The reference to version %d of subject '%s' is unknown.",
+                each.version(), each.subject()))).toList();
+        return new Candidate(new SchemaText(references, text.schema()), state);
+    }
+
+    private void requireCompatible(String subject, Candidate schema, List<Version> history) {
+        var problems = schema.problems(levelInUse(subject), history);
         if (!problems.isEmpty()) {
             throw Code.INCOMPATIBLE.because("The schema is not %s compatible: %s", levelInUse(subject),
                 String.join("; ", problems));
         }
     }
 
-    private List<String> problems(String subject, String schema, List<Version> history) {
-        var earlier = history.stream().map(version -> Avro.parse(version.schema())).toList();
-        return Evolution.problems(levelInUse(subject), Avro.parse(schema), earlier).stream()
-            .map(problem -> problem.getType() + " (" + problem.getMessage() + ")").distinct().toList();
-    }
-
-    private void markDeleted(Version version, boolean permanent) {
-        topic.append(RegistryState.deletionKey(version), (permanent ? Deletion.PERMANENT : Deletion.SOFT).name());
-    }
-
-    private static Optional<Version> withSchema(String schema, List<Version> versions) {
-        return versions.stream().filter(version -> version.schema().equals(schema)).reduce((earlier, later) -> later);
+    /** The level ends with the last version, so a subject that gets the same name later does not inherit it. */
+    private void markDeleted(String subject, List<Version> versions, boolean permanent) {
+        referringTo(versions, permanent).stream().findFirst().ifPresent(user -> {
+            throw Code.REFERENCE_EXISTS.because("Version %d of subject '%s' refers to it.", user.version(), user.subject());
+        });
+        var deletion = permanent ? Deletion.PERMANENT : Deletion.SOFT;
+        versions.forEach(version -> topic.append(RegistryState.deletionKey(version), deletion.name()));
+        if (state.versions(subject, false).isEmpty() && state.level(subject).isPresent()) {
+            topic.append(RegistryState.levelKey(subject), null);
+        }
     }
 
     private static Version numbered(int number, List<Version> versions) {
@@ -186,8 +214,10 @@ public final class Registry implements AutoCloseable {
     }
 
     private static void requireValid(String subject) {
-        if (subject.isEmpty() || subject.length() > MAX_SUBJECT_CHARS || subject.chars().anyMatch(Character::isISOControl)) {
-            throw Code.INVALID_SUBJECT.because("A subject has 1 to %d characters, and no control characters.", MAX_SUBJECT_CHARS);
+        if (subject.isEmpty() || subject.length() > MAX_SUBJECT_CHARS || !SchemaText.survivesUtf8(subject)
+                || subject.chars().anyMatch(Character::isISOControl)) {
+            throw Code.INVALID_SUBJECT.because("A subject has 1 to %d characters of Unicode, and no control characters.",
+                MAX_SUBJECT_CHARS);
         }
     }
 

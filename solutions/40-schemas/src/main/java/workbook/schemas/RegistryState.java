@@ -2,10 +2,13 @@ package workbook.schemas;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.slf4j.LoggerFactory;
 
@@ -14,7 +17,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  *   key                      value
- *   version/RANDOM           a {@link Version} in JSON
+ *   version/RANDOM           a {@link Version} in JSON; {@link SchemaText} explains its schema
  *   level/SUBJECT            a {@link Level}, or null. Without a subject, it is the default of all
  *   deleted/NUMBER/SUBJECT   SOFT or PERMANENT
  * </pre>
@@ -30,6 +33,8 @@ final class RegistryState {
     final Subjects subjects = new Subjects();
     private final Map<String, Level> levels = new HashMap<>();
     private final Map<String, Deletion> deletions = new HashMap<>();
+    private final Map<String, String> meanings = new HashMap<>();               // by stored text
+    private final Map<String, List<Version>> byMeaning = new HashMap<>();       // the first version of each spelling
     private boolean hasForeignRecords;
 
     static String newVersionKey() {
@@ -54,7 +59,7 @@ final class RegistryState {
         hasForeignRecords |= kind.contains("\"keytype\"");
         try {
             switch (kind) {
-                case "version" -> subjects.replay(parsed(value));
+                case "version" -> replayVersion(value);
                 case "level" -> levels.put(key, value == null ? null : Level.valueOf(value));
                 case "deleted" -> deletions.put(key, Deletion.valueOf(String.valueOf(value)));
                 default -> throw new IllegalArgumentException("unknown key");
@@ -64,10 +69,51 @@ final class RegistryState {
         }
     }
 
-    private static Version parsed(String value) throws JsonProcessingException {
+    /**
+     * Which proposals count must never change, because each later id depends on it. So two spellings of one schema keep their
+     * two ids, and no limit may be added here.
+     */
+    private void replayVersion(String value) throws JsonProcessingException {
         var version = Optional.ofNullable(JSON.readValue(value, Version.class)).orElseThrow(IllegalArgumentException::new);
-        Avro.normalized(version.schema());         // an invalid one would fail each later check of its subject
-        return version;
+        if (version.schema().length() > SchemaText.MAX_CHARS) {
+            throw new IllegalArgumentException("the schema is too long");
+        }
+        var text = SchemaText.ofStored(version.schema());
+        var sorted = SchemaText.SORTED_JSON.writeValueAsString(SchemaText.SORTED_JSON.readValue(text.schema(), Object.class));
+        // an invalid one would fail each later check of its subject
+        var parsed = ParsedSchema.of(new SchemaText(text.references(), sorted), usedBy(text), true);
+        if (subjects.replay(version) && !meanings.containsKey(version.schema())) {
+            meanings.put(version.schema(), parsed.meaning());
+            byMeaning.computeIfAbsent(meaning(version), any -> new ArrayList<>()).add(version);
+        }
+    }
+
+    /** Returns a text that is equal for all spellings of this version's schema. */
+    String meaning(Version version) {
+        return meanings.getOrDefault(version.schema(), version.schema());
+    }
+
+    /** Returns one version for each stored spelling of a schema. They may be deleted. */
+    List<Version> withMeaning(String meaning) {
+        return byMeaning.getOrDefault(meaning, List.of());
+    }
+
+    /** Returns the schemas that a schema needs, directly or not. A reference is to an older record, so each follows its own. */
+    List<String> usedBy(SchemaText text) {
+        var used = new TreeMap<Integer, String>();                              // by id
+        var open = new ArrayDeque<>(text.references());
+        while (!open.isEmpty()) {
+            var reference = open.remove();
+            var version = subjects.versions(String.valueOf(reference.subject())).stream()
+                .filter(each -> each.version() == reference.version()).findFirst()
+                .orElseThrow(() -> Refusal.Code.INVALID_SCHEMA.because("There is no %s.", reference));
+            if (!used.containsKey(version.id())) {
+                var its = SchemaText.ofStored(version.schema());
+                used.put(version.id(), its.schema());
+                open.addAll(its.references());
+            }
+        }
+        return List.copyOf(used.values());
     }
 
     /** True if Karapace or Confluent's registry has written to the topic. We would give out their ids a second time. */

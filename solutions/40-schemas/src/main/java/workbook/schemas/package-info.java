@@ -11,6 +11,8 @@
  *                        SchemaTopic
  * </pre>
  *
+ * <p>A {@code SchemaText} from a request becomes a {@code Candidate}, which is parsed within a {@code WorkLimit}.
+ *
  * <p>The REST interface is in labs/tools/console-and-registry, so that the labs need no web server.
  */
 package workbook.schemas;

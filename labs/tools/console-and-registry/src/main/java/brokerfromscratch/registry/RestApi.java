@@ -1,34 +1,33 @@
 package brokerfromscratch.registry;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import io.javalin.Javalin;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import io.javalin.http.HttpResponseException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import workbook.schemas.Level;
 import workbook.schemas.Refusal;
 import workbook.schemas.Refusal.Code;
 import workbook.schemas.Registry;
+import workbook.schemas.SchemaText;
 import workbook.schemas.Version;
 
 /** The REST interface that the clients of Confluent's registry expect, for Avro. It listens on loopback only. */
 final class RestApi implements AutoCloseable {
     private static final String LOOPBACK = "127.0.0.1";
     private static final int MAX_REQUEST_BYTES = 1_000_000;
-    private static final String MEDIA_TYPE = "application/vnd.schemaregistry.v1+json";
-    private static final Pattern JSON_TYPE = Pattern.compile("application/(.*json|octet-stream)\\s*(;.*)?");
     private static final Pattern OWN_HOST = Pattern.compile("(127\\.0\\.0\\.1|localhost)(:\\d+)?");
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Registry registry;
     private final Javalin server;
@@ -53,55 +52,94 @@ final class RestApi implements AutoCloseable {
     }
 
     private void subjects(RoutesConfig routes) {
-        routes.get("/subjects", json(call -> registry.all(deleted(call)).stream().map(Version::subject).distinct().toList()));
-        routes.post("/subjects/{subject}", json(call -> registry.find(subject(call), schema(call), deleted(call))));
-        routes.delete("/subjects/{subject}", json(call -> numbers(registry.delete(subject(call), flag(call, "permanent")))));
-        routes.get("/subjects/{subject}/versions", json(call -> numbers(registry.versions(subject(call), deleted(call)))));
-        routes.post("/subjects/{subject}/versions",
-            json(call -> Map.of("id", registry.register(subject(call), schema(call)).id())));
-        routes.get("/subjects/{subject}/versions/{version}", json(this::version));
-        routes.get("/subjects/{subject}/versions/{version}/schema", call -> send(call, version(call).schema()));
-        routes.delete("/subjects/{subject}/versions/{version}",
-            json(call -> registry.delete(subject(call), number(call), flag(call, "permanent")).version()));
+        routes.get("/subjects", json(this::subjectNames, "deleted deletedOnly subjectPrefix offset limit"));
+        routes.post("/subjects/{subject}", json(request ->
+            described(registry.find(request.subject(), request.schema(), request.flag("deleted"))), "deleted normalize"));
+        routes.delete("/subjects/{subject}", json(request -> registry.delete(request.subject(), request.flag("permanent"))
+            .stream().map(Version::version).toList(), "permanent"));
+        routes.get("/subjects/{subject}/versions", json(this::versionNumbers, "deleted deletedOnly offset limit"));
+        routes.post("/subjects/{subject}/versions", json(request ->
+            Map.of("id", registry.register(request.subject(), request.schema(), request.flag("normalize")).id()), "normalize"));
+        var version = "/subjects/{subject}/versions/{version}";
+        routes.get(version, json(request -> described(version(request)), "deleted"));
+        routes.get(version + "/schema", json(request -> raw(version(request).schema()), "deleted"));
+        routes.get(version + "/referencedby", json(request ->
+            request.page(registry.referringTo(version(request), false).stream().map(Version::id).distinct()), "offset limit"));
+        routes.delete(version, json(request ->
+            registry.delete(request.subject(), request.version(), request.flag("permanent")).version(), "permanent"));
     }
 
+    /** The parameter {@code subject} only chooses a context, and there is just one. */
     private void schemas(RoutesConfig routes) {
-        routes.get("/schemas/types", json(call -> List.of("AVRO")));
-        routes.get("/schemas/ids/{id}", json(call -> Map.of("schema", registry.schema(id(call)))));
-        routes.get("/schemas/ids/{id}/schema", call -> send(call, registry.schema(id(call))));
-        routes.get("/schemas/ids/{id}/subjects", json(call -> uses(call).stream().map(Version::subject).distinct().toList()));
-        routes.get("/schemas/ids/{id}/versions",
-            json(call -> uses(call).stream().map(use -> Map.of("subject", use.subject(), "version", use.version())).toList()));
+        routes.get("/schemas/types", json(request -> List.of("AVRO"), ""));
+        routes.get("/schemas/ids/{id}", json(request -> described(registry.schema(request.id())), "subject"));
+        routes.get("/schemas/ids/{id}/schema", json(request -> raw(registry.schema(request.id())), "subject"));
+        routes.get("/schemas/ids/{id}/subjects", json(request ->
+            request.page(uses(request).map(Version::subject).distinct()), "subject deleted offset limit"));
+        routes.get("/schemas/ids/{id}/versions", json(request ->
+            request.page(uses(request).map(use -> Map.of("subject", use.subject(), "version", use.version()))),
+            "subject deleted offset limit"));
     }
 
     private void compatibility(RoutesConfig routes) {
-        for (var path : List.of("/compatibility/subjects/{subject}/versions",
-                "/compatibility/subjects/{subject}/versions/{version}")) {
-            routes.post(path, json(call -> {
-                var problems = registry.problems(subject(call), number(call), schema(call));
-                return problems.isEmpty() ? Map.of("is_compatible", true) : Map.of("is_compatible", false, "messages", problems);
-            }));
-        }
+        routes.post("/compatibility/subjects/{subject}/versions", json(this::verdict, "normalize verbose"));
+        routes.post("/compatibility/subjects/{subject}/versions/{version}", json(this::verdict, "normalize verbose"));
         for (var path : List.of("/config", "/config/{subject}")) {
-            routes.get(path,
-                json(call -> Map.of("compatibilityLevel", registry.level(subject(call), flag(call, "defaultToGlobal")))));
-            routes.put(path, json(call -> setLevel(call, level(call))));
-            routes.delete(path, json(call -> setLevel(call, null)));
+            routes.get(path, json(request -> Map.of("compatibilityLevel",
+                registry.level(request.subject(), request.flag("defaultToGlobal"))), "defaultToGlobal"));
+            routes.put(path, json(request -> setLevel(request, request.level()), ""));
+            routes.delete(path, json(request -> setLevel(request, null), ""));
         }
     }
 
-    private Version version(Context call) {
-        return registry.version(subject(call), number(call), deleted(call));
+    private List<String> subjectNames(Request request) {
+        var prefix = request.subjectPrefix();
+        var names = new TreeSet<String>();
+        registry.all(request.flag("deleted") || request.flag("deletedOnly")).forEach(version -> names.add(version.subject()));
+        if (request.flag("deletedOnly")) {
+            registry.all(false).forEach(live -> names.remove(live.subject()));
+        }
+        return request.page(names.stream().filter(name -> name.startsWith(prefix)));
     }
 
-    private List<Version> uses(Context call) {
-        var id = id(call);
-        return registry.all(deleted(call)).stream().filter(version -> version.id() == id).toList();
+    private List<Integer> versionNumbers(Request request) {
+        var isOnlyDeleted = request.flag("deletedOnly");
+        var versions = registry.versions(request.subject(), request.flag("deleted") || isOnlyDeleted);
+        var hidden = isOnlyDeleted ? registry.all(false) : List.<Version>of();
+        return request.page(versions.stream().filter(version -> !hidden.contains(version)).map(Version::version));
     }
 
-    private Map<String, Level> setLevel(Context call, Level level) {
-        registry.setLevel(subject(call), level);
+    private Map<String, Object> verdict(Request request) {
+        var problems = registry.problems(request.subject(), request.version(), request.schema());
+        return request.flag("verbose", !problems.isEmpty()) ? Map.of("is_compatible", problems.isEmpty(), "messages", problems)
+            : Map.of("is_compatible", problems.isEmpty());
+    }
+
+    private Version version(Request request) {
+        return registry.version(request.subject(), request.version(), request.flag("deleted"));
+    }
+
+    private Stream<Version> uses(Request request) {
+        var id = request.id();
+        return registry.all(request.flag("deleted")).stream().filter(version -> version.id() == id);
+    }
+
+    private Map<String, Level> setLevel(Request request, Level level) {
+        registry.setLevel(request.subject(), level);
         return Map.of("compatibility", level != null ? level : registry.level(Registry.ALL_SUBJECTS, true));
+    }
+
+    private static ObjectNode described(Version version) {
+        return JSON.<ObjectNode>valueToTree(version).setAll(described(version.schema()));
+    }
+
+    private static ObjectNode described(String stored) {
+        var text = SchemaText.ofStored(stored);
+        return text.references().isEmpty() ? JSON.createObjectNode().put("schema", text.schema()) : JSON.valueToTree(text);
+    }
+
+    private static RawValue raw(String stored) {
+        return new RawValue(SchemaText.ofStored(stored).schema());
     }
 
     /** Refuses the pages of other sites in the user's browser. They send an Origin, or their own name as the Host. */
@@ -111,74 +149,10 @@ final class RestApi implements AutoCloseable {
         }
     }
 
-    private static String subject(Context call) {
-        return call.pathParamMap().getOrDefault("subject", Registry.ALL_SUBJECTS);
-    }
-
-    private static int id(Context call) {
-        try {
-            return Integer.parseInt(call.pathParam("id"));
-        } catch (NumberFormatException e) {
-            throw Code.NOT_FOUND.because("The id of a schema is a number.");
-        }
-    }
-
-    private static int number(Context call) {
-        var text = call.pathParamMap().getOrDefault("version", "latest");
-        if (text.equals("latest") || text.equals("-1")) {
-            return Registry.LATEST;
-        }
-        if (!text.matches("[1-9]\\d{0,9}") || Long.parseLong(text) > Integer.MAX_VALUE) {
-            throw Code.INVALID_VERSION.because("A version is a number from 1 on, or \"latest\".");
-        }
-        return Integer.parseInt(text);
-    }
-
-    private static boolean deleted(Context call) {
-        return flag(call, "deleted");
-    }
-
-    private static boolean flag(Context call, String name) {
-        return Boolean.parseBoolean(call.queryParam(name));
-    }
-
-    private static String schema(Context call) {
-        var body = body(call);
-        if (!body.path("schema").isTextual()) {
-            throw Code.UNPROCESSABLE.because("The request needs the field \"schema\", with the schema as a string.");
-        }
-        var isAvro = !body.hasNonNull("schemaType") || body.get("schemaType").asText().equals("AVRO");
-        if (!isAvro || !body.path("references").isEmpty()) {
-            throw Code.UNPROCESSABLE.because("This registry takes only Avro schemas, without references.");
-        }
-        return body.get("schema").asText();
-    }
-
-    private static Level level(Context call) {
-        try {
-            return Level.valueOf(body(call).path("compatibility").asText());
-        } catch (IllegalArgumentException e) {
-            throw Code.INVALID_LEVEL.because("The field \"compatibility\" must be one of %s.", Arrays.toString(Level.values()));
-        }
-    }
-
-    private static JsonNode body(Context call) {
-        if (call.contentType() != null && !JSON_TYPE.matcher(call.contentType()).matches()) {
-            throw Code.UNSUPPORTED_MEDIA_TYPE.because("Send the header Content-Type: %s", MEDIA_TYPE);
-        }
-        try {
-            return JSON.readTree(new String(call.bodyAsBytes(), StandardCharsets.UTF_8));
-        } catch (JsonProcessingException e) {
-            throw Code.UNPROCESSABLE.because("The request is not JSON: %s", e.getOriginalMessage());
-        }
-    }
-
-    private static List<Integer> numbers(List<Version> versions) {
-        return versions.stream().map(Version::version).toList();
-    }
-
-    private static Handler json(Function<Context, Object> answer) {
-        return call -> send(call, JSON.writeValueAsString(answer.apply(call)));
+    /** @param parameters those that the answer obeys, with blanks between them */
+    private static Handler json(Function<Request, Object> answer, String parameters) {
+        var allowed = List.of(parameters.split(" "));
+        return call -> send(call, JSON.writeValueAsString(answer.apply(new Request(call).allowing(allowed))));
     }
 
     private static void error(Context call, int status, int code, String message) {
@@ -186,7 +160,7 @@ final class RestApi implements AutoCloseable {
     }
 
     private static void send(Context call, String json) {
-        call.contentType(MEDIA_TYPE).result(json.getBytes(StandardCharsets.UTF_8));
+        call.contentType(Request.MEDIA_TYPE).result(json.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

@@ -76,7 +76,8 @@ class RestApiTest {
         assertThat(send("POST", "/subjects/c/versions", "{")).startsWith("422 ").contains("The request is not JSON");
         assertThat(register("c", "\"celsius\"")).startsWith("422 {'error_code':42201").contains("celsius");
         assertThat(register("c", "[".repeat(50_000))).startsWith("422 {'error_code':42201");
-        assertThat(register("c", " ".repeat(100_001))).startsWith("422 {'error_code':42209");
+        assertThat(register("c", "{'type':'int','doc':'%s'}".replace('\'', '"').formatted("x".repeat(100_000))))
+            .startsWith("422 {'error_code':42209");
         assertThat(register("c", " ".repeat(1_000_001))).startsWith("413 {'error_code':413");
         assertThat(send("POST", "/subjects/c/versions", "{}", "Content-Type", "text/plain")).startsWith("415 ");
         assertThat(send("GET", "/subjects", "", "Origin", "http://127.0.0.1:1")).startsWith("403 ");
@@ -84,17 +85,66 @@ class RestApiTest {
     }
 
     @Test
-    @DisplayName("reads the records of release 4, skips damaged ones, and refuses the topic of another kind of registry")
+    @DisplayName("obeys a filter, and refuses a parameter or a field that it would ignore")
+    void parameters() throws Exception {
+        List.of("p-1", "p-2", "p-3").forEach(subject -> registry.register(subject, "\"float\""));
+        registry.delete("p-2", false);
+        assertThat(send("GET", "/subjects?subjectPrefix=p-&deleted=False&limit=-1", "")).isEqualTo("200 ['p-1','p-3']");
+        assertThat(send("GET", "/subjects?subjectPrefix=p-&deletedOnly=true", "")).isEqualTo("200 ['p-2']");
+        assertThat(send("GET", "/subjects?subjectPrefix=p-&deleted=true&offset=1&limit=1", "")).isEqualTo("200 ['p-2']");
+        assertThat(send("DELETE", "/subjects/p-1?dryRun=true", "")).startsWith("422 ").contains("dryRun");
+        assertThat(send("DELETE", "/subjects/p-1?permanent=1", "")).startsWith("422 ");
+        assertThat(send("POST", "/subjects/p-1/versions", "{\"schema\":\"\\\"double\\\"\",\"id\":99}")).contains("42205");
+        assertThat(send("PUT", "/config/p-1", "{\"compatibility\":\"NONE\",\"alias\":\"x\"}")).startsWith("422 ");
+        assertThat(send("GET", "/subjects/p-1/versions", "")).isEqualTo("200 [1]");
+    }
+
+    @Test
+    @DisplayName("takes any first schema of a subject, and forgets the level of a deleted one")
+    void life() throws Exception {
+        assertThat(send("POST", "/compatibility/subjects/l/versions/latest", "{\"schema\":\"\\\"int\\\"\"}"))
+            .isEqualTo("200 {'is_compatible':true}");
+        registry.setLevel("l", Level.NONE);
+        registry.register("l", "\"int\"");
+        registry.delete("l", false);
+        assertThat(send("GET", "/config/l?defaultToGlobal=true", "")).isEqualTo("200 {'compatibilityLevel':'BACKWARD'}");
+    }
+
+    @Test
+    @DisplayName("lets a schema refer to another subject, and keeps that version while it is used")
+    void references() throws Exception {
+        registry.register("place", "{\"type\":\"enum\",\"name\":\"port.Place\",\"symbols\":[\"QUAY\"]}");
+        var reference = Map.of("name", "port.Place", "subject", "place", "version", 1);
+        var body = new ObjectMapper().writeValueAsString(Map.of("schema", "[\"port.Place\"]", "references", List.of(reference)));
+        var id = send("POST", "/subjects/call/versions?normalize=true", body).replaceAll("200 |\\D", "");
+
+        assertThat(send("GET", "/schemas/ids/" + id, ""))
+            .isEqualTo("200 {'references':[{'name':'port.Place','subject':'place','version':1}],'schema':'[\\'port.Place\\']'}");
+        assertThat(send("GET", "/subjects/place/versions/1/referencedby", "")).isEqualTo("200 [" + id + "]");
+        assertThat(send("DELETE", "/subjects/place", "")).startsWith("422 {'error_code':42206");
+        assertThat(register("call", "[\"port.Place\"]")).startsWith("422 {'error_code':42201");
+    }
+
+    @Test
+    @DisplayName("reads the records of releases 4 and 5, skips damaged ones, and refuses another registry's topic")
     void format() throws Exception {
         var records = List.of("version/1 {\"subject\":\"s/t\",\"version\":1,\"id\":1,\"schema\":\"\\\"int\\\"\"}",
             "version/2 {}", "version/3 null", "what ever", "level/s/t FULL", "level/ NONE", "level/ UP",
-            "version/4 {\"subject\":\"s/t\",\"version\":2,\"id\":2,\"schema\":\"\\\"long\\\"\"}", "deleted/1/s/t SOFT");
+            "version/4 {\"subject\":\"s/t\",\"version\":2,\"id\":2,\"schema\":\"\\\"long\\\"\"}", "deleted/1/s/t SOFT",
+            "version/5 {\"subject\":\"u\",\"version\":1,\"id\":3,\"schema\":\"{\\\"type\\\":\\\"long\\\"}\"}",
+            """
+            version/6 {"subject":"v","version":1,"id":4,"schema":"{\\"references\\":[{\\"name\\":\\"n\\",\\"subject\\":\\"u\\",\
+            \\"version\\":1}],\\"schema\\":\\"[]\\"}"}""");
         try (var other = InJvmCluster.start(Map.of()); var clients = Clients.of(other);
                 var instance = new Registry(other.bootstrapServers())) {
             var producer = clients.producer();
             records.forEach(each -> producer.send(new ProducerRecord<>(Registry.TOPIC, each.split(" ")[0], each.split(" ")[1])));
             producer.flush();
-            assertThat(instance.all(false)).containsExactly(new Version("s/t", 2, 2, "\"long\""));
+            assertThat(instance.all(false)).startsWith(new Version("s/t", 2, 2, "\"long\"")).extracting(Version::id)
+                .containsExactly(2, 3, 4);
+            assertThat(instance.referringTo(instance.version("u", 1, false), false)).hasSize(1);
+            assertThat(instance.register("w", "{\"type\": \"long\"}").id()).as("the exact text").isEqualTo(3);
+            assertThat(instance.register("x", "\"long\"").id()).isEqualTo(2);
             assertThat(instance.level("s/t", false)).isEqualTo(Level.FULL);
             assertThat(instance.level(Registry.ALL_SUBJECTS, false)).isEqualTo(Level.NONE);
 
