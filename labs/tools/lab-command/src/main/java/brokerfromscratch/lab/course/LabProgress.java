@@ -26,6 +26,8 @@ public final class LabProgress {
     SortedSet<Integer> green = new TreeSet<>();
     /** The steps that {@code lab start --step} has filled in with the finished code. */
     SortedSet<Integer> given = new TreeSet<>();
+    /** The steps whose finished code {@code lab solution} has shown. */
+    SortedSet<Integer> solutions = new TreeSet<>();
     boolean moment;
     /** How many hints were shown, by step. */
     SortedMap<Integer, Integer> hints = new TreeMap<>();
@@ -77,6 +79,10 @@ public final class LabProgress {
     /** Returns the steps that {@code lab start --step} has filled in with the finished code. */
     public List<Integer> givenSteps() {
         return List.copyOf(given);
+    }
+
+    public boolean wasSolutionShown(int step) {
+        return solutions.contains(step);
     }
 
     public boolean isMomentGreen() {

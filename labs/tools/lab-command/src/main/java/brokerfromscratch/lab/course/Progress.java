@@ -175,6 +175,10 @@ public final class Progress {
         changeLab(lab, progress -> progress.hints.merge(step, count, Math::max));
     }
 
+    public void solutionShown(String lab, int step) {
+        changeLab(lab, progress -> progress.solutions.add(step));
+    }
+
     private void changeLab(String lab, Consumer<LabProgress> change) {
         change(place -> change.accept(place.labs.computeIfAbsent(lab, this::none)));
     }

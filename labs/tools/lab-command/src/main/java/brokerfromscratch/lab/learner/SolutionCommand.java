@@ -25,6 +25,7 @@ public final class SolutionCommand extends LearnerCommand {
         var step = context.step(lab.file(), typedStep);
         context.terminal().say("Lab %s, step %d: %s", lab.folder(), step.number(), step.title());
         lab.showSolution(step, context);
+        context.progress().solutionShown(lab.lab(), step.number());
         return 0;
     }
 }

@@ -3,7 +3,9 @@ package brokerfromscratch.lab.learner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.course.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,6 +29,16 @@ class SolutionTest {
     void shown() throws Exception {
         assertThat(course.say(new SolutionCommand(), "02", "1")).contains("Segment.java, the end of append", "size += bytes;",
             "Segment.java, to add", "private void grow()").doesNotContain("lesson", "var left");
+    }
+
+    @Test
+    @DisplayName("is remembered, so that a published README can tell")
+    void remembered() throws Exception {
+        course.say(new SolutionCommand(), "02", "1");
+
+        var progress = Progress.of(new Repository(root)).lab("02");
+        assertThat(progress.wasSolutionShown(1)).isTrue();
+        assertThat(progress.wasSolutionShown(2)).isFalse();
     }
 
     @Test
