@@ -12,6 +12,7 @@
  *   sites        two sites with MirrorMaker between them: lab site
  *   explore      starts brokers, looks at them, and makes them fail: lab run, lab look, lab break
  *   learner      lab start, lab check and other commands for one's own code
+ *   publish      a folder with the learner's work: lab hand-in --publish
  *   classroom    lab hand-in and lab grade
  *   pages        the book and the slides
  *   main         lists the commands

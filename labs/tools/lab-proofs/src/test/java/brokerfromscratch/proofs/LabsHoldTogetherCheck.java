@@ -13,6 +13,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The labs")
 @Timeout(1_200)
@@ -62,6 +63,24 @@ class LabsHoldTogetherCheck {
         if (Files.exists(ROOT.resolve(".git"))) {                  // it is git's HEAD that is compared; a learner edits the rest
             lab("author", "starters", "--check");
         }
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("can be published with a recording of the book that the published sources have played")
+    void published(@TempDir Path folder) throws IOException, InterruptedException {
+        var sources = "20-idempotence/src/main/java/minibroker/idempotence";
+        var copy = Files.createDirectories(folder.resolve("labs").resolve(sources));
+        for (var name : ROOT.resolve("labs").resolve(sources).toFile().list()) {
+            Files.copy(ROOT.resolve("solutions").resolve(sources).resolve(name), copy.resolve(name));
+        }
+        Files.writeString(folder.resolve(".published.json"), "{\"labs\": [\"20\"]}");     // so the clone can stay as it is
+
+        lab("hand-in", "20", "--publish", folder.toString());
+
+        assertThat(Files.readString(folder.resolve("README.md"))).doesNotContain(ROOT.toString())
+            .contains("`ProducerState.admit`", "the same code as the course's solution", "Step 1: ", "\u2713");
+        assertThat(Files.readString(folder.resolve("recordings/20-idempotence.svg"))).contains("@keyframes", "log once");
     }
 
     private static void lab(String... words) throws IOException, InterruptedException {

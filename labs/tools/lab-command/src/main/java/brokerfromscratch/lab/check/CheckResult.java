@@ -98,6 +98,11 @@ public record CheckResult(String className, String method, String title, String 
         return status == Status.PASSED;
     }
 
+    /** True if it counts as passed only because it cannot run on this system. */
+    public boolean wasSkipped() {
+        return passed() && message.startsWith(SKIPPED);
+    }
+
     /** True for the last check of a step, which makes random calls. */
     boolean isRandom() {
         return method.equals("randomCalls");

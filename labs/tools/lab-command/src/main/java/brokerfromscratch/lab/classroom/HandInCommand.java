@@ -1,16 +1,16 @@
 package brokerfromscratch.lab.classroom;
 
 import brokerfromscratch.lab.NotJudged;
-import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.ResultsFile;
-import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.publish.Portfolio;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +28,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "hand-in", description = {
     "Makes one file for your instructor, with your sources of a lab, their results and the version.",
     "It checks your code first. You can hand in a lab that is not finished. Nothing is sent anywhere.",
-    "Example: ./lab hand-in 02 --name \"YOUR NAME\""})
+    "Example: ./lab hand-in 02 --name \"YOUR NAME\"",
+    "Example: ./lab hand-in --publish ../my-broker"})
 public final class HandInCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "NN", description = "The lab (default: the current one).")
     private String typed;
@@ -40,11 +41,22 @@ public final class HandInCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "DIR", description = "The folder for the file (default: the current one).")
     private Path out = Path.of("");
 
+    @Option(names = "--publish", paramLabel = "DIR", description = "Write a folder for GitHub instead: a README with what "
+        + "passed, recordings, and your sources. Without NN, it has all labs in which you have written; without --name, no name.")
+    private Path publish;
+
     @Override
-    public Integer call() throws IOException {
-        var repository = Repository.ofThisCommand();
-        try (var engine = CheckEngine.open(repository)) {
-            handIn(Course.of(repository).labOrCurrent(typed, Progress.of(repository)), Terminal.ofThisProcess(), engine);
+    public Integer call() throws IOException, InterruptedException {
+        var context = LearnerContext.ofThisCommand();
+        if (publish != null && !out.toString().isEmpty()) {
+            throw new WrongUse("--out is for the file, and --publish makes none: choose one of them");
+        }
+        try (var engine = CheckEngine.open(context.repository())) {
+            if (publish == null) {
+                handIn(context.lab(typed), context.terminal(), engine);
+            } else {
+                new Portfolio(context, publish).publish(typed, name == null ? "" : name, engine);
+            }
         }
         return 0;
     }

@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
@@ -52,6 +53,11 @@ public final class LearnerCode {
     /** Compiles what the learner has written in the edition of a lab that is here. */
     public static LearnerCode ofThisEdition(Repository repository, LayerLab lab) {
         return of(repository, List.of(lab), false, LabProgress::isLearners);
+    }
+
+    /** Compiles some steps from a copy of the learner's source folder, whatever the saved progress says. */
+    public static LearnerCode ofCopy(LayerLab lab, Path sources, IntPredicate isLearners, Path classes) {
+        return new LearnerCode(lab.repository(), List.of(LearnerFiles.of(lab, sources, isLearners)), classes);
     }
 
     /**
@@ -146,6 +152,11 @@ public final class LearnerCode {
             throw new LabException(("there is no code of yours to run yet: no step that you have written is green. "
                 + "%s check finds green steps%s").formatted(OperatingSystem.labCommand(), why));
         }
+    }
+
+    /** Returns the learner's classes and methods: {@code HeaderScan}, {@code SegmentIndexes.add}. */
+    public List<String> names() {
+        return labs.stream().flatMap(lab -> lab.names().stream()).toList();
     }
 
     /** Names the learner's classes and methods, lab by lab, and the files that could not be used. */

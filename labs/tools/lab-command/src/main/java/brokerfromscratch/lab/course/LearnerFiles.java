@@ -20,23 +20,30 @@ import java.util.stream.Collectors;
 /** A learner's files of one lab, with finished code for the steps that are not green. */
 final class LearnerFiles {
     private final LayerLab lab;
+    private final Path sources;
     private final Map<Path, String> texts = new HashMap<>();
     private final Map<Path, String> finished = new HashMap<>();
     private final Map<Path, List<String>> names = new LinkedHashMap<>();
     private final List<String> problems = new ArrayList<>();
 
-    private LearnerFiles(LayerLab lab) {
+    private LearnerFiles(LayerLab lab, Path sources) {
         this.lab = lab;
+        this.sources = sources;
     }
 
     /** A correct answer, as if the learner had written it for an earlier edition. */
     static LearnerFiles ofAnswer(LayerLab lab, Path folder) {
-        return new LearnerFiles(lab).withEarlier(folder);
+        return new LearnerFiles(lab, lab.sourceRoot()).withEarlier(folder);
     }
 
     /** @param isLearners true for a step whose code is the learner's, if anything is written */
     static LearnerFiles of(LayerLab lab, IntPredicate isLearners) {
-        var files = new LearnerFiles(lab);
+        return of(lab, lab.sourceRoot(), isLearners);
+    }
+
+    /** The same for a copy of the learner's source folder. */
+    static LearnerFiles of(LayerLab lab, Path sources, IntPredicate isLearners) {
+        var files = new LearnerFiles(lab, sources);
         for (var file : MarkedLayer.sourceFiles(files.sources())) {
             files.texts.put(file, MarkedLayer.text(file));
         }
@@ -128,7 +135,7 @@ final class LearnerFiles {
     }
 
     Path sources() {
-        return lab.sourceRoot();
+        return sources;
     }
 
     /** What to compile, by file. Empty if nothing is the learner's. */

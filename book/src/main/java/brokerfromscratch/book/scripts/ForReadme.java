@@ -1,0 +1,34 @@
+package brokerfromscratch.book.scripts;
+
+import brokerfromscratch.recording.MovingPicture;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/**
+ * Plays a script for {@code lab hand-in --publish}, which compiles this package and the scenes with the class path of the labs,
+ * and puts the learner's classes first.
+ */
+public final class ForReadme {
+    /** Each method of the learner sets a system property with this prefix. */
+    private static final String CALLED = "called.";
+
+    private ForReadme() {}
+
+    /** The arguments are a script's name, and a folder for the picture, for its title and the called methods, and for output. */
+    public static void main(String[] arguments) throws IOException {
+        var folder = Path.of(arguments[1]);
+        System.setOut(new PrintStream(folder.resolve("output.txt").toFile(), StandardCharsets.UTF_8));
+        System.setErr(System.out);
+        var recording = Scripts.BY_NAME.get(arguments[0]).get();
+        var isBestFirst = arguments[0].equals("three-rebalances");          // in all others, the naive rule is the first
+        var withBestRule = recording.runs().get(isBestFirst ? 0 : recording.runs().size() - 1);
+        Files.writeString(folder.resolve("recording.svg"), MovingPicture.of(recording.title(), withBestRule));
+        var called = System.getProperties().stringPropertyNames().stream().filter(name -> name.startsWith(CALLED))
+            .map(name -> name.substring(CALLED.length())).sorted();
+        Files.write(folder.resolve("called.txt"), Stream.concat(Stream.of(recording.title()), called).toList());
+    }
+}

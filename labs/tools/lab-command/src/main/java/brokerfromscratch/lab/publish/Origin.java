@@ -1,0 +1,68 @@
+package brokerfromscratch.lab.publish;
+
+import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.Progress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Tells where the course's solution was used in a lab, from the saved progress and from the sources themselves. */
+final class Origin {
+    /** Shorter lines are the same in everybody's code. */
+    private static final int SHORTEST_LINE = 20;
+
+    private final Work work;
+    private final Progress progress;
+    private final Map<String, String> written;
+
+    Origin(Work work, Progress progress) {
+        this.work = work;
+        this.progress = progress;
+        this.written = work.written();
+    }
+
+    /** False if the learner has not begun this step, or has left it as {@code lab start --step} has filled it in. */
+    boolean isLearners(int step) {
+        return work.lab().answerKey().isTheirs(step, written, wasGiven(step));
+    }
+
+    /** Returns a remark for the README, or nothing. */
+    String ofStep(int step) {
+        var isOurs = work.lab().answerKey().hasFinishedCode(step, written);
+        var wasShown = progress.lab(work.lab().lab()).wasSolutionShown(step);
+        if (wasGiven(step)) {
+            return isOurs ? "filled in with the course's solution" : "changed from the course's solution";
+        }
+        return wasShown ? isOurs ? "taken from the course's solution" : "I have seen the course's solution"
+            : isOurs ? "the same code as the course's solution" : "";
+    }
+
+    private boolean wasGiven(int step) {
+        return progress.lab(work.lab().lab()).givenSteps().contains(step);
+    }
+
+    /** Returns sentences about the whole project of Part VIII, which may have begun as the course's broker. */
+    List<String> ofProject(Course course) {
+        var sentences = new ArrayList<String>();
+        var ours = work.lab().answerKey().free(Set.of()).flatMap(Origin::lines).collect(Collectors.toSet());
+        var all = written.values().stream().flatMap(Origin::lines).toList();
+        var same = all.stream().filter(ours::contains).count();
+        if (same * 4 > all.size()) {
+            sentences.add("%d%% of its longer lines are also in the course's solution.".formatted(100 * same / all.size()));
+        }
+        var shown = course.ownBrokerLabs().stream().filter(lab -> lab.exists() && lab.file().steps().stream()
+            .anyMatch(step -> progress.lab(lab.lab()).wasSolutionShown(step.number()))).map(lab -> "lab " + lab.lab()).toList();
+        if (!shown.isEmpty()) {
+            sentences.add("I have seen the course's solution of steps in %s.".formatted(String.join(", ", shown)));
+        }
+        return sentences;
+    }
+
+    private static Stream<String> lines(String source) {
+        return source.lines().filter(line -> !line.matches("(import|package) .*")).map(line -> line.replaceAll("\\s", ""))
+            .filter(line -> line.length() >= SHORTEST_LINE);
+    }
+}

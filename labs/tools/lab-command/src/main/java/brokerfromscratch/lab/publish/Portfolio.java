@@ -1,0 +1,162 @@
+package brokerfromscratch.lab.publish;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.NotJudged;
+import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.check.CheckEngine;
+import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.ExamRun;
+import brokerfromscratch.lab.check.ResultsFile;
+import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.LayerLab;
+import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.publish.Readme.Section;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Checks and records the labs, and only then writes the folder. A lab that is in the folder stays there. If this run does not
+ * update it, the folder's own sources are checked again.
+ */
+public final class Portfolio {
+    private final LearnerContext context;
+    private final Path root;
+    private final PublishedFolder folder;
+    private final Privacy privacy;
+    /** The files and source folders that this run replaces, and their new content. */
+    private final List<String> places = new ArrayList<>();
+    private final Map<String, byte[]> files = new TreeMap<>();
+
+    public Portfolio(LearnerContext context, Path typed) throws IOException {
+        this.context = context;
+        root = typed.toAbsolutePath().normalize();
+        var clone = context.repository().root();
+        if (clone.startsWith(root) || Stream.of("labs", "solutions").map(clone::resolve).anyMatch(root::startsWith)) {
+            throw new WrongUse("--publish needs a folder of its own, beside the course: for example ../my-broker");
+        }
+        if (Stream.iterate(root, path -> path != null, Path::getParent).anyMatch(Files::isRegularFile)) {
+            throw new WrongUse("--publish needs a folder, but %s is a file, or is below one".formatted(typed));
+        }
+        folder = new PublishedFolder(root);
+        privacy = Privacy.ofThisComputer(context.repository());
+    }
+
+    /**
+     * @param typedOrNull the lab to add or update; null for all in which the learner has written
+     * @param name        empty for none
+     */
+    public void publish(String typedOrNull, String name, CheckEngine engine) throws IOException, InterruptedException {
+        var works = works(typedOrNull == null ? null : context.existingLab(typedOrNull));
+        folder.requireUnchanged(places, files);
+        var scratch = Files.createTempDirectory(
+            Files.createDirectories(context.repository().root().resolve("target/lab/publish")), "run-");
+        var filming = new Filming(context.repository(), context.terminal(), scratch.resolve("filming"));
+        var sections = new ArrayList<Section>();
+        for (var work : works) {
+            sections.add(examine(work, engine, filming, scratch.resolve(work.lab().lab())));
+        }
+        write(sections, name);
+        if (sections.stream().noneMatch(section -> section.work().isOwnBroker())) {
+            Folders.deleteIfPossible(scratch);             // a failed examination has named the folders of its nodes
+        }
+    }
+
+    private List<Work> works(CourseLab namedOrNull) throws IOException {
+        var labs = new ArrayList<CourseLab>(context.course().layerLabs());
+        labs.add(0, ownBrokerLab(namedOrNull));
+        var works = new ArrayList<Work>();
+        for (var lab : labs.stream().filter(CourseLab::exists).toList()) {
+            var inClone = Work.read(lab, lab.sourceRoot());
+            var inFolder = Work.read(lab, root.resolve(Work.placeOf(lab)));
+            if ((namedOrNull == null || lab.equals(namedOrNull)) && !inClone.written().isEmpty()) {
+                works.add(inClone);
+                places.add(Work.placeOf(lab));
+                files.putAll(inClone.files());
+            } else if (folder.labs().contains(lab.lab()) && !inFolder.sources().isEmpty()) {
+                works.add(inFolder);
+            }
+        }
+        if (works.stream().noneMatch(work -> namedOrNull == null || work.lab().equals(namedOrNull))) {
+            throw new LabException("there is nothing to publish yet: you have written no code in "
+                + (namedOrNull == null ? "any lab" : "lab " + namedOrNull.lab()));
+        }
+        works.forEach(work -> places.add(Work.recordingOf(work.lab())));
+        return works;
+    }
+
+    /** Returns the one lab of Part VIII that is checked. Its checks include those of the labs before it. */
+    private CourseLab ownBrokerLab(CourseLab namedOrNull) throws IOException {
+        if (namedOrNull instanceof OwnBrokerLab) {
+            return namedOrNull;
+        }
+        var labs = context.course().ownBrokerLabs();
+        var isUpdated = namedOrNull == null && !Work.read(labs.get(0), labs.get(0).sourceRoot()).written().isEmpty();
+        return labs.stream()
+            .filter(lab -> folder.labs().contains(lab.lab()) || isUpdated && context.progress().lab(lab.lab()).isStarted())
+            .reduce((earlier, later) -> later).orElse(labs.get(0));
+    }
+
+    private Section examine(Work work, CheckEngine engine, Filming filming, Path scratch)
+            throws IOException, InterruptedException {
+        context.terminal().say("Checking lab %s%s ...", work.lab().folder(), work.isOwnBroker() ? " and those before it" : "");
+        var job = work.lab().check().withSources(work.copyTo(scratch.resolve("sources"))).withWork(scratch.resolve("work"));
+        var report = engine.check(work.isOwnBroker() ? job.withMoment(CheckJob.When.ALWAYS) : job);
+        if (!ResultsFile.isFor(report)) {
+            throw new NotJudged("nothing was written: " + String.join(" ", report.problem().lines()));
+        }
+        var isGreen = report.isCoreGreen() && !report.isMomentRed();
+        context.terminal().say("  %s%s", Readme.result(report).replaceAll("^\\W+", ""),
+            isGreen ? "" : ". For details: " + LearnerContext.type("check", job.lab().lab()));
+        var origin = new Origin(work, context.progress());
+        if (work.lab() instanceof LayerLab lab) {
+            var picture = report.problem() != null ? Optional.<Filming.Picture>empty()
+                : filming.of(lab, job.sources(), step -> report.isGreen(step) && origin.isLearners(step));
+            return new Section(work, report, origin, picture, Optional.empty());
+        }
+        var exam = job.lab().lab().equals(ExamRun.LAB) && report.isCoreGreen() ? ExamResult.of(job, scratch, context)
+            : ExamResult.NOT_RUN;
+        return new Section(work, report, origin, exam.picture(), Optional.of(exam));
+    }
+
+    private void write(List<Section> sections, String name) throws IOException {
+        var repository = context.repository();
+        var readme = new Readme(context.course(), privacy).of(sections, name);
+        var offered = new TreeMap<>(Map.of(Readme.LICENCE, Files.readAllBytes(repository.root().resolve("LICENSE"))));
+        for (var section : sections) {
+            var lab = section.work().lab();
+            section.picture().ifPresent(picture -> files.put(Work.recordingOf(lab), picture.svg().getBytes(UTF_8)));
+            offered.putAll(lab instanceof OwnBrokerLab own ? ProjectFiles.of(own) : Map.of());
+        }
+        folder.replace(places, files, repository.learner().resolve("aside/published/" + LocalDate.now()))
+            .ifPresent(saved -> context.terminal().say("The folder's older sources are saved in %s", repository.show(saved)));
+        for (var file : offered.entrySet()) {
+            if (!folder.offer(file.getKey(), file.getValue())) {
+                context.terminal().say("Your own %s stays as it is.", file.getKey());
+            }
+        }
+        folder.finish(Readme.TITLE, readme, sections.stream().map(section -> section.report().lab().lab()).toList());
+        sections.forEach(section -> warnOfNames(section.work()));
+        context.terminal().say("%nReady to publish; nothing was sent anywhere. Begin with %s",
+            repository.show(root.resolve(PublishedFolder.README)));
+    }
+
+    /** Sources are published as they were checked, so only the learner can remove a line such as an IDE's "Created by". */
+    private void warnOfNames(Work work) {
+        var starters = work.lab().starters().texts();
+        work.written().forEach((file, text) -> text.lines().filter(privacy::isIn)
+            .filter(line -> !starters.getOrDefault(file, "").contains(line)).findFirst().ifPresent(line ->
+                context.terminal().say("Your %s seems to have a name or path of this computer: %s", file, line.strip())));
+    }
+}

@@ -1,0 +1,56 @@
+package brokerfromscratch.lab.publish;
+
+import brokerfromscratch.lab.Repository;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds the paths and names of this computer in a text. */
+final class Privacy {
+    private static final String WORD_BEGINS = "(?<![\\p{L}\\p{N}_])";
+    private static final String WORD_ENDS = "(?![\\p{L}\\p{N}_])";
+    private static final Pattern COMMAND = Pattern.compile("\\.[/\\\\]lab\\b");
+
+    private final Pattern pattern;
+
+    /** @param folders each one stands for all paths below it */
+    Privacy(List<Path> folders, List<String> names) {
+        var paths = folders.stream().filter(folder -> folder.getNameCount() > 0)
+            .flatMap(folder -> Stream.of(folder.toString(), folder.toString().replace('\\', '/'),
+                folder.toUri().getRawPath().replaceFirst("/$", "")));
+        var words = names.stream().filter(name -> !name.matches("\\W*|localhost"));
+        pattern = Pattern.compile(Stream.concat(paths, words).map(Pattern::quote)
+            .collect(Collectors.joining("|", WORD_BEGINS + "(", ")" + WORD_ENDS)));
+    }
+
+    static Privacy ofThisComputer(Repository repository) {
+        var folders = Stream.of("user.home", "java.io.tmpdir", "java.home").map(System::getProperty).map(Path::of);
+        return new Privacy(Stream.concat(Stream.of(repository.root()), folders).toList(),
+            List.of(System.getProperty("user.name"), hostName()));
+    }
+
+    private static String hostName() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException e) {
+            return "";
+        }
+    }
+
+    boolean isIn(String text) {
+        return pattern.matcher(text).find();
+    }
+
+    /** Leaves out each line with a path, a name or a command of the course, and a line with a colon that introduces it. */
+    List<String> publicLines(List<String> lines) {
+        IntPredicate isLeftOut = i -> i < lines.size() && (isIn(lines.get(i)) || COMMAND.matcher(lines.get(i)).find());
+        return IntStream.range(0, lines.size()).filter(i -> !isLeftOut.test(i))
+            .filter(i -> !(lines.get(i).endsWith(":") && isLeftOut.test(i + 1))).mapToObj(lines::get).toList();
+    }
+}

@@ -1,0 +1,210 @@
+package brokerfromscratch.lab.publish;
+
+import brokerfromscratch.lab.check.CheckResult;
+import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.Status;
+import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.publish.Filming.Picture;
+import brokerfromscratch.lab.steps.LabFile;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Writes the README's Markdown, in the learner's voice. It never quotes a failure, whose message may have any text. */
+final class Readme {
+    static final String TITLE = "Building a Kafka-compatible broker";
+    static final String LICENCE = "licenses/broker-from-scratch.txt";
+    private static final String ALL_PASSED = "\u2713 ";
+    private static final int MOST_LINES = 60;
+    private static final Pattern LONG_LINE = Pattern.compile("(?m)^(?=.{96})(.{60,95}) ");
+
+    private final StringBuilder text = new StringBuilder();
+    private final Course course;
+    private final Privacy privacy;
+
+    /** All that was found out about a lab in this run. */
+    record Section(Work work, LabReport report, Origin origin, Optional<Picture> picture, Optional<ExamResult> exam) {}
+
+    Readme(Course course, Privacy privacy) {
+        this.course = course;
+        this.privacy = privacy;
+    }
+
+    /** @param name empty for none */
+    String of(List<Section> sections, String name) {
+        paragraph("%s in *Broker from Scratch*, a course in which you build a message broker in Java for unmodified Apache Kafka "
+            + "clients.", name.isBlank() ? "My work" : "The work of " + escaped(name));
+        if (sections.size() > 1) {
+            overview(sections);
+        }
+        sections.forEach(this::section);
+        paragraph("## About these results");
+        paragraph("`lab hand-in` ran the course's checks on exactly these sources on %s, with version 5-SNAPSHOT of the course "
+            + "and Java %d. To repeat that, copy a lab's sources into the course, and run `./lab check` with its number.",
+            LocalDate.now(ZoneOffset.UTC), Runtime.version().feature());
+        if (!sections.stream().allMatch(section -> section.work().isOwnBroker())) {
+            paragraph("The files in `labs` began as the course's starters, and need the course to compile. Its finished code is "
+                + "the rest of the broker, and can stand in for an unfinished step while another one is checked.");
+        }
+        paragraph("What comes from the course (starters, solutions, build files, and the texts and drawings of this page) is "
+            + "under the [Apache License 2.0](%s). Apache Kafka is a trademark of the Apache Software Foundation.", LICENCE);
+        return text.toString().stripTrailing() + "\n";
+    }
+
+    private void overview(List<Section> sections) {
+        text.append("| Lab | Subject | Checks |\n|---|---|---|\n");
+        for (var section : sections) {
+            var hasRemark = section.work().isOwnBroker() && !section.origin().ofProject(course).isEmpty()
+                || section.report().lab().steps().stream().anyMatch(step -> !section.origin().ofStep(step.number()).isEmpty());
+            text.append("| [%s](%s) | %s | %s%s |\n".formatted(escaped(heading(section)), Work.placeOf(section.work().lab()),
+                mine(section.report().lab().learn()), result(section.report()),
+                hasRemark ? "; see the remarks on the course's solution" : ""));
+        }
+        text.append('\n');
+    }
+
+    private static String heading(Section section) {
+        var lab = section.report().lab();
+        return section.work().isOwnBroker() ? "A whole broker, up to lab " + lab.lab() : lab.lab() + " " + lab.title();
+    }
+
+    private void section(Section section) {
+        var lab = section.work().lab();
+        paragraph("## %s", escaped(heading(section)));
+        if (section.work().isOwnBroker()) {
+            paragraph("A program of its own, on the JDK and kafka-clients. The checks start it, and judge it from outside. %s",
+                String.join(" ", section.origin().ofProject(course)));
+        } else {
+            paragraph("The subject: %s. [The sources](%s/%s) are for edition %d of this lab.",
+                mine(section.report().lab().learn()), Work.placeOf(lab), lab.folderOfPackage(),
+                section.report().lab().edition());
+        }
+        section.picture().ifPresent(picture -> picture(picture, Work.recordingOf(lab)));
+        section.exam().ifPresent(this::exam);
+        if (section.report().problem() != null) {
+            paragraph("No check has run, because these sources do not compile with the course yet.");
+        } else {
+            steps(section);
+            moment(section.report());
+        }
+        if (section.work().isOwnBroker()) {
+            howToRun(lab.lab());
+        }
+    }
+
+    private void picture(Picture picture, String file) {
+        paragraph("![%s](%s)", escaped(picture.title()), file);
+        if (picture.methods().isEmpty()) {
+            paragraph("Three processes of my broker: a red one is killed, an orange one paused, and a violet one cut off.");
+        } else {
+            paragraph("This is a recording of a simulation. These methods of my sources ran while it was made, and the course's "
+                + "code did the rest: `%s`.", String.join("`, `", picture.methods()));
+        }
+    }
+
+    private void exam(ExamResult exam) {
+        paragraph("**The examination** plays random failures on three nodes while clients write and read. %s", exam.verdict());
+        printed(exam.lines());
+    }
+
+    private void steps(Section section) {
+        var report = section.report();
+        var rows = new ArrayList<List<String>>();
+        report.ofMoment().stream().filter(CheckResult::isOfEarlierLab)
+            .collect(Collectors.groupingBy(check -> check.title().substring(4, 6), TreeMap::new, Collectors.toList()))
+            .forEach((lab, checks) -> rows.add(List.of("Lab " + lab + ": " + mine(course.lab(lab).file().title()),
+                count(checks), "")));
+        for (var step : report.lab().steps()) {
+            var title = (section.work().isOwnBroker() ? "Lab " + report.lab().lab() + ", step " : "Step ") + step.number() + ": "
+                + mine(step.title()) + (step.kind() == LabFile.Kind.core ? "" : " (optional)");
+            rows.add(List.of(title, count(report.ofStep(step.number())), section.origin().ofStep(step.number())));
+        }
+        if (!ownMoment(report).isEmpty()) {
+            rows.add(List.of("All together", count(ownMoment(report)), ""));
+        }
+        var columns = rows.stream().allMatch(row -> row.get(2).isEmpty()) ? 2 : 3;
+        rows.addAll(0, List.of(List.of("Part", "Checks", "Remark"), List.of("---", "---", "---")));
+        rows.forEach(row -> text.append("| ").append(String.join(" | ", row.subList(0, columns))).append(" |\n"));
+        text.append('\n');
+        var passed = report.checks().stream().filter(check -> !check.isReview() && hasPassed(check))
+            .sorted(Comparator.comparing(check -> !check.isOfEarlierLab())).map(check -> "- " + mine(check.title())).toList();
+        if (!passed.isEmpty()) {
+            paragraph("<details><summary>The checks that passed</summary>\n\n%s\n\n</details>", String.join("\n", passed));
+        }
+    }
+
+    private void moment(LabReport report) {
+        var checks = ownMoment(report);
+        var lines = checks.stream().flatMap(check -> check.output().stream()).toList();
+        if (!lines.isEmpty() && checks.stream().allMatch(Readme::hasPassed)) {
+            paragraph("**All together.** %s From the output of that run:", mine(report.lab().moment()));
+            printed(lines);
+        }
+    }
+
+    private void howToRun(String lab) {
+        paragraph("### Build and run it");
+        paragraph("You need a JDK, 17 or newer, and Maven.");
+        paragraph("```\nmvn -q package\njava -jar target/my-broker.jar config/one.properties\n```");
+        paragraph("That file has the address for clients.%s", lab.compareTo("36") < 0 ? ""
+            : " For a cluster, start it three times, with `config/node-1.properties` and its two siblings.");
+    }
+
+    private void printed(List<String> output) {
+        var lines = privacy.publicLines(output);
+        if (!lines.isEmpty()) {
+            var shown = String.join("\n", lines.subList(0, Math.min(MOST_LINES, lines.size())));
+            var wrapped = LONG_LINE.matcher(shown).replaceAll("$1\n  ");
+            paragraph("````text\n%s%s\n````", wrapped.replaceAll("`{4,}", "```").stripTrailing(),
+                lines.size() > MOST_LINES ? "\n... and " + (lines.size() - MOST_LINES) + " more lines" : "");
+        }
+    }
+
+    private void paragraph(String format, Object... values) {
+        text.append(format.formatted(values).strip()).append("\n\n");
+    }
+
+    private static List<CheckResult> ownMoment(LabReport report) {
+        return report.ofMoment().stream().filter(check -> !check.isOfEarlierLab()).toList();
+    }
+
+    /** Returns the result of a lab in a few words. An optional step counts only if it has passed. */
+    static String result(LabReport report) {
+        return count(report.checks().stream().filter(check -> !check.isReview())
+            .filter(check -> check.isMoment() || report.lab().step(check.step()).kind() == LabFile.Kind.core
+                || report.isGreen(check.step())).toList());
+    }
+
+    private static String count(List<CheckResult> checks) {
+        var passed = checks.stream().filter(Readme::hasPassed).count();
+        var notJudged = checks.stream().filter(check -> check.wasSkipped() || check.isDoubtful()).count();
+        if (checks.stream().allMatch(check -> check.status() == Status.NOT_RUN)) {
+            return "not run";
+        }
+        if (passed == 0 && checks.stream().anyMatch(check -> check.status() == Status.TODO)) {
+            return "not written yet";
+        }
+        return "%s%d of %d passed%s".formatted(passed == checks.size() ? ALL_PASSED : "", passed, checks.size(),
+            notJudged == 0 ? "" : ", " + notJudged + " not judged");
+    }
+
+    /** A check that cannot run on this system blocks nobody, but it proves nothing. */
+    private static boolean hasPassed(CheckResult check) {
+        return check.passed() && !check.wasSkipped();
+    }
+
+    /** The course speaks to the learner, and here the learner speaks. */
+    private static String mine(String ofCourse) {
+        return escaped(ofCourse.replaceAll("\\byours\\b", "mine").replaceAll("\\byour\\b", "my").replaceAll("\\bYour\\b", "My"));
+    }
+
+    private static String escaped(String plain) {
+        return plain.strip().replaceAll("\\s+", " ").replaceAll("[\\\\`*_\\[\\]<>|&~$]", "\\\\$0");
+    }
+}

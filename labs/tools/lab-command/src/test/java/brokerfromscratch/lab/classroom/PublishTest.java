@@ -1,0 +1,88 @@
+package brokerfromscratch.lab.classroom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.check.SmallLab;
+import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.publish.Portfolio;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("lab hand-in --publish")
+class PublishTest {
+    private static final long LIMIT_MS = 30_000;
+
+    @TempDir
+    private Path folder;
+    private SmallClass small;
+    private LearnerContext context;
+
+    @BeforeEach
+    void open() throws IOException {
+        small = SmallClass.in(folder);
+        small.write("clone/LICENSE", "Apache");
+        small.write("clone/labs/02-segments/lab.yaml", "title: Segments\nlearn: files\nmoment: It works.\n" + SmallClass.YAML);
+        context = LearnerContext.at(small.repository(), Terminal.into(new PrintStream(OutputStream.nullOutputStream())));
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("claims what passes now, whatever the progress says, and tells of a skipped check and of a shown solution")
+    void claims() throws Exception {
+        write(1, "return 1;");
+        write(2, "return 3;");
+        small.write("clone/" + SmallClass.SOURCES.replace("main", "test") + "SkippedCheck.java",
+            SmallClass.check("SkippedCheck", 1, 1)
+                .replace("Expect.", "org.junit.jupiter.api.Assumptions.abort(\"not here\"); Expect."));
+        context.progress().checked(small.lab().file(), Map.of(1, true, 2, true));
+        context.progress().solutionShown("02", 1);
+
+        assertThat(publish()).contains("| Step 1: One | 1 of 2 passed, 1 not judged | taken from the course's solution |",
+            "| Step 2: Two | 0 of 1 passed |  |").doesNotContain("\u2713", folder.toString());
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("keeps a lab that was reset in the clone, and checks the folder's sources of it")
+    void afterReset() throws Exception {
+        write(1, "return 2 - 1;");
+        assertThat(publish()).contains("Step 1: One | \u2713 1 of 1 passed |");
+        TextFiles.writeAll(small.lab().sourceRoot(), small.lab().starters().texts());
+        small.write("shown/" + SmallClass.SOURCES + "Step1.java", SmallClass.source(1, "return 7;"));
+
+        assertThat(publish()).contains("Step 1: One | 0 of 1 passed |");
+        assertThat(folder.resolve("shown/" + SmallClass.SOURCES + "Step1.java")).content().contains("return 7;");
+    }
+
+    @Test
+    @DisplayName("writes nothing for a learner without code, or into the clone itself")
+    void refused() {
+        assertThatThrownBy(() -> new Portfolio(context, folder.resolve("shown")).publish(null, "", null))
+            .hasMessageContaining("nothing to publish");
+        assertThatThrownBy(() -> new Portfolio(context, folder.resolve("clone"))).isInstanceOf(WrongUse.class);
+        assertThat(folder.resolve("shown")).doesNotExist();
+    }
+
+    private void write(int step, String body) throws IOException {
+        small.write("clone/" + SmallClass.SOURCES + "Step" + step + ".java", SmallClass.source(step, body));
+    }
+
+    private String publish() throws Exception {
+        try (var engine = SmallLab.engine(folder, LIMIT_MS)) {
+            new Portfolio(context, folder.resolve("shown")).publish(null, "", engine);
+        }
+        return Files.readString(folder.resolve("shown/README.md"));
+    }
+}

@@ -1,0 +1,55 @@
+package brokerfromscratch.lab.publish;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.course.Course;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("What is published")
+class ClaimsTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    @DisplayName("has no path or name of the computer, but keeps words that only contain such a name")
+    void privacy() {
+        var clone = folder.resolve("my clone");
+        var privacy = new Privacy(List.of(clone), List.of("ann", "anns-mac", ""));
+
+        assertThat(privacy.publicLines(List.of("The log is kept:", clone.resolve("a.log").toString(), "by ann", "As planned:",
+            "500 readings", "on anns-mac.", "Open " + clone.toUri(), "./lab check")))
+            .containsExactly("As planned:", "500 readings");
+    }
+
+    @Test
+    @DisplayName("calls an examination passed only if all of it was judged")
+    void examination() throws IOException {
+        Files.writeString(folder.resolve("result.txt"), "Passed.");
+        assertThat(ExamResult.read(0, folder).verdict()).endsWith("has passed it.");
+        assertThat(ExamResult.read(1, folder).verdict()).contains("not passed");
+        assertThat(ExamResult.read(3, folder).verdict()).contains("not judged");
+        assertThat(ExamResult.read(3, folder).lines()).isEmpty();
+
+        Files.writeString(folder.resolve("result.txt"), "The cuts were not judged.\nPassed.");
+        assertThat(ExamResult.read(0, folder).verdict()).contains("the part that was judged");
+    }
+
+    @Test
+    @DisplayName("has a pom for Part VIII with a version of Kafka, and none of the course's artifacts")
+    void project() throws IOException {
+        var lab = Course.of(new Repository(Path.of("../../.."))).ownBrokerLabs().get(0);
+        var files = ProjectFiles.of(lab);
+
+        assertThat(new String(files.get("pom.xml"), UTF_8)).doesNotContain("@", "brokerfromscratch", "<parent>")
+            .containsPattern("kafka-clients</artifactId>\\s*<version>\\d+\\.\\d+\\.\\d+<");
+        assertThat(files).containsKey("config/node-3.properties");
+    }
+}
