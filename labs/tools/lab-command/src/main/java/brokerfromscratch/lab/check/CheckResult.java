@@ -51,6 +51,10 @@ public record CheckResult(String className, String method, String title, String 
         return withFinding(status, message, expected, got, suspicion, where);
     }
 
+    CheckResult withoutCauses() {
+        return suspecting(String.join("\n", suspicion.lines().filter(line -> !line.startsWith(Explanations.FITS)).toList()));
+    }
+
     /** Returns this failure with another step as its cause, and without the requirement and the explanation of its own. */
     CheckResult causedBy(LabFile.Step other) {
         var cause = ("%syour code of step %d, in %s. This check passes when the finished code takes its place, so the code of "

@@ -34,6 +34,12 @@ public record LabReport(LabFile lab, Judge judge, Problem problem, List<CheckRes
         return isGreen(ofStep(step));
     }
 
+    /** True if a random case of the step fails, and none of its examples does. */
+    public boolean isInDoubt(int step) {
+        var failed = ofStep(step).stream().filter(check -> check.status() == Status.FAILED).toList();
+        return !failed.isEmpty() && failed.stream().allMatch(CheckResult::isRandom);
+    }
+
     public boolean isMomentGreen() {
         return isGreen(ofMoment());
     }

@@ -1,12 +1,11 @@
 package brokerfromscratch.lab.check;
 
 import brokerfromscratch.lab.OperatingSystem;
+import brokerfromscratch.lab.check.RequirementMark.State;
 import brokerfromscratch.lab.steps.LabFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -27,7 +26,8 @@ public sealed class ReportText {
     /** Longer lines are cut. */
     private static final int LONGEST_LINE = 400;
 
-    private final LabReport report;
+    final LabReport report;
+    private final Path home;
     private final LabFile lab;
     private final Requirements musts;
     private final boolean symbols;
@@ -35,6 +35,7 @@ public sealed class ReportText {
 
     ReportText(LabReport report, Path home, boolean symbols) {
         this.report = report;
+        this.home = home;
         this.lab = report.lab();
         this.musts = new Requirements(home.resolve("README.adoc"));
         this.symbols = symbols;
@@ -106,13 +107,19 @@ public sealed class ReportText {
                 .orElseGet(() -> Stream.concat(remarks().limit(1), open.stream()).toList());
         var ofMoment = report.ofMoment().stream().filter(check -> check.status() == Status.FAILED).limit(1);
         Stream.concat(shown.stream(), ofMoment).distinct().forEach(check -> {
-            inFull(check);
+            inFull(isAfterFailure(check) ? check.withoutCauses() : check);
             lines.add("");
             if (!all) {
                 pageAfter(check);
                 randomCaseAfter(check);
             }
         });
+    }
+
+    /** A check tells one mistake from the others by what the checks before it have ruled out. */
+    private boolean isAfterFailure(CheckResult check) {
+        return !check.isMoment() && !check.isRandom() && report.ofStep(check.step()).stream().takeWhile(other -> other != check)
+            .anyMatch(other -> other.status() == Status.FAILED);
     }
 
     /** Names the page of a simulated run of the same step that has failed, too. */
@@ -130,7 +137,7 @@ public sealed class ReportText {
         }
         report.ofStep(named.step()).stream().filter(check -> check.isRandom() && check.status() == Status.FAILED)
             .filter(random -> random.got() != null).forEach(random -> {
-                lines.add("Random calls of step " + random.step() + " fail, too");
+                lines.add("Random calls of step " + random.step() + " fail, too. They also test the requirements that look done.");
                 failure(random.suspecting(random.suspicion().lines().filter(line -> !named.causes().contains(line))
                     .collect(Collectors.joining("\n"))).in(random.where().equals(named.where()) ? List.of() : random.where()));
                 lines.add("");
@@ -266,7 +273,7 @@ public sealed class ReportText {
                 var stretch = step.kind() == LabFile.Kind.stretch ? " (stretch)" : "";
                 lines.add(line("Step " + step.number(), checks, step.title() + stretch + remarks(step.number())));
                 if (step.number() == current && !report.isGreen(current)) {
-                    requirements(checks);
+                    requirements(current);
                 }
             }
         }
@@ -281,30 +288,18 @@ public sealed class ReportText {
     }
 
     /** Shows which requirements hold already, so that a step has several small wins. */
-    void requirements(List<CheckResult> ofStep) {
-        var byRequirement = byRequirement(ofStep);
-        byRequirement.forEach((name, checks) -> item(checks, musts.words(name).orElseThrow()));
-        if (!byRequirement.isEmpty() && holding(byRequirement) == byRequirement.size()) {
-            ofStep.stream().filter(check -> !check.passed()).forEach(random -> item(List.of(random), random.title()));
-        }
-    }
-
-    void item(List<CheckResult> checks, String words) {
+    void requirements(int step) {
+        var marks = RequirementMark.ofStep(report, step, home);
         var room = WIDTH - 8;
-        lines.add("      " + mark(checks.stream().allMatch(CheckResult::passed), hasFailure(checks)) + " "
-            + (words.length() <= room ? words : words.substring(0, words.lastIndexOf(' ', room - 4) + 1) + "..."));
-    }
-
-    /** Returns the named checks by requirement, in the order of the page. Empty unless the page has the requirement of each. */
-    private Map<String, List<CheckResult>> byRequirement(List<CheckResult> checks) {
-        var named = checks.stream().filter(check -> !check.isRandom()).collect(Collectors.groupingBy(CheckResult::must));
-        var inOrder = new LinkedHashMap<String, List<CheckResult>>();
-        musts.names().stream().filter(named::containsKey).forEach(name -> inOrder.put(name, named.get(name)));
-        return inOrder.size() == named.size() && checks.stream().noneMatch(CheckResult::isMoment) ? inOrder : Map.of();
-    }
-
-    private static long holding(Map<String, List<CheckResult>> byRequirement) {
-        return byRequirement.values().stream().filter(checks -> checks.stream().allMatch(CheckResult::passed)).count();
+        for (var each : marks) {
+            var words = each.words();
+            var sign = each.state() == State.IN_DOUBT ? "?" : mark(each.state() == State.HOLDS, each.state() == State.BROKEN);
+            lines.add("      " + sign + " "
+                + (words.length() <= room ? words : words.substring(0, words.lastIndexOf(' ', room - 4) + 1) + "..."));
+        }
+        if (marks.stream().anyMatch(each -> each.state() == State.IN_DOUBT)) {
+            lines.add("        ? means that the examples pass, but the random case breaks one of these requirements.");
+        }
     }
 
     private static boolean hasFailure(List<CheckResult> checks) {
@@ -360,9 +355,11 @@ public sealed class ReportText {
 
     /** Counts the requirements that hold, or the checks where these name none. If all hold, only the random calls are left. */
     private String count(List<CheckResult> checks, long passed) {
-        var byRequirement = byRequirement(checks);
-        return byRequirement.isEmpty() ? passed + " of " + checks.size()
-            : holding(byRequirement) == byRequirement.size() ? "almost" : holding(byRequirement) + " of " + byRequirement.size();
+        var marks = RequirementMark.ofStep(report, checks.get(0).step(), home).stream()
+            .filter(mark -> !mark.check().isRandom()).toList();
+        var holding = marks.stream().filter(mark -> mark.check().passed()).count();
+        return marks.isEmpty() || checks.get(0).isMoment() ? passed + " of " + checks.size()
+            : holding == marks.size() ? "almost" : holding + " of " + marks.size();
     }
 
     private String mark(boolean green, boolean red) {
@@ -392,11 +389,10 @@ public sealed class ReportText {
             check.output().forEach(line -> lines.add("  " + clipped(line)));
         }
 
-        /** The name of each check is a requirement, as far as it can be seen from outside. */
         @Override
-        void requirements(List<CheckResult> ofStep) {
-            ofStep.forEach(check -> item(List.of(check), check.title()));
-            if (ofStep.stream().anyMatch(check -> check.status() == Status.NOT_RUN)) {
+        void requirements(int step) {
+            super.requirements(step);
+            if (report.ofStep(step).stream().anyMatch(check -> check.status() == Status.NOT_RUN)) {
                 lines.add("        `check --all` also runs the checks after a failure.");
             }
         }

@@ -66,7 +66,8 @@ class ReportTextTest {
 
         var lines = lines(false, check(1, "one", Status.FAILED, ""), random);
         assertThat(lines.get(0)).startsWith("Step 1  counts one");
-        assertThat(lines).containsSubsequence("  One too many?", "Random calls of step 1 fail, too", "  " + pasted);
+        assertThat(lines).containsSubsequence("  One too many?",
+            "Random calls of step 1 fail, too. They also test the requirements that look done.", "  " + pasted);
         assertThat(lines(false, check(1, "one", Status.PASSED, ""), random).get(0)).startsWith("Step 1  counts randomCalls");
     }
 
@@ -94,8 +95,27 @@ class ReportTextTest {
             check(1, "four", Status.TODO, "last"), check(2, "five", Status.TODO, "all")))
             .endsWith("  x Step 1  1 of 3   Count", "      + count all", "      x forget none", "      - keep the last one",
                 "  - Step 2  to do    Count more");
-        assertThat(lines(false, all, check(1, "randomCalls", Status.FAILED, "")))
-            .endsWith("  x Step 1  almost   Count", "      + count all", "      x counts randomCalls");
+    }
+
+    @Test
+    @DisplayName("gives no requirement a check mark if only a random case fails, because it may break any of them")
+    void inDoubt() throws IOException {
+        Files.writeString(home.resolve("README.adoc"), ". [[must-all]]count all;\n. [[must-none]]forget none.");
+        var all = check(1, "one", Status.PASSED, "all");
+        var random = check(1, "randomCalls", Status.FAILED, "");
+
+        assertThat(lines(false, all, check(1, "two", Status.PASSED, "none"), random)).containsSequence(
+            "  x Step 1  almost   Count", "      ? count all", "      ? forget none", "      x counts randomCalls");
+        assertThat(lines(false, all, check(1, "two", Status.FAILED, "none"), random))
+            .endsWith("  x Step 1  1 of 2   Count", "      + count all", "      x forget none");
+    }
+
+    @Test
+    @DisplayName("names a cause only for the first failure of a step, because a later one may follow from it")
+    void laterCause() {
+        assertThat(lines(true, check(1, "one", Status.FAILED, "").suspecting("A likely cause: this"),
+            check(1, "two", Status.FAILED, "").suspecting("A fact.\nA likely cause: that")))
+            .contains("  A likely cause: this", "  A fact.").doesNotContain("  A likely cause: that");
     }
 
     @Test

@@ -1,0 +1,54 @@
+package brokerfromscratch.lab.check;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * What the checks have shown about one requirement of a step.
+ *
+ * <p>A random case names no requirement, because its last call often only reads what an earlier one has broken. So if no example
+ * fails and a random case does, all requirements are in doubt.
+ *
+ * @param words as the page lists it
+ * @param check the first one that has failed, or else the first one that has not passed, or else the first one
+ */
+public record RequirementMark(String words, State state, CheckResult check) {
+    /** In doubt means that its examples pass, but a random case may break it. Open is not written, or not run. */
+    public enum State { HOLDS, IN_DOUBT, BROKEN, OPEN }
+
+    /**
+     * Returns the marks of a step in the order of the page, and then the random calls if only they are left. It is empty unless
+     * the page has the requirement of each check. Seen from outside, each check is a requirement.
+     *
+     * @param home the lab's folder
+     */
+    public static List<RequirementMark> ofStep(LabReport report, int step, Path home) {
+        var checks = report.ofStep(step);
+        if (report.judge() instanceof OutsideRun) {
+            return checks.stream().map(check -> of(check.title(), List.of(check), false)).toList();
+        }
+        var page = new Requirements(home.resolve("README.adoc"));
+        var named = checks.stream().filter(check -> !check.isRandom()).collect(Collectors.groupingBy(CheckResult::must));
+        if (named.isEmpty() || !page.names().containsAll(named.keySet())) {
+            return List.of();
+        }
+        var marks = page.names().stream().filter(named::containsKey)
+            .map(name -> of(page.words(name).orElseThrow(), named.get(name), report.isInDoubt(step)))
+            .collect(Collectors.toCollection(ArrayList::new));
+        if (report.isInDoubt(step) || marks.stream().allMatch(mark -> mark.state == State.HOLDS)) {
+            checks.stream().filter(check -> check.isRandom() && !check.passed())
+                .forEach(random -> marks.add(of(random.title(), List.of(random), false)));
+        }
+        return marks;
+    }
+
+    private static RequirementMark of(String words, List<CheckResult> checks, boolean isInDoubt) {
+        var failed = checks.stream().filter(check -> check.status() == Status.FAILED).findFirst();
+        var open = checks.stream().filter(check -> !check.passed()).findFirst();
+        return failed.map(check -> new RequirementMark(words, State.BROKEN, check))
+            .or(() -> open.map(check -> new RequirementMark(words, State.OPEN, check)))
+            .orElseGet(() -> new RequirementMark(words, isInDoubt ? State.IN_DOUBT : State.HOLDS, checks.get(0)));
+    }
+}
