@@ -29,6 +29,8 @@ final class CheckSession {
     private final CheckInProgress inProgress;
     private Set<String> declared = Set.of();        // what other code can see of the learner's classes
     private List<UnrepeatableCode.Place> unrepeatable = List.of();
+    private List<IdentityComparisons.Comparison> comparisons = List.of();
+    private EqualsTrial equalsTrial = EqualsTrial.NONE;
     private List<LessonRegion> lessons = List.of();
     private Compiled compiledChecks;                // null if they must be compiled
 
@@ -99,6 +101,7 @@ final class CheckSession {
         lessons = List.of();
         declared = Set.of();
         unrepeatable = List.of();
+        equalsTrial = EqualsTrial.NONE;
         compilation.compile(List.of(), List.of(), classes.folder());
         var errors = compilation.compile(sources, classPath.forOwnBroker(), classes.program());
         classes.separate(List.of());
@@ -116,12 +119,15 @@ final class CheckSession {
             (task, elements) -> {
                 declared = Declarations.of(task, elements);
                 unrepeatable = UnrepeatableCode.in(task, elements);
+                comparisons = IdentityComparisons.in(task, elements);
                 return signatures.inDeclarations(task, shownFrom(request));
             });
         var result = outcome.problem().or(() -> problem(Kind.DOES_NOT_COMPILE, outcome.errors(), request));
         if (result.isEmpty()) {
             lessons = MarkedLayer.read(Path.of(request.finished()), request.lab(), source -> {}).regions();
-            classes.separate(canReplaceOpenFiles(request, classes) ? lessons : List.of());
+            var separate = canReplaceOpenFiles(request, classes) ? lessons : List.<LessonRegion>of();
+            classes.separate(separate);
+            equalsTrial = new EqualsTrial(comparisons, compilation, sources, classPath.forLayer(request.lab().lab()), separate);
         }
         return result;
     }
@@ -167,7 +173,7 @@ final class CheckSession {
         for (var checkClass : plan.classes()) {
             var mustWait = checkClass.isMoment() && request.moment() == When.AFTER_GREEN_CORE
                 ? !Collections.disjoint(red, request.core()) : checkClass.isReview() && red.contains(checkClass.step());
-            if (!mustWait && new ClassRun(checkClass, request, loaders, inProgress, send).isRed(red, unrepeatable)
+            if (!mustWait && new ClassRun(checkClass, request, loaders, inProgress, equalsTrial, send).isRed(red, unrepeatable)
                     && !checkClass.isReview()) {
                 red.add(checkClass.step());
                 if (request.judge().untilRed()) {

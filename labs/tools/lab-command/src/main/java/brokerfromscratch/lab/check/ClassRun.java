@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.check;
 
+import brokerfromscratch.lab.check.IdentityComparisons.Comparison;
 import brokerfromscratch.lab.check.UnrepeatableCode.Place;
 import brokerfromscratch.lab.steps.LabFile;
 import java.util.Comparator;
@@ -12,12 +13,13 @@ import java.util.stream.Collectors;
 
 /**
  * Runs the checks of one class. If they fail, it looks for the cause by experiment: it repeats them with the finished code of the
- * other steps, or with the learner's classes loaded anew. Only what such an experiment confirms is named.
+ * other steps, with the learner's classes loaded anew, or with {@code equals} for {@code ==}. Only what such an experiment confirms
+ * is named.
  *
  * @param send receives a result again if an experiment has changed it
  */
 record ClassRun(CheckPlan.CheckClass checks, RunnerRequest request, RunLoaders loaders, CheckInProgress inProgress,
-        Consumer<RunnerMessage> send) {
+        EqualsTrial equalsTrial, Consumer<RunnerMessage> send) {
 
     /**
      * @param red          the steps that have failed so far
@@ -35,12 +37,12 @@ record ClassRun(CheckPlan.CheckClass checks, RunnerRequest request, RunLoaders l
         var results = once(red);
         var without = replaced(red);
         if (results.stream().anyMatch(ClassRun::hasFailed) && request.limitMs() > 0) {
-            var suspects = unrepeatable.stream().filter(this::isInThisStep).toList();
+            var suspects = unrepeatable.stream().filter(place -> isInThisStep(place.file())).toList();
             var places = thatFit(suspects, results, without);
             if (!places.isEmpty()) {
                 results.stream().filter(ClassRun::hasFailed).forEach(check -> tell(naming(places, check)));
             } else if (!checks.isMoment() && suspects.stream().allMatch(Place::isStaticField)) {       // others can pass by luck
-                results = withoutFaultsOfOthers(results, without, red);
+                results = blamesIdentity(results, without) ? results : withoutFaultsOfOthers(results, without, red);
             }
         }
         return results;
@@ -60,9 +62,8 @@ record ClassRun(CheckPlan.CheckClass checks, RunnerRequest request, RunLoaders l
         return without;
     }
 
-    private boolean isInThisStep(Place place) {
-        var steps = request.lab().steps().stream().filter(step -> step.file().equals(place.file())).map(LabFile.Step::number)
-            .toList();
+    private boolean isInThisStep(String file) {
+        var steps = request.lab().steps().stream().filter(step -> step.file().equals(file)).map(LabFile.Step::number).toList();
         return checks.isMoment() || steps.isEmpty() || steps.contains(checks.step());
     }
 
@@ -96,6 +97,29 @@ record ClassRun(CheckPlan.CheckClass checks, RunnerRequest request, RunLoaders l
         var causes = places.stream().map(place -> Explanations.FITS + place.inWords()).distinct()
             .collect(Collectors.joining("\n"));
         return check.suspecting((check.suspicion() + "\n" + causes).strip());
+    }
+
+    /**
+     * Names {@code ==} if the first failed check passes with {@code equals}. This is proved, so it replaces what the check has
+     * guessed. Of several comparisons, it names only the first one that is enough alone, if there is one.
+     */
+    private boolean blamesIdentity(List<CheckResult> results, Set<Integer> without) {
+        var first = results.stream().filter(ClassRun::hasFailed).findFirst().orElseThrow();
+        var all = equalsTrial.suspects().stream().filter(each -> isInThisStep(each.file().getFileName().toString())).toList();
+        if (all.isEmpty() || alone(first, without).passed() || !passesWithEquals(first, all, without)) {
+            return false;
+        }
+        var guilty = all.stream().map(List::of).filter(one -> all.size() == 1 || passesWithEquals(first, one, without))
+            .findFirst().orElse(all);
+        var cause = "%s%s tests for the same object, not for equal content. This check passes with `equals` in its place."
+            .formatted(Explanations.FITS, guilty.stream().map(Comparison::inWords).collect(Collectors.joining(" or ")));
+        tell(first.suspecting((cause + "\n" + first.withoutCauses().suspicion()).strip()));
+        return true;
+    }
+
+    private boolean passesWithEquals(CheckResult check, List<Comparison> replaced, Set<Integer> without) {
+        return equalsTrial.compile(replaced, request).map(copy -> run(checks.only(check), loaders.fresh(copy, without), true))
+            .filter(again -> again.size() == 1 && again.get(0).passed()).isPresent();
     }
 
     /**

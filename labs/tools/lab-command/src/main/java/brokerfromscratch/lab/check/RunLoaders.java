@@ -38,7 +38,12 @@ final class RunLoaders implements AutoCloseable {
 
     /** The same with new classes, whose static fields are unused. */
     ClassLoader fresh(Set<Integer> steps) {
-        var loader = ChildLoader.of(classes.folders(steps), checks, classPath.ours());
+        return fresh(classes, steps);
+    }
+
+    /** The same with another copy of the learner's code. */
+    ClassLoader fresh(LearnerClasses copy, Set<Integer> steps) {
+        var loader = ChildLoader.of(copy.folders(steps), checks, classPath.ours());
         fresh.add(loader);
         return loader;
     }

@@ -99,6 +99,21 @@ class CheckEngineTest {
     }
 
     @Test
+    @DisplayName("== on two objects replaces the check's own guess if the check passes with equals; a harmless one is not named")
+    void identity() throws IOException {
+        lab.check("CountCheck", "@Step(1)", """
+            large expect("count(500)", tally.count(500)).ifGot(0, "a guess").toBe(501, "from one on");
+            """);
+        lab.counting("Integer a = n, b = n; String s = \"\"; return s != \"\" ? -1 : a == b ? n + 1 : 0;");
+        assertThat(engine.check(lab.job()).checks().get(0).suspicion().lines()).containsExactly(
+            "A likely cause: `a == b` (Tally.java:5) tests for the same object, not for equal content. "
+                + "This check passes with `equals` in its place.", "from one on");
+
+        lab.counting("Integer a = n, b = n; return a == b ? n : 0;");
+        assertThat(engine.check(lab.job()).checks().get(0).causes()).containsExactly("A likely cause: a guess");
+    }
+
+    @Test
     @DisplayName("the system clock and random numbers are named if two runs differ; a harmless static field is not")
     void varies() throws IOException {
         lab.source("Tally", """
