@@ -55,6 +55,34 @@ public class FailedCaseTest {
         }
     }
 
+    /** Reads its state with a call that throws. */
+    public static final class BrokenState {
+        private final Ballot ballot = new Ballot(3);
+        private boolean wasAsked;
+
+        public void ask() {
+            wasAsked = ballot.isBefore(1, 2);
+        }
+
+        @Override
+        public String toString() {
+            if (wasAsked) {
+                ballot.runAll(null);
+            }
+            return "";
+        }
+    }
+
+    /** Makes two calls, and then throws by itself. */
+    public static final class TwoCalls {
+        private final Ballot ballot = new Ballot(3);
+
+        public int ask() {
+            ballot.runAll(() -> {});
+            return 1 / (ballot.isBefore(1, 2) ? 0 : 1);
+        }
+    }
+
     private static CheckFailure failureOf(Class<?> calls) {
         return catchThrowableOfType(CheckFailure.class, () -> RandomCalls.check(calls));
     }
@@ -73,6 +101,15 @@ public class FailedCaseTest {
     void callback() {
         assertThat(failureOf(Events.class).what().lines()).containsSequence("  // the event throws after 1 call",
             "  ballot.runAll(event: ...)   throws ArithmeticException", "    ballot.isBefore(offset: 1, end: 2)   returns true");
+    }
+
+    @Test
+    @DisplayName("names the calls that the wrong outcome belongs to")
+    void subject() {
+        assertThat(failureOf(TwoCalls.class).what()).endsWith("the outcome of the last calls, runAll and isBefore");
+        assertThat(failureOf(BrokenState.class).what().lines()).endsWith(
+            "  ballot.isBefore(offset: 1, end: 2)   returns true", "  ballot.runAll(event: null)   throws NullPointerException",
+            "the state after isBefore");
     }
 
     @Test

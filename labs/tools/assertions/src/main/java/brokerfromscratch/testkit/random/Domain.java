@@ -49,10 +49,11 @@ record Domain(Class<?> type, long min, long max, List<String> texts) {
         return Math.max(min, Math.min(max, 0));
     }
 
+    /** Each text is a new object, like one from the network, so that {@code ==} does not work by luck. */
     Object value(long code) {
         if (!isNumber()) {
             return type == boolean.class ? (Object) (code == 1) : type.isEnum() ? type.getEnumConstants()[(int) code]
-                : texts.get((int) code).equals("null") ? null : texts.get((int) code);
+                : texts.get((int) code).equals("null") ? null : new String(texts.get((int) code));
         }
         return type == long.class ? (Object) code : type == int.class ? (Object) (int) code
             : type == short.class ? (Object) (short) code : (Object) (byte) code;

@@ -28,7 +28,9 @@ record FailedCase(Class<?> type, Lessons lessons, Difference found,
         var again = judge.apply(found.calls(), calls -> replay.outcomes());
         var isRepeatable = again.isPresent() && failsWithNewClasses(found.calls());
         var difference = again.orElse(found);
-        var story = story(difference, replay, again.isPresent());
+        var isInState = difference.isInState() || replay.threwInState(difference.calls().size());
+        var seen = replay.lines(difference.calls().size(), isInState, again.isPresent());     // a pass has no wrong results
+        var story = story(difference, seen);
         var cause = isRepeatable ? betweenTwoObjects(difference, replay) : again.isEmpty() ? fromEarlierCases(replay) : "";
         var invitation = isRepeatable ? invitation(difference) : "";
         var got = difference.got();
@@ -37,13 +39,12 @@ record FailedCase(Class<?> type, Lessons lessons, Difference found,
             failure = new CheckFailure(story + broken.what(), broken.getExpected().getStringRepresentation(),
                 broken.getActual().getStringRepresentation(),
                 ((cause.isEmpty() ? broken.suspicion() : cause) + invitation).strip());
-        } else if (difference.isInState()) {
-            failure = comparing(story + "the state after that", difference.expected().state(), got.state(),
-                (cause + invitation).strip());
         } else {
-            failure = comparing(story + "the result of that",
-                difference.expected() == null ? "no exception" : difference.expected().result(), got.result(),
-                (cause + invitation).strip());
+            var subject = seen.isEmpty() ? isInState ? "the state after the last call" : "the result of the last call"
+                : replay.subject(difference.calls().size(), isInState);
+            var expected = Optional.ofNullable(difference.expected()).map(each -> isInState ? each.state() : each.result());
+            failure = comparing(story + subject, expected.orElse("no exception"),
+                difference.isInState() ? got.state() : got.result(), (cause + invitation).strip());
         }
         if (got.thrown() != null) {
             failure.initCause(got.thrown());                             // its stack trace has the learner's line
@@ -85,9 +86,7 @@ record FailedCase(Class<?> type, Lessons lessons, Difference found,
         return fields.isEmpty() ? "" : ", in the static field " + String.join(" or ", fields);
     }
 
-    /** @param withResults false if the replay has passed, so that its results are not the wrong ones */
-    private String story(Difference difference, Replay replay, boolean withResults) {
-        var seen = replay.lines(difference.calls().size(), difference.isInState(), withResults);
+    private String story(Difference difference, List<String> seen) {
         var heading = seen.isEmpty() ? "as calls of " + type.getSimpleName() + ".java beside the checks"
             : "as your code has seen it";
         return (seen.isEmpty() ? sources(type, difference.calls()) : seen).stream()

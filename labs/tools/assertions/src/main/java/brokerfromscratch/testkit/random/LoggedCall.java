@@ -48,12 +48,22 @@ final class LoggedCall {
         return method;
     }
 
+    /** True if it has returned or thrown something that reads like this. */
+    boolean gave(String text) {
+        return List.of("returns " + text, "returns \"" + text + "\"", "throws " + text).contains(result);
+    }
+
     boolean isWritten() {
         return isWritten;
     }
 
     int depth() {
         return depth;
+    }
+
+    /** True if it is a call that is not inside another one. */
+    boolean isOutermost() {
+        return depth == 0 && !method.isEmpty();
     }
 
     /** True if it looks like a getter: it has no arguments, and returns something. */
