@@ -86,7 +86,7 @@ class AppendCheck {
     }
 
     @Test
-    @DisplayName("if the disk cannot remove bytes either, the caller gets the first exception, and nothing more is written")
+    @DisplayName("if a write and then cutTail fail, the caller gets the first exception, and nothing more is written")
     @Must("append-refused")
     void failsTwice() throws IOException {
         var watched = new WatchedReads();

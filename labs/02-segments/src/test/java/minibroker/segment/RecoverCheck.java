@@ -123,7 +123,7 @@ class RecoverCheck {
     }
 
     @Test
-    @DisplayName("after that, the segment can be used again")
+    @DisplayName("after recover, the segment can be used again")
     @Must("cut-grow")
     void canBeUsed() throws IOException {
         recover(together(five[0], five[1], five[2].duplicate().limit(33)));

@@ -48,15 +48,15 @@ class RetentionCheck {
     @Must("time")
     void time() throws IOException {
         var segments = log(1, 2, 3, 4.5, 6, 5, 8, 9);
-        expect("how many segments expire on day 10. Their newest records are from days 2, 4.5, 6 and 9; retention.ms is 7 days",
-            expired(segments, A_WEEK, 10)).toBe(1, "The newest record of the first segment is 8 days old.");
-        expect("the same on day 11", expired(segments, A_WEEK, 11)).toBe(1, "The second segment has a record from day 4.5, "
+        var onDay = "how many segments expire on day %d. Their newest records are from days 2, 4.5, 6 and 9; retention.ms is 7 days";
+        expect(onDay.formatted(10), expired(segments, A_WEEK, 10)).toBe(1, "The newest record of the first segment is 8 days old.");
+        expect(onDay.formatted(11), expired(segments, A_WEEK, 11)).toBe(1, "The second segment has a record from day 4.5, "
             + "which is not 7 days old yet. So all of this segment stays, including its older record.");
         var onDay13 = expired(segments, A_WEEK, 13);
-        expect("the same on day 13", onDay13)
+        expect(onDay.formatted(13), onDay13)
             .ifSo(onDay13 == 3 && expired(segments, settings("retention.ms", 7 * DAY + 1), 13) == 2, "`>=` stands where `>` belongs.")
             .toBe(2, "The newest record of the third segment is exactly 7 days old, and not older.");
-        expect("the same on day 17", expired(segments, A_WEEK, 17)).toBe(4,
+        expect(onDay.formatted(17), expired(segments, A_WEEK, 17)).toBe(4,
             "All are too old, even the active one. Our code begins a new segment before it deletes this one.");
     }
 
@@ -67,7 +67,8 @@ class RetentionCheck {
         expect("how many segments expire after 1,000 days with retention.ms=-1", expired(log(1, 2, 3, 4), settings("retention.ms", -1), 1_000))
             .ifGot(2, "-1 is compared with the age. As a number, it is smaller than any age.")
             .toBe(0, "-1 means that there is no limit. The log has two segments.");
-        expect("the same with the largest long", expired(log(1, 2, 3, 4), settings("retention.ms", Long.MAX_VALUE), 1_000))
+        expect("how many segments expire after 1,000 days if retention.ms is the largest long",
+            expired(log(1, 2, 3, 4), settings("retention.ms", Long.MAX_VALUE), 1_000))
             .ifGot(2, "retention.ms is added to a time. The sum is too large for a long, and becomes negative. Subtract instead.")
             .toBe(0, "No record is that old.");
         var readings = new Readings();
@@ -95,7 +96,7 @@ class RetentionCheck {
     }
 
     @Test
-    @DisplayName("one of the two reasons is enough")
+    @DisplayName("a segment expires if either its age or the size of the log requires it")
     @Must("size")
     void eitherReason() throws IOException {
         var segments = log(1, 2, 8, 9, 8, 9);
@@ -124,9 +125,10 @@ class RetentionCheck {
         expect("how many of four old segments expire if only the second record of the third one is not committed",
             expired(segments, A_WEEK, 100, START + 5))
             .ifGot(4, "the high watermark is not compared with nextOffset() of the segments.").toBe(2, facts);
-        expect("the same if both of its records are not committed", expired(segments, A_WEEK, 100, START + 4))
+        expect("how many of four old segments expire if both records of the third one are not committed",
+            expired(segments, A_WEEK, 100, START + 4))
             .toBe(2, "The high watermark is the first offset that is not committed. The second segment ends there, so all of it is committed.");
-        expect("the same with retention.bytes=0", expired(segments, bytes(0), 100, START + 5)).toBe(2, facts);
+        expect("how many of four segments expire with retention.bytes=0", expired(segments, bytes(0), 100, START + 5)).toBe(2, facts);
     }
 
     private static LogSettings bytes(long retentionBytes) {

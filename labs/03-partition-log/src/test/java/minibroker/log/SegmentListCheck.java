@@ -116,7 +116,7 @@ class SegmentListCheck {
                 .ifSo(baseOffset > START + 10 && found.equals("no exception"),
                     "a segment that begins too early is rejected, but not every one that leaves a gap.")
                 .toBe("IllegalStateException", "Offsets between two segments would be in no file, or in two.");
-            expect("the base offsets after that", baseOffsets())
+            expect("the base offsets after add has rejected a segment", baseOffsets())
                 .ifSo(baseOffsets().contains(baseOffset), "the segment is added before the exception is thrown.")
                 .toBe(before, "A segment that was rejected does not change the list.");
         }

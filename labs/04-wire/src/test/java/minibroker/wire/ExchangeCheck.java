@@ -55,7 +55,7 @@ class ExchangeCheck {
     }
 
     @Test
-    @DisplayName("the next request also comes if all bytes are sent immediately")
+    @DisplayName("the next request comes even if all bytes of the response are sent immediately")
     @Must("next")
     void fastClient() {
         connection.clientReads = true;

@@ -71,10 +71,11 @@ class LimitsCheck {
             .ifSo(bytes(10, NO_LIMIT, 1).equals(List.of(0)) && bytes(size, NO_LIMIT, 1).equals(List.of(size)),
                 "a batch is returned only if it fits. If the first one is left out, the client asks for it again, for ever.")
             .toBe(List.of(size, 0), always);
-        expect("the same with an empty partition before them", bytes(10, NO_LIMIT, 0, 1, 2))
+        expect("the bytes of an empty partition and two others; the limit is 10", bytes(10, NO_LIMIT, 0, 1, 2))
             .ifGot(List.of(0, 0, 0), "only the first partition of the request may exceed the limit, even if it has no records.")
             .toBe(List.of(0, size, 0), always);
-        expect("the same with an empty partition in the middle", bytes(10, NO_LIMIT, 1, 0, 2)).toBe(List.of(size, 0, 0), always);
+        expect("the bytes of three partitions, of which the second is empty; the limit is 10", bytes(10, NO_LIMIT, 1, 0, 2))
+            .toBe(List.of(size, 0, 0), always);
         expect("the bytes if the limit is 10 for each partition", bytes(NO_LIMIT, 10, 0, 1, 2)).toBe(List.of(0, size, 0), always);
     }
 

@@ -28,7 +28,7 @@ class MomentCheck {
     private static final int MAX_WAIT_MS = 600_000;          // longer than this check, so only a reading can end the wait
 
     @Test
-    @DisplayName("it sends few requests, and gets a new reading long before its time is over")
+    @DisplayName("a consumer sends few requests, and gets a new reading long before its time is over")
     void longPoll(Cluster cluster, Clients clients) throws Exception {
         clients.createTopic("readings", 1);
         var producer = clients.producer();

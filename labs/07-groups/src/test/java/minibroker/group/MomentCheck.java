@@ -40,7 +40,7 @@ class MomentCheck {
     private int sent;
 
     @Test
-    @DisplayName("one is killed, the others take over, and no partition has two readers in one generation")
+    @DisplayName("a consumer is killed, the others take over, and no partition has two readers in one generation")
     void takeOver(Clients clients) throws Exception {
         clients.createTopic("readings", PARTITIONS);
         producer = clients.producer();

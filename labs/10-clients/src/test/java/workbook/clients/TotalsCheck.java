@@ -106,7 +106,7 @@ class TotalsCheck {
     }
 
     @Test
-    @DisplayName("totals and offsets also agree after a crash in a large poll")
+    @DisplayName("totals and offsets agree after a crash in a large poll")
     @Must("together")
     void crashesInLargePoll() throws SQLException {
         try (var database = new SmallDatabase()) {
@@ -219,7 +219,7 @@ class TotalsCheck {
     }
 
     @Test
-    @DisplayName("the transaction is also undone after an exception that is no SQLException")
+    @DisplayName("the transaction is undone even after an exception that is no SQLException")
     @Review
     void rollsBackAlways() throws SQLException {
         forEachStatement((database, statement) -> {

@@ -60,7 +60,7 @@ class CleanablePartCheck {
     }
 
     @Test
-    @DisplayName("the part ends before the first segment that is too young")
+    @DisplayName("the part that is compacted ends before the first segment that is too young")
     @Must("gap")
     void young() {
         expectCount(List.of(old(10), young(20), old(30), old(40)), ALL)

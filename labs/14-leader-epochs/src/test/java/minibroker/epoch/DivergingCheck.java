@@ -51,7 +51,7 @@ class DivergingCheck {
     }
 
     @Test
-    @DisplayName("a follower that has everything can continue, too")
+    @DisplayName("a follower that has everything can continue")
     @Must("continue")
     void hasEverything() {
         answer(3, 131).toBe(Optional.empty(),

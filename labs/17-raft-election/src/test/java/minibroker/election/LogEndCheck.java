@@ -30,7 +30,8 @@ class LogEndCheck {
         expect("a log that ends at offset 8 in epoch 3, compared with one that ends at offset 10 in epoch 2",
             compare(log(8, 3), log(10, 2))).ifGot("less complete", "the offsets decide although the epochs differ.")
             .toBe("more complete", "The longer log belongs to an old controller. Its last records never reached a majority.");
-        expect("the same two logs, compared the other way round", compare(log(10, 2), log(8, 3))).toBe("less complete",
+        expect("a log that ends at offset 10 in epoch 2, compared with one that ends at offset 8 in epoch 3",
+            compare(log(10, 2), log(8, 3))).toBe("less complete",
             "The log that ends in epoch 2 belongs to an old controller.");
     }
 

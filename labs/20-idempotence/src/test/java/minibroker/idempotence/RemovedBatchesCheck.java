@@ -36,7 +36,7 @@ class RemovedBatchesCheck {
     }
 
     @Test
-    @DisplayName("the batches before that are still recognised")
+    @DisplayName("the batches that remain in the log are still recognised")
     @Must("kept")
     void kept() {
         expect("truncatedTo(120)", entry.truncatedTo(120)).toBe(true, "The log still has the batches at 100 and 110.");
@@ -58,7 +58,7 @@ class RemovedBatchesCheck {
     }
 
     @Test
-    @DisplayName("a batch of one record is forgotten, too")
+    @DisplayName("a removed batch of one record is forgotten")
     @Must("removed")
     void oneRecord() {
         var single = SmallLog.batch(PRODUCER, EPOCH, 30, 1, 130);
@@ -77,7 +77,7 @@ class RemovedBatchesCheck {
     }
 
     @Test
-    @DisplayName("the result is also false if the newest epoch had only a marker")
+    @DisplayName("truncatedTo returns false if the newest epoch had only a marker")
     @Must("none")
     void onlyMarker() {
         entry.appended(SmallLog.marker(PRODUCER, EPOCH + 1, 130));

@@ -24,7 +24,7 @@ class MomentCheck {
     private long timeMs = System.currentTimeMillis();
 
     @Test
-    @DisplayName("it waits for an open transaction and skips aborted ones, even after your broker is killed")
+    @DisplayName("a consumer waits for an open transaction and skips aborted ones, even after your broker is killed")
     void onlyCommitted() throws Exception {
         try (var cluster = InJvmCluster.start(Map.of("transaction.state.log.num.partitions", "1"));
                 var clients = Clients.of(cluster)) {

@@ -32,7 +32,7 @@ class AuthorizerCheck {
     }
 
     @Test
-    @DisplayName("it allows nothing to other users, and no other operation")
+    @DisplayName("an ACL allows nothing to other users, and no other operation")
     @Must("allow")
     void nothingElse() {
         closed().refuse(READS, "No ACL allows this.");

@@ -58,7 +58,8 @@ class SizingCheck {
                 .ifGot(40, "only the records of the outage are counted. But the producers do not wait for the group.")
                 .ifGot(150, "the result is multiplied by the three groups or replicas. Each group has consumers of its own.")
                 .covers(50, "In these 15 minutes, the group must process the records of 75.");
-        predicted("the same with 10 minutes down and 100 to catch up", sizing.partitions(ofMinutes(10), ofMinutes(100)))
+        predicted("partitions for 1,000 records/s, 100 for each consumer, 10 minutes down, 100 minutes to catch up",
+                sizing.partitions(ofMinutes(10), ofMinutes(100)))
                 .ifGot(10, "a division of whole numbers loses its rest. Divide last.")
                 .covers(11, "In 100 minutes, the group must process the records of 110. Ten consumers only keep up.");
     }
@@ -113,7 +114,7 @@ class SizingCheck {
         predicted("bytes sent for 200 kB/s, 3 replicas and 5 groups", new Sizing(load(1_000, 200, 5), 6, 3).bytesOutPerSecond())
                 .ifGot(1_000_000, "only the groups are counted.")
                 .covers(1_400_000, "Each group fetches each record, and so does each follower.");
-        predicted("the same with 1 replica and 1 group", new Sizing(load(1_000, 200, 1), 6, 1).bytesOutPerSecond())
+        predicted("bytes sent for 200 kB/s, 1 replica and 1 group", new Sizing(load(1_000, 200, 1), 6, 1).bytesOutPerSecond())
                 .covers(200_000, "Only the group fetches. The leader is a replica, but it fetches nothing.");
         predicted("bytes sent for 3,000 MB/s, 2 replicas and 1 group",
                 new Sizing(load(3_000_000, 1_000, 1), 60, 2).bytesOutPerSecond())

@@ -39,7 +39,7 @@ class ReconcilerCheck {
     }
 
     @Test
-    @DisplayName("the same happens if its heartbeat has no report")
+    @DisplayName("a member is told to give up partitions even if its heartbeat has no report")
     @Must("give-up")
     void givesUpWithoutReport() {
         var current = new Assignment(5, both(readings(0, 1), warnings(0, 1)), NOTHING);
@@ -73,7 +73,7 @@ class ReconcilerCheck {
     }
 
     @Test
-    @DisplayName("nothing changes until the member reports that it has given up all of them")
+    @DisplayName("nothing changes until the member reports that it has given up all revoked partitions")
     @Must("wait")
     void waits() {
         var target = new Target(6, readings(0, 3));

@@ -47,7 +47,8 @@ class InFlightRecordsCheck {
         expect("what ann gets of 5 to 9, if she wants three", words(records.acquire(ANN, 5, 10, 3)))
                 .ifGot(words(acquired(5, 9, ANN, 1)), "maxRecords is not used.")
                 .toBe(words(acquired(5, 7, ANN, 1)), "The group begins at 5, and nothing was delivered before.");
-        expectState("after that").toBe(words(5, acquired(5, 7, ANN, 1)), "The leader must remember what acquire has returned.");
+        expectState("after ann has acquired 5 to 7")
+                .toBe(words(5, acquired(5, 7, ANN, 1)), "The leader must remember what acquire has returned.");
         expect("what bob gets of 5 to 9, if he wants all", words(records.acquire(BOB, 5, 10, Integer.MAX_VALUE)))
                 .toBe(words(acquired(8, 9, BOB, 1)), "ann holds 5 to 7. maxRecords is the largest int.");
     }
@@ -91,7 +92,7 @@ class InFlightRecordsCheck {
         begin(0, acquired(0, 5, ANN, 1));
         expect("the answer to ann, who holds 0 to 5", acknowledge("ann", of(1, 2, ACCEPT), of(3, 3, REJECT), of(5, 5, GAP)))
                 .toBe(true, "She accepts 1 and 2, rejects 3, and reports 5 as a gap.");
-        expectState("after that").toBe(words(0, acquired(0, 0, ANN, 1), acknowledged(1, 2), archived(3, 3),
+        expectState("after acknowledge").toBe(words(0, acquired(0, 0, ANN, 1), acknowledged(1, 2), archived(3, 3),
                 acquired(4, 4, ANN, 1), archived(5, 5)), "ann held 0 to 5. She accepted 1 and 2, rejected 3, and 5 is a gap.");
     }
 
@@ -119,7 +120,7 @@ class InFlightRecordsCheck {
         expect("the answer to ann, who accepts 1", acknowledge("ann", of(1, 1, ACCEPT)))
                 .ifGot(true, "any member can acknowledge a record that is acquired.")
                 .toBe(false, "Her lock has expired, and bob has the record now: " + before);
-        expectState("after these requests").toBe(before, "All of them were refused.");
+        expectState("after ann has tried to accept 0 to 3, and 50").toBe(before, "Each request was refused.");
     }
 
     @Test
@@ -129,7 +130,7 @@ class InFlightRecordsCheck {
         var before = begin(0, acquired(0, 2, ANN, 1), acquired(3, 3, BOB, 1));
         expect("the answer to ann, who accepts 1, and rejects 2 and 3", acknowledge("ann", of(1, 1, ACCEPT), of(2, 3, REJECT)))
                 .toBe(false, "Before: " + before);
-        expectState("after that")
+        expectState("after acknowledge has returned false")
                 .ifSo(records.state().finished() > 0, "the records before the one that is refused are already changed.")
                 .toBe(before, "ann accepted 1, and rejected 2 and 3, but bob holds 3. She gets one error for all of it.");
     }
@@ -148,7 +149,7 @@ class InFlightRecordsCheck {
     }
 
     @Test
-    @DisplayName("so is a record whose lock has ended, but no other")
+    @DisplayName("a record whose lock has ended is available again, but no other record is")
     @Must("again")
     void locksEnd() {
         var renewed = acquired(3, 3, new Lock("ann", RENEWED_MS), 1);
@@ -206,7 +207,7 @@ class InFlightRecordsCheck {
     }
 
     @Test
-    @DisplayName("it also moves when the first record has had its last delivery")
+    @DisplayName("the start offset moves when the first record has had its last delivery")
     @Must("start")
     void movesAfterTheLimit() {
         var before = begin(0, available(0, 0, 3), acquired(1, 1, ANN, 3), acknowledged(2, 2));

@@ -83,7 +83,7 @@ class WriteFencingCheck {
     }
 
     @Test
-    @DisplayName("so is one with the same start offset that lacks the end of a delivery")
+    @DisplayName("a state with the same start offset is rejected if it lacks the end of a delivery")
     @Must("older")
     void sameStart() {
         expectWrite(state(5, acquired(5, 5, 1), acknowledged(6, 6)), state(5, acquired(5, 6, 1)))
