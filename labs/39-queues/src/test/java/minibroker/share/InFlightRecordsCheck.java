@@ -58,7 +58,8 @@ class InFlightRecordsCheck {
     @Must("acquire")
     void locksWhatIsAvailable() {
         var before = begin(0, acquired(0, 0, BOB, 1), available(1, 1, 2), acknowledged(2, 2), archived(3, 3), available(4, 4, 1));
-        expectState("after the constructor").toBe(before, "The constructor got this state, and nothing in it has to change.");
+        expectState("after the constructor").toBe(before, "The constructor got this state, and nothing in it has to change. "
+                + "Only the constructor and state() were called, so the fault is in one of them.");
 
         expect("what ann gets of 0 to 9, if she wants three", words(records.acquire(ANN, 0, 10, 3)))
                 .toBe(words(List.of(acquired(1, 1, ANN, 3), acquired(4, 4, ANN, 2), acquired(5, 5, ANN, 1))),

@@ -34,13 +34,16 @@ class SubjectsCheck {
     }
 
     @Test
-    @DisplayName("replayed versions can be looked up")
+    @DisplayName("replay accepts proposals that are not late, and they can be looked up")
     @Must("replay")
     void lookUp() {
         var second = version("readings", 2, 3, "C");
-        expect("the results of replay", replay(FIRST, version("alarms", 1, 2, "B"), second, version("doors", 1, 1, "A")))
-            .toBe(List.of(true, true, true, true), "readings gets A, alarms B, readings C, and doors A. None of them is late.");
-        expect("the versions of readings", subjects.versions("readings")).toBe(List.of(FIRST, second), "The oldest is first.");
+        for (var proposal : List.of(FIRST, version("alarms", 1, 2, "B"), second, version("doors", 1, 1, "A"))) {
+            expect("the result of replay for " + proposal, subjects.replay(proposal))
+                .toBe(true, "readings gets A, alarms B, readings C, and doors A. None of them is late.");
+        }
+        expect("the versions of readings", subjects.versions("readings")).toBe(List.of(FIRST, second),
+            "replay has accepted A and then C for it. The oldest is first.");
         expect("the schemas 1 to 4", IntStream.rangeClosed(1, 4).mapToObj(id -> subjects.schema(id).orElse("none")).toList())
             .toBe(List.of("A", "B", "C", "none"), "Three ids have been given out.");
         expect("the versions of an unknown subject", subjects.versions("bills")).toBe(List.of(), "It has none.");
@@ -54,7 +57,7 @@ class SubjectsCheck {
         expect("the first proposal", new Subjects().propose("readings", "A")).toBe(FIRST, "Versions and ids begin at 1.");
         replay(FIRST, version("alarms", 1, 2, "B"), version("doors", 1, 1, "A"));
         expect("the proposal of C for readings", subjects.propose("readings", "C"))
-            .ifGot(version("readings", 2, 4, "C"), "the versions of all subjects are counted, and not the different schemas.")
+            .ifGot(version("readings", 2, 4, "C"), "a version whose schema is known uses up an id, too.")
             .toBe(version("readings", 2, 3, "C"), "readings and doors have A with id 1, and alarms has B with id 2.");
     }
 
