@@ -4,5 +4,5 @@ file: Framing.java
 replace: " || value[0] != MAGIC"
 with: ""
 caughtBy: FramingCheck.foreign
-message: "the first byte is not tested"
+message: "a first byte other than 0 is not enough"
 breaks: "Recognised. A tombstone stays a tombstone, and a value in another format is rejected."

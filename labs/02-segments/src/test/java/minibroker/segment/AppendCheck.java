@@ -39,7 +39,8 @@ class AppendCheck {
         var bytes = batch.duplicate();
         batches.append(bytes);
         expect("bytes left in the buffer after append", bytes.remaining())
-            .ifGot(batch.remaining(), "a copy or a duplicate is written, and not the buffer itself.")
+            .ifSo(bytes.remaining() == batch.remaining() && batches.file().size() >= position + batch.remaining(),
+                "a copy or a duplicate is written, and not the buffer itself.")
             .toBe(0, "The caller expects that all bytes of the buffer were read.");
         batches.takeIn(header(batch), position);
     }

@@ -54,10 +54,13 @@ class RecoverCheck {
 
     /** Checks {@code forEachSound} alone, because {@code recover} may still be open. */
     private Expect<Long> expectSoundEnd(ByteBuffer log) throws IOException {
+        return expect("the offset after the last batch that forEachSound visits", soundEnd(log));
+    }
+
+    private long soundEnd(ByteBuffer log) throws IOException {
         logWith(disk, log).release();
         new SegmentIndexes(disk, DIRECTORY, 0, SPARSE).clear();
-        return expect("the offset after the last batch that forEachSound visits",
-            Segment.open(disk, DIRECTORY, 0, SPARSE).soundEnd());
+        return Segment.open(disk, DIRECTORY, 0, SPARSE).soundEnd();
     }
 
     /** Checks that only the first {@code count} of the five batches are left in the file. */
@@ -95,8 +98,14 @@ class RecoverCheck {
         expectSoundEnd(log).toBe(10L, "The file has five batches with two offsets each, and nothing is wrong with them.");
         damage(log, 4);
         var facts = "The last of five batches, at offset 8, is complete, but one bit of it has changed. Only its CRC shows that.";
+        var early = together(five);
+        damage(early, 1);
+        var endIfEarly = soundEnd(early);
         expectSoundEnd(log)
-            .ifGot(10L, "the CRC of the bytes in the file is not compared with the CRC in the header.").toBe(8L, facts);
+            .ifSo(endIfEarly == 10 && soundEnd(log) == 10,
+                "the CRC of the bytes in the file is not compared with the CRC in the header.")
+            .ifSo(endIfEarly == 4, "the damaged batch is visited before the loop ends.")
+            .toBe(8L, facts);
         recover(log);
         keeps(4, facts);
         var large = together(five[0], batch(2, 5_000));

@@ -41,6 +41,15 @@ class ScanCheck {
     }
 
     @Test
+    @DisplayName("the scan begins at the position that the constructor gets")
+    @Must("scan-all")
+    void beginsAnywhere() throws IOException {
+        var reader = new ChunkReader(logWith(disk, together(three)), 3 * batchBytes, ChunkReader.FAR_BYTES);
+        expect("offset@position of the batches from byte " + batchBytes, scan(new HeaderScan(reader, batchBytes, 3 * batchBytes)))
+            .toBe(List.of("2@" + batchBytes, "4@" + 2 * batchBytes), "`from` is the position of the second batch.");
+    }
+
+    @Test
     @DisplayName("a batch that has a header and no records is visited, too")
     @Must("scan-all")
     void visitsHeaderAlone() throws IOException {
@@ -73,11 +82,13 @@ class ScanCheck {
     @DisplayName("an incomplete batch is not visited, whether its header or its records are cut off")
     @Must("scan-torn")
     void tornBatch() throws IOException {
-        for (int present : new int[] {BatchFormat.HEADER_BYTES - 1, batchBytes - 1}) {
+        for (int present : new int[] {BatchFormat.HEADER_BYTES - 1, BatchFormat.HEADER_BYTES, batchBytes - 1}) {
             var log = together(three[0], three[1].duplicate().limit(present));
             expect("offset@position of the batches", scan(scanOf(log)))
-                .ifGot(List.of("0@0", "2@" + batchBytes), "the length in the header is not compared with the bytes from the "
-                    + "start of this batch to the end. BatchValidator.frame compares the two.")
+                .ifGot(List.of("0@0", "2@" + batchBytes), present > BatchFormat.HEADER_BYTES
+                    ? "a batch counts as complete if only a few bytes are missing. It needs header.sizeInBytes() bytes."
+                    : "the size of the batch is not compared with the bytes that are left from its own start to the end. "
+                        + "BatchValidator.frame compares the two.")
                 .toBe(List.of("0@0"),
                     "Only " + present + " of the " + batchBytes + " bytes of the second batch are in the file.");
         }

@@ -48,8 +48,10 @@ class RetentionCheck {
     @Must("time")
     void time() throws IOException {
         var segments = log(1, 2, 3, 4.5, 6, 5, 8, 9);
-        var onDay = "how many segments expire on day %d. Their newest records are from days 2, 4.5, 6 and 9; retention.ms is 7 days";
-        expect(onDay.formatted(10), expired(segments, A_WEEK, 10)).toBe(1, "The newest record of the first segment is 8 days old.");
+        var onDay = "how many segments expire on day %d. Their newest records are from days 2, 4.5, 6 and 9; "
+            + "retention.ms is 7 days";
+        expect(onDay.formatted(10), expired(segments, A_WEEK, 10))
+            .toBe(1, "The newest record of the first segment is 8 days old.");
         expect(onDay.formatted(11), expired(segments, A_WEEK, 11)).toBe(1, "The second segment has a record from day 4.5, "
             + "which is not 7 days old yet. So all of this segment stays, including its older record.");
         var onDay13 = expired(segments, A_WEEK, 13);
@@ -128,7 +130,8 @@ class RetentionCheck {
         expect("how many of four old segments expire if both records of the third one are not committed",
             expired(segments, A_WEEK, 100, START + 4))
             .toBe(2, "The high watermark is the first offset that is not committed. The second segment ends there, so all of it is committed.");
-        expect("how many of four segments expire with retention.bytes=0", expired(segments, bytes(0), 100, START + 5)).toBe(2, facts);
+        expect("how many of four segments expire with retention.bytes=0", expired(segments, bytes(0), 100, START + 5))
+            .toBe(2, facts);
     }
 
     private static LogSettings bytes(long retentionBytes) {

@@ -39,9 +39,10 @@ class EnoughCheck {
     void enough() {
         var size = partitions.append(0, 3);
         var fetch = fetch(2 * size, 500, 0, 1, 2);
-        expectAnswer("with half of the bytes", fetch, false, "There are fewer than `minBytes` bytes, and the client has time.");
+        expectAnswer("with half of minBytes in one partition", fetch, false,
+            "There are fewer than `minBytes` bytes, and the client has time.");
         partitions.append(2, 3);
-        expectAnswer("with the other half in another partition", fetch, true,
+        expectAnswer("with half of minBytes in each of two partitions", fetch, true,
             "All readings together have exactly `minBytes` bytes, and that is enough.");
         expect("the bytes in the response", TestPartitions.bytes(response)).toBe(List.of(size, 0, size),
             "Partitions 0 and 2 have one batch each.");

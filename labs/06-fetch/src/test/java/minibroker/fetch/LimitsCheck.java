@@ -51,9 +51,12 @@ class LimitsCheck {
         var size = partitions.append(0, 3);
         partitions.append(1, 3);
         partitions.append(2, 3);
+        var ignoresEarlier = bytes(size + 9, NO_LIMIT, 0, 1).equals(List.of(size, size));
         expect("the bytes of three partitions with %d bytes each; the limit is %d".formatted(size, 2 * size + 9),
             bytes(2 * size + 9, NO_LIMIT, 0, 1, 2))
-            .ifGot(List.of(size, size, size), "each partition gets the complete limit, or may always return its first batch.")
+            .ifSo(ignoresEarlier, "each partition gets the complete limit, or may always return its first batch.")
+            .ifSo(!ignoresEarlier && bytes(2 * size + 9, NO_LIMIT, 0, 1, 2).equals(List.of(size, size, size)),
+                "the bytes of one earlier partition are subtracted from the limit, but not those of all.")
             .toBe(List.of(size, size, 0),
                 "The limit is for the response. What one partition has used is not available to the next one.");
     }

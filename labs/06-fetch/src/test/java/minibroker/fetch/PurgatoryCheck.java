@@ -79,7 +79,7 @@ class PurgatoryCheck {
 
     private List<String> wake(String... keys) {
         calls.clear();
-        List.of(keys).forEach(purgatory::wake);
+        Stream.of(keys).map(String::new).forEach(purgatory::wake);      // equal, but not the same object
         return calls();
     }
 

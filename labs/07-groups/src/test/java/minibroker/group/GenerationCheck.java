@@ -62,10 +62,21 @@ class GenerationCheck {
                 "the members are stored without their partitions. withAssignment() does not change a member, but returns a copy.")
             .toBe("2,3", "The leader has sent \"2,3\" for b.");
         expect("the answers after the last member has called sync", group.sync(followers.get(1), Map.of()))
-            .ifGot(answered("a", "b", "c"), "members still count as waiting after sync has answered them. Forget who was "
-                + "waiting as soon as they are answered.")
+            .ifGot(answered("a", "b", "c"), "sync answers all members and not only those that wait, or members still count as "
+                + "waiting after sync has answered them. Forget who was waiting as soon as they are answered.")
             .toBe(answered(followers.get(1)),
                 "The assignments are there, so it need not wait. The other two have their answers.");
+    }
+
+    @Test
+    @DisplayName("a group continues in the state that was saved")
+    @Must("assign")
+    void continues() {
+        var group = new ClassicGroup(stable("a", "b"));
+        expect("the state of a group that was saved as stable", group.metadata().state())
+            .toBe(State.STABLE, "Only the constructor and metadata() were called.");
+        expect("the answers after b has called sync", group.sync("b", Map.of()))
+            .toBe(answered("b"), "The group was saved with its assignments, so they are known.");
     }
 
     @Test
@@ -127,6 +138,18 @@ class GenerationCheck {
         group.remove("a");
         expect("the state after the last member was removed", group.metadata().state()).toBe(State.EMPTY,
             "Nobody is left who could join again or lead the group.");
+    }
+
+    @Test
+    @DisplayName("a member that was removed while it waited does not count as joined")
+    @Must("again")
+    void removedWhileWaiting() {
+        var group = new ClassicGroup(stable("a", "b", "c"));
+        group.join(member("a"));
+        remove(group, "a");
+        expect("the answers after a has joined again and was removed, and b has joined again", group.join(member("b")))
+            .ifGot(answered("a", "b"), "remove leaves the member among those that wait.")
+            .toBe(Map.of(), "The members are b and c, and c is still missing.");
     }
 
     @Test

@@ -86,9 +86,17 @@ class LogCopyCheck {
         copy.answered(reading(5), 6);
         expect("the end of the log after the record 5 has arrived", log.offsets().logEndOffset()).toBe(6L,
             "The log had the records 0 to 4.");
-        expect("the high watermark after an answer with the record 5 and the high watermark 6", log.offsets().highWatermark())
-            .ifGot(5L, "the high watermark stops at the old end of the log, as it does if it is moved before the append.")
+        var highWatermark = log.offsets().highWatermark();
+        expect("the high watermark after an answer with the record 5 and the high watermark 6", highWatermark)
+            .ifSo(highWatermark == 5 && movesToOldEnd(),
+                "the high watermark stops at the old end of the log, as it does if it is moved before the append.")
             .toBe(6L, "The follower has the records 0 to 5 now, and the leader has committed all of them.");
+    }
+
+    /** True if the high watermark reaches the end of the log when an answer appends nothing. */
+    private boolean movesToOldEnd() throws IOException {
+        copy.answered(ByteBuffer.allocate(0), 6);
+        return log.offsets().highWatermark() == 6;
     }
 
     @Test

@@ -46,7 +46,8 @@ class RegistrationCheck {
                     "the broker registers with its old epoch.")
                 .toSatisfy(after.epoch() > before.epoch(), "more than " + before.epoch(),
                     "Only a higher epoch tells a new request from a late one from the previous process.");
-            expect("whether the broker is fenced after join()", after.fenced()).toBe(false, "A broker that has joined is available.");
+            expect("whether the broker is fenced after join()", after.fenced())
+                .toBe(false, "A broker that has joined is available.");
         }
     }
 

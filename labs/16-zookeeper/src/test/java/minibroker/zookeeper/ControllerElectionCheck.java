@@ -212,7 +212,8 @@ class ControllerElectionCheck {
         expect("epoch() at each call of onElected, after another lost connection", won)
             .ifGot(List.of(200, 200), "finding the same node again counts as another win.")
             .toBe(List.of(200), "The watch is also called for a new connection, but there was only one election in epoch 200.");
-        expect("epoch() after another lost connection", winner.epoch()).toBe(200, "The session is the same, and still owns /controller.");
+        expect("epoch() after another lost connection", winner.epoch())
+            .toBe(200, "The session is the same, and still owns /controller.");
     }
 
     @Test

@@ -99,7 +99,8 @@ class ControllerFenceCheck {
         shell.write(Op.set("/alarms", "other", 0));
         expect("the answers if the second node has changed", write(EPOCH, DECISION)).toBe(List.of(Errors.INVALID_UPDATE_VERSION),
             "This broker is still the controller, and only has to decide again.");
-        expect("the two nodes after a write that has failed", nodes()).toBe("old, other", "If one operation fails, none is carried out.");
+        expect("the two nodes after a write that has failed", nodes())
+            .toBe("old, other", "If one operation fails, none is carried out.");
         expect("the answers if the node has changed, and the epoch is old, too", write(EPOCH - 1, DECISION))
             .ifGot(List.of(Errors.INVALID_UPDATE_VERSION), "the check comes after the other operations in the transaction.")
             .toBe(List.of(Errors.NOT_CONTROLLER), "ZooKeeper names only the first operation that fails.");

@@ -54,6 +54,8 @@ class ProducerBatchesCheck {
                 "any larger number is accepted. Only one number is the next one.")
             .toBe(GAP, "The log has 0 to 9. The batch with the numbers 10 to 14 is missing.");
         answerTo(EPOCH, 10, 14).toBe(ACCEPTED, "The log has 0 to 9, so 10 comes next.");
+        producer.appended(batch(10, 14, 110, 115));
+        answerTo(EPOCH, 15, 19).toBe(ACCEPTED, "The log has 0 to 9 and then 10 to 14, so 15 comes next.");
     }
 
     @Test
@@ -101,13 +103,15 @@ class ProducerBatchesCheck {
     }
 
     @Test
-    @DisplayName("a batch that only begins with the same number is not a duplicate")
+    @DisplayName("a batch that only begins or only ends with the same number is not a duplicate")
     @Must("repeated")
     void otherEnd() {
         fill();
         answerTo(EPOCH, 60, 64)
             .ifSo(answer(EPOCH, 60, 64).equals(answer(EPOCH, 60, 75)) && answer(EPOCH, 60, 75).endsWith("220")
                 && answer(EPOCH, 61, 69).equals(GAP), "only the first number of a batch is compared.")
+            .toBe(GAP, "The log has a batch with 60 to 69. A duplicate has the same first and last number.");
+        answerTo(EPOCH, 65, 69).ifGot("a duplicate, stored at offset 220", "the first numbers are not tested for equality.")
             .toBe(GAP, "The log has a batch with 60 to 69. A duplicate has the same first and last number.");
     }
 

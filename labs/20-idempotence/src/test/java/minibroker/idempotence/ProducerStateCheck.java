@@ -31,8 +31,19 @@ class ProducerStateCheck {
     @Must("ask")
     void oneProducer() {
         answerTo("the first batch", log.send(TRUCK, 0, 0, 10)).toBe(ACCEPTED, "It has the numbers 0 to 9.");
-        answerTo("a batch that is sent for the second time", log.send(TRUCK, 0, 0, 10)).toBe(AT_0, "admit and appended were called for it.");
+        answerTo("a batch that is sent for the second time", log.send(TRUCK, 0, 0, 10))
+            .toBe(AT_0, "admit and appended were called for it.");
         answerTo("the next batch", log.send(TRUCK, 0, 10, 10)).toBe(ACCEPTED, "The log has 0 to 9, and it begins with 10.");
+    }
+
+    @Test
+    @DisplayName("a producer's entry keeps its earlier batches when the next one is appended")
+    @Must("log")
+    void keepsEntry() {
+        log.send(TRUCK, 0, 0, 10);
+        log.send(TRUCK, 0, 10, 10);
+        answerTo("the first of two batches, which is sent again", log.send(TRUCK, 0, 0, 10))
+            .toBe(AT_0, "appended was called for both. They have the same producer id, so they belong in the same entry.");
     }
 
     @Test

@@ -25,7 +25,7 @@ public final class InFlightRecordsCalls {
     public String acquire(@OneOf({"ann", "bob"}) String member, @From(-1) @UpTo(2) int first, @From(1) @UpTo(8) int end,
             @From(1) @UpTo(5) int maxRecords) {
         untilMs += 100;
-        return Examples.words(looked(records.acquire(new Lock(member, untilMs), at(first), at(end), maxRecords)));
+        return Examples.words(records.acquire(new Lock(member, untilMs), at(first), at(end), maxRecords));
     }
 
     public boolean acknowledge(@OneOf({"ann", "bob"}) String member, @From(-1) @UpTo(3) int first, @From(1) @UpTo(2) int size,
@@ -41,41 +41,34 @@ public final class InFlightRecordsCalls {
 
     public void expireAllBut(@From(0) @UpTo(2) int newestLocks) {
         records.release(new ExpiredAt(untilMs - 100L * newestLocks));
-        state = records.state();
     }
 
     public void leave(@OneOf({"ann", "bob"}) String member) {
         records.release(new HeldBy(member));
-        state = records.state();
     }
 
     public void skip(@From(-1) @UpTo(2) int first, @From(0) @UpTo(9) int end) {
         records.skip(at(first), at(end));
-        state = records.state();
     }
 
     /** The group's limit of deliveries is changed. */
     public void continueWith(@From(2) @UpTo(3) int deliveries) {
         records = new InFlightRecords(state, new ShareLimits(deliveries, window));
-        state = records.state();
     }
 
     private boolean send(String member, Acknowledgement... all) {
         untilMs += 100;
-        return looked(records.acknowledge(member, List.of(all), untilMs));
-    }
-
-    private <T> T looked(T result) {
-        state = records.state();
-        return result;
+        return records.acknowledge(member, List.of(all), untilMs);
     }
 
     private long at(int distance) {
         return state.startOffset() + distance;
     }
 
+    /** Reads the state once after each call, for the offsets of the next one, too. */
     @Override
     public String toString() {
+        state = records.state();
         return Examples.words(state);
     }
 }

@@ -45,7 +45,7 @@ class InFlightRecordsCheck {
     void locks() {
         begin(5);
         expect("what ann gets of 5 to 9, if she wants three", words(records.acquire(ANN, 5, 10, 3)))
-                .ifGot(words(acquired(5, 9, ANN, 1)), "maxRecords is not used.")
+                .ifGot(words(acquired(5, 9, ANN, 1)), "maxRecords does not limit the records that are taken.")
                 .toBe(words(acquired(5, 7, ANN, 1)), "The group begins at 5, and nothing was delivered before.");
         expectState("after ann has acquired 5 to 7")
                 .toBe(words(5, acquired(5, 7, ANN, 1)), "The leader must remember what acquire has returned.");
@@ -82,6 +82,11 @@ class InFlightRecordsCheck {
                 .ifGot(words(acquired(27, 35, ANN, 1)), "the window counts only locked records. Finished ones need room, too.")
                 .toBe(words(acquired(27, 29, ANN, 1)), "The start offset is 20, and the window has 10 records. bob holds 20, and "
                     + "21 to 26 are acknowledged.");
+
+        begin(20);
+        expect("what ann gets of 25 to 49", words(records.acquire(ANN, 25, 50, 50)))
+                .ifGot(words(acquired(25, 34, ANN, 1)), "the window is counted from first, and not from the start offset.")
+                .toBe(words(acquired(25, 29, ANN, 1)), "The start offset is 20, and the window has 10 records.");
     }
 
     // ---- acknowledge ----
@@ -170,7 +175,8 @@ class InFlightRecordsCheck {
         begin(0, first, acquired(1, 2, ANN, 3));
         acknowledge("ann", of(1, 1, RELEASE));
         expectState("after ann has released 1")
-                .ifGot(words(0, first, available(1, 1, 3), acquired(2, 2, ANN, 3)), "a record can get one more than the limit.")
+                .ifGot(words(0, first, available(1, 1, 3), acquired(2, 2, ANN, 3)),
+                    "RELEASE does not archive a record whose count equals the limit, so it gets one more than the limit.")
                 .toBe(words(0, first, archived(1, 1), acquired(2, 2, ANN, 3)), "That was delivery 3, and the limit is 3.");
         records.release(new HeldBy("ann"));
         expectState("after her lock on 2 has ended")
@@ -284,8 +290,9 @@ class InFlightRecordsCheck {
         return expect("the state " + when, words(records.state()));
     }
 
+    /** Each request brings its own String. */
     private boolean acknowledge(String memberId, Acknowledgement... all) {
-        return records.acknowledge(memberId, List.of(all), RENEWED_MS);
+        return records.acknowledge(new String(memberId), List.of(all), RENEWED_MS);
     }
 
     private static Acknowledgement of(long first, long last, Type type) {

@@ -86,8 +86,10 @@ class WriteFencingCheck {
     @DisplayName("a state with the same start offset is rejected if it lacks the end of a delivery")
     @Must("older")
     void sameStart() {
+        var ignoresRanges = WriteFencing.error(new StoredState(700, 400, state(5, available(5, 5, 2))), STORED) == NONE;
         expectWrite(state(5, acquired(5, 5, 1), acknowledged(6, 6)), state(5, acquired(5, 6, 1)))
-                .ifGot(NONE, "only the start offsets are compared. An accepted record would then be delivered again.")
+                .ifGot(NONE, ignoresRanges ? "only the start offsets are compared, and not what has become of the records."
+                    : "a finished record does not count as progress, so it would be delivered again.")
                 .toBe(FENCED_STATE_EPOCH, "The acceptance of 6 is stored, and this write is from before it.");
         expectWrite(state(5, available(5, 5, 1)), state(5, acquired(5, 5, 1)))
                 .ifGot(NONE, "a release does not count as progress. The record would then get more deliveries than its limit.")

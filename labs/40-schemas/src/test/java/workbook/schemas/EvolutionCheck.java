@@ -70,11 +70,12 @@ class EvolutionCheck {
     @DisplayName("a transitive level looks at each version, however old it is")
     @Must("transitive")
     void allVersions() {
-        for (int position : new int[] {119, 0, 60, 118}) {
+        for (int position : new int[] {119, 118, 60, 0}) {
             var history = new ArrayList<>(Collections.nCopies(120, "a:int"));
             history.set(position, "a:int b:boolean=false");
             expect("the levels that accept [a:int b:long=0], if version " + (position + 1) + " of 120 has b:boolean",
                 accepting(history, "a:int b:long=0", BACKWARD_TRANSITIVE, FORWARD_TRANSITIVE, FULL_TRANSITIVE))
+                .ifSo(position == 118, "the latest version is compared, but not the one before it.")
                 .ifSo(position == 0, "the oldest version is left out.")
                 .toBe(List.of(), "A boolean cannot be read as a number, or a number as a boolean.");
         }

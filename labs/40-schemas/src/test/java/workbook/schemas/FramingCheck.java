@@ -5,6 +5,7 @@ import static workbook.schemas.Readings.NEW;
 import static workbook.schemas.Readings.OLD;
 import static workbook.schemas.Readings.record;
 
+import brokerfromscratch.testkit.check.Expect;
 import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.RandomCheck;
 import brokerfromscratch.testkit.check.Step;
@@ -62,11 +63,20 @@ class FramingCheck {
         var expected = "{\"container\": \"c7\", \"celsius\": -18}";
         expect("the record in 00 00 00 00 07 " + C7, read("00 00 00 00 07 " + C7, OLD, OLD))
             .toBe(expected, "Writer and reader have the same schema, and Avro's bytes follow the first five.");
+        expectId("00 01 02 03 04")
+            .ifGot(List.of(4), "only the last byte is read.")
+            .ifGot(List.of(0x04030201), "the least significant byte is taken to be the first one.")
+            .ifGot(List.of(0x00010203), "the id is read from byte 0 on. It begins at byte 1.")
+            .toBe(List.of(0x01020304), "The id has four bytes, the most significant one first.");
+        expectId("00 01 80 ff 90")
+            .ifSo(!askedFor.isEmpty(), "a byte from 80 to ff is negative in Java, and its sign changes the id. Use `& 0xff`.")
+            .toBe(List.of(0x0180ff90), "The id 01 02 03 04 was read correctly.");
+    }
+
+    private Expect<List<Integer>> expectId(String header) {
         askedFor.clear();
-        read("00 01 80 ff 90 " + C7, OLD, OLD);
-        expect("the id that is looked up for 00 01 80 ff 90", askedFor.stream().distinct().toList())
-            .ifGot(List.of(-112), "only the last byte is read.")
-            .toBe(List.of(0x0180ff90), "The id has four bytes, the most significant one first.");
+        read(header + " " + C7, OLD, OLD);
+        return expect("the id that is looked up for " + header, askedFor.stream().distinct().toList());
     }
 
     @Test
@@ -76,6 +86,7 @@ class FramingCheck {
         expect("a new record, read with the old schema", read("00 00 00 00 02 " + C8, NEW, OLD))
             .ifGot("{\"container\": \"c8\", \"celsius\": 65}", "the bytes are taken apart with the reader's schema.")
             .ifGot("{\"container\": \"c8\", \"humidity\": 65, \"celsius\": 4}", "the reader's schema is not used.")
+            .ifGot("{\"container\": \"c8\", \"humidity\": -1, \"celsius\": 65}", "the two schemas are exchanged.")
             .toBe("{\"container\": \"c8\", \"celsius\": 4}", "It was written with the humidity 65, at 4 degrees.");
         expect("an old record, read with the new schema", read("00 00 00 00 02 " + C7, OLD, NEW))
             .toBe("{\"container\": \"c7\", \"humidity\": -1, \"celsius\": -18}",
@@ -118,7 +129,7 @@ class FramingCheck {
         for (var hex : List.of("7b 22 61 22 3a 31 7d", "01 00 00 00 07 " + C7, "ff 00 00 00 07 " + C7, "00 00 00 00", "00", "")) {
             var outcome = read(hex, OLD, OLD);
             expect("the ids that are looked up for the value [" + hex + "]", askedFor)
-                .ifSo(hex.startsWith("7b"), "the first byte is not tested before the id is used.")
+                .ifSo(hex.startsWith("7b"), "a first byte other than 0 is not enough to reject a value before its id is used.")
                 .toBe(List.of(), "This value does not begin with the byte 0 and four more, so it has no id.");
             expect("the result for the value [" + hex + "]", outcome)
                 .toBe("SerializationException", "This value does not begin with the byte 0 and four more.");

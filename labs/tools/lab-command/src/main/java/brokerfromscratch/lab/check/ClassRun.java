@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 
 /**
  * Runs the checks of one class. If they fail, it looks for the cause by experiment: it repeats them with the finished code of the
- * other steps, with the learner's classes loaded anew, or with {@code equals} for {@code ==}. Only what such an experiment confirms
- * is named.
+ * other steps, with the learner's classes loaded anew, or with {@code equals} for {@code ==}. Only what such an experiment
+ * confirms is named.
  *
  * @param send receives a result again if an experiment has changed it
  */

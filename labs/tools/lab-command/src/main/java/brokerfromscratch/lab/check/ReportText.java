@@ -137,7 +137,8 @@ public sealed class ReportText {
         }
         report.ofStep(named.step()).stream().filter(check -> check.isRandom() && check.status() == Status.FAILED)
             .filter(random -> random.got() != null).forEach(random -> {
-                lines.add("Random calls of step " + random.step() + " fail, too. They also test the requirements that look done.");
+                lines.add("Random calls of step " + random.step()
+                    + " fail, too. They also test the requirements that look done.");
                 failure(random.suspecting(random.suspicion().lines().filter(line -> !named.causes().contains(line))
                     .collect(Collectors.joining("\n"))).in(random.where().equals(named.where()) ? List.of() : random.where()));
                 lines.add("");

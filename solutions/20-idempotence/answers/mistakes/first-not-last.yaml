@@ -1,0 +1,8 @@
+seen: "the next number is taken from the oldest batch"
+step: 1
+file: ProducerBatches.java
+replace: "batches.get(batches.size() - 1).lastSequence()"
+with: "batches.get(0).lastSequence()"
+caughtBy: ProducerBatchesCheck.next
+message: "so 15 comes next"
+breaks: "No gap. The batches of a producer are in the log in the order of their numbers, and none is missing between them."
