@@ -45,9 +45,10 @@ class InFlightRecordsCheck {
     void locks() {
         begin(5);
         expect("what ann gets of 5 to 9, if she wants three", words(records.acquire(ANN, 5, 10, 3)))
-                .ifGot(words(acquired(5, 9, ANN, 1)), "maxRecords is not used.")
+                .ifGot(words(acquired(5, 9, ANN, 1)), "maxRecords does not limit the records that are taken.")
                 .toBe(words(acquired(5, 7, ANN, 1)), "The group begins at 5, and nothing was delivered before.");
-        expectState("after that").toBe(words(5, acquired(5, 7, ANN, 1)), "The leader must remember what acquire has returned.");
+        expectState("after ann has acquired 5 to 7")
+                .toBe(words(5, acquired(5, 7, ANN, 1)), "The leader must remember what acquire has returned.");
         expect("what bob gets of 5 to 9, if he wants all", words(records.acquire(BOB, 5, 10, Integer.MAX_VALUE)))
                 .toBe(words(acquired(8, 9, BOB, 1)), "ann holds 5 to 7. maxRecords is the largest int.");
     }
@@ -57,7 +58,8 @@ class InFlightRecordsCheck {
     @Must("acquire")
     void locksWhatIsAvailable() {
         var before = begin(0, acquired(0, 0, BOB, 1), available(1, 1, 2), acknowledged(2, 2), archived(3, 3), available(4, 4, 1));
-        expectState("after the constructor").toBe(before, "The constructor got this state, and nothing in it has to change.");
+        expectState("after the constructor").toBe(before, "The constructor got this state, and nothing in it has to change. "
+                + "Only the constructor and state() were called, so the fault is in one of them.");
 
         expect("what ann gets of 0 to 9, if she wants three", words(records.acquire(ANN, 0, 10, 3)))
                 .toBe(words(List.of(acquired(1, 1, ANN, 3), acquired(4, 4, ANN, 2), acquired(5, 5, ANN, 1))),
@@ -80,6 +82,11 @@ class InFlightRecordsCheck {
                 .ifGot(words(acquired(27, 35, ANN, 1)), "the window counts only locked records. Finished ones need room, too.")
                 .toBe(words(acquired(27, 29, ANN, 1)), "The start offset is 20, and the window has 10 records. bob holds 20, and "
                     + "21 to 26 are acknowledged.");
+
+        begin(20);
+        expect("what ann gets of 25 to 49", words(records.acquire(ANN, 25, 50, 50)))
+                .ifGot(words(acquired(25, 34, ANN, 1)), "the window is counted from first, and not from the start offset.")
+                .toBe(words(acquired(25, 29, ANN, 1)), "The start offset is 20, and the window has 10 records.");
     }
 
     // ---- acknowledge ----
@@ -91,7 +98,7 @@ class InFlightRecordsCheck {
         begin(0, acquired(0, 5, ANN, 1));
         expect("the answer to ann, who holds 0 to 5", acknowledge("ann", of(1, 2, ACCEPT), of(3, 3, REJECT), of(5, 5, GAP)))
                 .toBe(true, "She accepts 1 and 2, rejects 3, and reports 5 as a gap.");
-        expectState("after that").toBe(words(0, acquired(0, 0, ANN, 1), acknowledged(1, 2), archived(3, 3),
+        expectState("after acknowledge").toBe(words(0, acquired(0, 0, ANN, 1), acknowledged(1, 2), archived(3, 3),
                 acquired(4, 4, ANN, 1), archived(5, 5)), "ann held 0 to 5. She accepted 1 and 2, rejected 3, and 5 is a gap.");
     }
 
@@ -119,7 +126,7 @@ class InFlightRecordsCheck {
         expect("the answer to ann, who accepts 1", acknowledge("ann", of(1, 1, ACCEPT)))
                 .ifGot(true, "any member can acknowledge a record that is acquired.")
                 .toBe(false, "Her lock has expired, and bob has the record now: " + before);
-        expectState("after these requests").toBe(before, "All of them were refused.");
+        expectState("after ann has tried to accept 0 to 3, and 50").toBe(before, "Each request was refused.");
     }
 
     @Test
@@ -129,7 +136,7 @@ class InFlightRecordsCheck {
         var before = begin(0, acquired(0, 2, ANN, 1), acquired(3, 3, BOB, 1));
         expect("the answer to ann, who accepts 1, and rejects 2 and 3", acknowledge("ann", of(1, 1, ACCEPT), of(2, 3, REJECT)))
                 .toBe(false, "Before: " + before);
-        expectState("after that")
+        expectState("after acknowledge has returned false")
                 .ifSo(records.state().finished() > 0, "the records before the one that is refused are already changed.")
                 .toBe(before, "ann accepted 1, and rejected 2 and 3, but bob holds 3. She gets one error for all of it.");
     }
@@ -148,7 +155,7 @@ class InFlightRecordsCheck {
     }
 
     @Test
-    @DisplayName("so is a record whose lock has ended, but no other")
+    @DisplayName("a record whose lock has ended is available again, but no other record is")
     @Must("again")
     void locksEnd() {
         var renewed = acquired(3, 3, new Lock("ann", RENEWED_MS), 1);
@@ -168,7 +175,8 @@ class InFlightRecordsCheck {
         begin(0, first, acquired(1, 2, ANN, 3));
         acknowledge("ann", of(1, 1, RELEASE));
         expectState("after ann has released 1")
-                .ifGot(words(0, first, available(1, 1, 3), acquired(2, 2, ANN, 3)), "a record can get one more than the limit.")
+                .ifGot(words(0, first, available(1, 1, 3), acquired(2, 2, ANN, 3)),
+                    "RELEASE does not archive a record whose count equals the limit, so it gets one more than the limit.")
                 .toBe(words(0, first, archived(1, 1), acquired(2, 2, ANN, 3)), "That was delivery 3, and the limit is 3.");
         records.release(new HeldBy("ann"));
         expectState("after her lock on 2 has ended")
@@ -206,7 +214,7 @@ class InFlightRecordsCheck {
     }
 
     @Test
-    @DisplayName("it also moves when the first record has had its last delivery")
+    @DisplayName("the start offset moves when the first record has had its last delivery")
     @Must("start")
     void movesAfterTheLimit() {
         var before = begin(0, available(0, 0, 3), acquired(1, 1, ANN, 3), acknowledged(2, 2));
@@ -282,8 +290,9 @@ class InFlightRecordsCheck {
         return expect("the state " + when, words(records.state()));
     }
 
+    /** Each request brings its own String. */
     private boolean acknowledge(String memberId, Acknowledgement... all) {
-        return records.acknowledge(memberId, List.of(all), RENEWED_MS);
+        return records.acknowledge(new String(memberId), List.of(all), RENEWED_MS);
     }
 
     private static Acknowledgement of(long first, long last, Type type) {
