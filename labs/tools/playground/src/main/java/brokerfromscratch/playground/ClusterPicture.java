@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  *   └──┬────┬──┘ └─┬──────┬─┘ └─┬─────┬──┘
  *      │    ╰──────╯      ╰─────╯     │          the links between the brokers
  *      ╰──────────────────────────────╯
- *   in sync: 1, 2 and 3; and the next timer
+ *   in sync: 1, 2 and 3; and the next timer, or what the cluster waits for
  * </pre>
  */
 final class ClusterPicture {
@@ -74,7 +74,7 @@ final class ClusterPicture {
         now.nodes().forEach(this::log);
         if (now.marks().words() > 1) {
             controller();
-            now.marks().timer().ifPresent(this::timer);
+            now.marks().timer().ifPresentOrElse(this::timer, () -> now.obstacle().ifPresent(this::obstacle));
         }
         now.marks().messages().forEach(this::message);
         return svg.raw("</svg>").toString();
@@ -192,6 +192,10 @@ final class ClusterPicture {
             .add("<text x='8' y='15.5'>%s</text></g>", timer.toString());
     }
 
+    private void obstacle(String text) {
+        svg.add("<text class='alarm middle' x='180' y='%d'>%s</text>", timerTop() + 15, text);
+    }
+
     /** Returns where the timer is. The first challenge has no line with the in-sync replicas above it. */
     private int timerTop() {
         return now.marks().words() > 2 ? 332 : 312;
@@ -250,7 +254,11 @@ final class ClusterPicture {
     private void client(String name, int x, String status) {
         svg.part(name, "node", x, 0);
         svg.add("><rect class='card' y='1' width='%d' height='%d' rx='9'/>", CLIENT_WIDTH, CLIENT_HEIGHT - 1)
-            .add("<text class='name' x='8' y='22'>%s</text><text class='role' x='8' y='70'>%s</text></g>", name, status);
+            .add("<text class='name' x='8' y='22'>%s</text><text class='role' x='8' y='70'>%s</text>", name, status);
+        for (int place = 0; place < CHIPS; place++) {
+            svg.add("<rect class='slot' x='%d' y='30' width='24' height='24' rx='5'/>", 8 + place * PITCH);
+        }
+        svg.raw("</g>");
     }
 
     // ---- parts ----

@@ -41,7 +41,11 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
     }
 
     /** What the controller has last decided about the partition. */
-    record Leadership(int leader, int epoch, List<Integer> isr, List<Integer> eligible, List<Integer> lastKnown) {}
+    record Leadership(int leader, int epoch, List<Integer> isr, List<Integer> eligible, List<Integer> lastKnown) {
+        boolean isCandidate(int id) {
+            return isr.contains(id) || eligible.contains(id) || lastKnown.contains(id);
+        }
+    }
 
     record Acknowledged(String value, int offset, int broker, int attempts) {}
 
@@ -142,6 +146,17 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
         return reads.seen().stream().anyMatch(each -> each.value().equals(value));
     }
 
+    /** Returns what the cluster waits for if it has no controller or no leader. */
+    Optional<String> obstacle() {
+        if (controller == NONE) {
+            var hasMajority = Move.LINKS.subList(0, 3).stream().anyMatch(link -> canTalk(link.first(), link.second()));
+            return hasMajority ? Optional.empty() : Optional.of("An election needs two brokers that can talk");
+        }
+        var awaited = Cluster.IDS.stream().filter(id -> leadership.isCandidate(id) && node(id).isFenced()).toList();
+        return leadership.leader() != NONE || awaited.isEmpty() ? Optional.empty()
+            : Optional.of("The controller waits for " + Words.brokers(awaited));
+    }
+
     /** Returns the word for what a broker is: its fault, or else its role. */
     String role(int id) {
         return switch (node(id).state()) {
@@ -164,7 +179,8 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
         }
         if (marks.words() > 1) {
             facts.add(controller == NONE ? "There is no controller" : "Broker " + controller + " is the controller");
-            facts.add("In sync: " + Words.listed(leadership.isr()));
+            facts.add("In sync: " + (leadership.isr().isEmpty() ? "nobody" : Words.listed(leadership.isr())));
+            obstacle().ifPresent(facts::add);
         }
         network.cuts().forEach(link -> facts.add("The link between " + Words.ends(link) + " is cut"));
         facts.add("Acknowledged: " + Words.listed(writes.acknowledged().stream().map(Acknowledged::value).toList()));

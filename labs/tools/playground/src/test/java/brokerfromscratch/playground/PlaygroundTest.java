@@ -97,6 +97,15 @@ class PlaygroundTest {
         assertThat(played(FREE + "cut-1-3,kill-1,next").now().news().sentence()).contains("silent for too long");
     }
 
+    @Test
+    @DisplayName("says what a cluster without a controller or a leader waits for")
+    void obstacles() {
+        assertThat(played(FREE + "kill-1,wait").scene().obstacle()).isEmpty();
+        assertThat(played(FREE + "kill-1,kill-2,wait").scene().facts()).contains("An election needs two brokers that can talk");
+        assertThat(played(FREE + "kill-2,wait,kill-1,start-2,wait&replicas=2&min=1").now().scene().facts())
+            .contains("The controller waits for broker 1");
+    }
+
     @ParameterizedTest(name = "{0}")
     @ValueSource(strings = {"record", "copy", "response"})
     @DisplayName("loses one message, and an idempotent producer's record is stored once nevertheless")
