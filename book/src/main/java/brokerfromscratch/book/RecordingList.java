@@ -33,7 +33,7 @@ final class RecordingList extends BlockMacroProcessor {
                 var file = chapter.getFileName().toString();
                 MACRO.matcher(Files.readString(chapter)).results().map(found -> found.group(1))
                     .forEach(name -> recordings.title(name).ifPresent(title -> lines.add("|" + file.substring(0, 2) + " |"
-                        + (isSite ? "xref:chapters/%s#recording-%s[\"%s\"]".formatted(file, name, title) : title))));
+                        + (isSite ? "xref:chapters/%s#recording-%s[%s]".formatted(file, name, title) : title))));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
