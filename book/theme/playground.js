@@ -48,6 +48,7 @@ const BOARD = `
     <p class="prompt" aria-live="polite"></p>
     <div class="first-row"><button class="main"></button><button class="undo">Undo</button></div>
     <div class="moves" role="group" aria-label="Faults and repairs"></div>
+    <div class="earlier" aria-hidden="true"></div>
   </div>
   <div class="time" role="group" aria-label="Time">
     <span class="clock"></span>
@@ -134,10 +135,15 @@ class Board {
     });
     on('.hint', hint => {
       this.root.querySelector('.hints li:not(.shown)')?.classList.add('shown');
+      this.part('.hints').scrollIntoView({block: 'nearest'});
       hint.ariaDisabled = String(!this.root.querySelector('.hints li:not(.shown)'));
     });
     on('.show-solution', () => this.showSolution(!this.root.classList.contains('shows-solution')));
-    on('.tools [value]', tool => tool.ariaExpanded = String(this.part(`.drawer.${tool.value}`).classList.toggle('open')));
+    on('.tools [value]', tool => {
+      const drawer = this.part(`.drawer.${tool.value}`);
+      tool.ariaExpanded = String(drawer.classList.toggle('open'));
+      drawer.firstElementChild?.scrollIntoView({block: 'nearest'});
+    });
     on('.share', share => navigator.clipboard?.writeText(new URL(`#${this.answer.address}`, location.href).href)
       .then(() => share.textContent = 'Copied', () => share.textContent = 'Copy it from the address bar'));
     // In a deck, the space bar would also turn the page.
@@ -244,7 +250,7 @@ class Board {
         this.show({...answer, ...frame, verdict: null});
         this.answer = answer;
       }
-      this.showFrame(frame);
+      this.showFrame(frame, answer.history.slice(0, index));
       this.timer = setTimeout(() => this.showFilm(answer, index + 1), readingMs(frame, PACES.film));
       return;
     }
@@ -265,7 +271,7 @@ class Board {
     const hadFocus = this.root.contains(document.activeElement);
     const hasMoved = answer.address !== this.answer.address;
     this.answer = answer;
-    this.showFrame(answer);
+    this.showFrame(answer, answer.history.slice(0, -1));
     this.root.classList.toggle('is-guided', answer.isGuided);
     this.root.classList.toggle('is-untouched', !answer.undo);
     this.part('.trouble').textContent = answer.limit;
@@ -283,12 +289,16 @@ class Board {
     }
   }
 
-  /** @param {Frame} frame */
-  showFrame({picture, sentence, ms}) {
+  /**
+   * @param {Frame} frame
+   * @param {{sentence: string}[]} before the last of these stay in view, for a reader who was watching the picture
+   */
+  showFrame({picture, sentence, ms}, before) {
     const template = document.createElement('template');
     template.innerHTML = picture;                          // made by Markup.java, and with nothing from the address in it
     changePicture(this.part('.board .screen'), /** @type {SVGSVGElement} */ (template.content.firstElementChild), true);
     fill(this.part('.sentence'), sentence, () => withNames(sentence));
+    this.part('.earlier').replaceChildren(...before.slice(-3).map(line => element('p', '', ...withNames(line.sentence))));
     this.part('.clock').textContent = seconds(ms);
   }
 
