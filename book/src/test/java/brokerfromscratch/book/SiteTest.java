@@ -2,11 +2,14 @@ package brokerfromscratch.book;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.playground.Challenges;
+import brokerfromscratch.playground.Solution;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +42,16 @@ class SiteTest {
             Pattern.compile("href=\"([^#\"]+)").matcher(course).results().forEach(link ->
                 assertThat(page.resolveSibling(link.group(1))).as(page.toString()).exists());
         }
+    }
+
+    @Test
+    @DisplayName("has a solution for each challenge, which reaches the goal unless that is impossible")
+    void solutions() throws IOException {
+        var challenges = Files.readString(SITE.resolve("playground.html")).split("id=\"challenge=");
+
+        assertThat(challenges).hasSizeGreaterThan(Challenges.ALL.size());
+        assertThat(Stream.of(challenges).filter(html -> html.contains(Solution.UNEXPECTED)).map(html -> html.split("\"")[0]))
+            .as("challenges with the wrong result; `lab book` shows their solutions").isEmpty();
     }
 
     @Test

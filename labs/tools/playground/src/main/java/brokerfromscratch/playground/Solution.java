@@ -12,21 +12,23 @@ import java.util.stream.Collectors;
  * @param moves the moves in words
  */
 public record Solution(String start, Recording recording, String moves) {
-    /** Plays the solution. Throws if it does not reach the goal, or reaches one that is said to be impossible. */
+    /** Ends the title of a solution that has the wrong result. The book's tests look for it. */
+    public static final String UNEXPECTED = " the goal with this broker";
+
+    /** Plays the solution. A wrong result is only named in the title, so that a reader who has changed a rule can still play. */
     public static Solution of(Challenge challenge) {
         var address = Address.parse(challenge.solutionRequest());
         var game = new Game(address);
         var start = new Answer(game).json(false);
         address.moves().forEach(game::play);
-        if (game.wonAt() >= 0 != challenge.canBeWon()) {
-            throw new IllegalStateException("its solution " + (challenge.canBeWon() ? "misses" : "reaches") + " the goal:\n  "
-                + game.history().stream().map(step -> step.news().sentence()).collect(Collectors.joining("\n  ")));
-        }
-        var steps = game.history().subList(0, challenge.canBeWon() ? game.wonAt() + 1 : game.history().size());
+        var isWon = game.wonAt() >= 0;
+        var title = (challenge.canBeWon() ? "A solution" : "An attempt")
+            + (isWon == challenge.canBeWon() ? "" : (isWon ? " that reaches" : " that misses") + UNEXPECTED);
+        var steps = game.history().subList(0, isWon ? game.wonAt() + 1 : game.history().size());
         var stills = stills(steps);
         var run = new Recording.Run("", steps.stream().map(step ->
             new Recording.Step(step.scene(), step.news().sentence(), List.of(), stills.contains(step))).toList());
-        return new Solution(start, new Recording(challenge.canBeWon() ? "A solution" : "An attempt", run),
+        return new Solution(start, new Recording(title, run),
             game.made().stream().map(Solution::inWords).collect(Collectors.joining(", ")));
     }
 
