@@ -218,7 +218,8 @@ final class ClusterPicture {
             };
         client("producer", 2, status);
         if (writes.waitedMs() >= 1_000) {
-            svg.add("<text class='alarm end' x='168' y='22'>waits %d s</text>", writes.waitedMs() / 1_000);
+            var seconds = writes.waitedMs() / 1_000;
+            svg.add("<text class='alarm end' x='168' y='22'>%s%d s</text>", seconds < 100 ? "waits " : "", seconds);
         }
         var shown = last(writes.records(), number -> now.lost().contains(Readings.letter(number)) || number == done);
         for (int number : shown) {
