@@ -9,11 +9,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
@@ -26,13 +26,13 @@ final class Program implements Node {
     /** The words of the command, one in each line. Without it, the class {@code ownbroker.Main} on this class path is judged. */
     static final String COMMAND = "own.command";
     private static final long MAX_PRINTED_BYTES = 20_000_000;
-    private static final int KEPT_CHARACTERS = 8_000;
+    private static final int CHUNK_BYTES = 8_000;
     private static final int CONNECT_TIMEOUT_MS = 200;
 
     private final Path folder;
     private final IntFunction<NodeSettings> settings;
     private final Predicate<BooleanSupplier> becomesTrue;
-    private final StringBuffer printed = new StringBuffer();
+    private final Output output;
     private volatile long printedBytes;
     private volatile Process process;               // null while it is meant to be down
     private volatile int port;
@@ -44,6 +44,7 @@ final class Program implements Node {
         this.folder = folder;
         this.settings = settings;
         this.becomesTrue = becomesTrue;
+        this.output = new Output(folder.resolve("output.txt"));
     }
 
     @Override
@@ -77,12 +78,13 @@ final class Program implements Node {
     }
 
     private void read(Process from) {
-        try (var output = from.getInputStream()) {
-            var buffer = new byte[KEPT_CHARACTERS];
-            for (int count = output.read(buffer); count >= 0; count = output.read(buffer)) {
+        try (var printed = from.getInputStream()) {
+            var buffer = new byte[CHUNK_BYTES];
+            for (int count = printed.read(buffer); count >= 0; count = printed.read(buffer)) {
                 printedBytes += count;
-                printed.append(new String(buffer, 0, count, StandardCharsets.UTF_8));
-                printed.delete(0, Math.max(0, printed.length() - KEPT_CHARACTERS));
+                if (printedBytes <= MAX_PRINTED_BYTES) {
+                    output.add(Arrays.copyOf(buffer, count));
+                }
             }
         } catch (IOException killed) {
             // the rest of its output is lost with it
@@ -192,11 +194,12 @@ final class Program implements Node {
         }
     }
 
-    /** Returns the end of its output. Of a stack trace, only the first lines outside of the JDK and Kafka are kept. */
+    Output output() {
+        return output;
+    }
+
     @Override
     public List<String> lastWords(int most) {
-        var lines = printed.toString().lines().filter(line -> !line.isBlank())
-            .filter(line -> !line.matches("\\s+(at (java\\.base/|org\\.apache\\.).*|\\.\\.\\. \\d+ more)")).toList();
-        return lines.subList(Math.max(0, lines.size() - most), lines.size());
+        return output.last(most);
     }
 }
