@@ -35,16 +35,20 @@ class MajorityCheck {
         var read = caller.tryNode(leader, Requests.fetch("readings", 10, Requests.NO_LIMIT, 0).setMaxWaitMs(500),
             Duration.ofSeconds(2));
         var end = caller.tryNode(leader, Requests.listOffsets("readings", 0, ListOffsetsRequest.LATEST_TIMESTAMP),
-            Duration.ofSeconds(2)).filter(answer -> answer.error() == Errors.NONE)
-            .map(answer -> Topic.offsetIn(answer.response(ListOffsetsResponseData.class))).orElse(10L);
+            Duration.ofSeconds(2)).filter(answer -> answer.error() == Errors.NONE);
 
         caller.expectNoSuccess("the answer to a Produce while both followers are dead", alone, Duration.ofSeconds(2),
             "If the leader fails now, the others elect one of them, and this record is lost.");
-        caller.expect("the records that a consumer gets meanwhile",
-            read.map(answer -> Topic.valuesIn(answer.response(FetchResponseData.class))).orElse(List.of()), List.of(),
-            "A consumer may read only what is committed.");
-        caller.expect("the end of the partition in ListOffsets meanwhile", end, end <= 10, 10,
-            "A consumer that begins at the end would skip the record that another leader stores at offset 10.");
+        read.ifPresent(answer -> {
+            var values = Topic.valuesIn(answer.response(FetchResponseData.class));
+            caller.expectOf(answer, "the records that a consumer gets meanwhile", values, values.isEmpty(), List.of(),
+                "A consumer may read only what is committed.");
+        });
+        end.ifPresent(answer -> {
+            var offset = Topic.offsetIn(answer.response(ListOffsetsResponseData.class));
+            caller.expectOf(answer, "the end of the partition in ListOffsets meanwhile", offset, offset <= 10, 10,
+                "A consumer that begins at the end would skip the record that another leader stores at offset 10.");
+        });
     }
 
     @Test

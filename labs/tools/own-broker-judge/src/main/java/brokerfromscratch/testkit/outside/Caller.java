@@ -183,6 +183,12 @@ public final class Caller {
         }
     }
 
+    /** The same for a value from an earlier response, which is then marked as the wrong one. */
+    public void expectOf(Exchange exchange, String what, Object got, boolean holds, Object expected, String why) {
+        last = exchange;
+        expect(what, got, holds, expected, why);
+    }
+
     /** Fails unless the request was answered with this error, which may be NONE. */
     public Exchange expectError(String what, Exchange exchange, Errors expected, String why) {
         last = exchange;
