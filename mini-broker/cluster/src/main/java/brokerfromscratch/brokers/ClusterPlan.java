@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.IntBinaryOperator;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /**
  * Describes a cluster, and makes it. This is the one way to get a {@link BrokerCluster}.
@@ -45,6 +47,7 @@ public final class ClusterPlan {
     private final List<Member> members = new ArrayList<>();
     private List<Integer> ports = List.of();
     private List<Integer> latecomers = List.of();
+    private IntBinaryOperator voterPorts = (id, voter) -> members.get(voter - 1).entrance(Listener.QUORUM);
     private boolean portsMove;
     private Path folder;                                        // null for a temporary one
     private String zooKeeper;                                   // null without
@@ -132,6 +135,13 @@ public final class ClusterPlan {
         return this;
     }
 
+    /** Gives each node its own list of voters. {@code portOfOther} gets the node's id, and that of another voter. */
+    public ClusterPlan withOwnVoters(IntBinaryOperator portOfOther) {
+        var usual = voterPorts;
+        voterPorts = (id, voter) -> (id == voter ? usual : portOfOther).applyAsInt(id, voter);
+        return this;
+    }
+
     /** Chooses the ports behind the links again at each start, so that another program may take those of a node that is down. */
     public ClusterPlan withMovingPorts() {
         portsMove = true;
@@ -214,7 +224,7 @@ public final class ClusterPlan {
         var all = NodeSettings.of(id);
         listeners.forEach(listener -> all.listen(listener, member.ports().get(listener), member.entrance(listener)));
         if (listeners.contains(Listener.QUORUM)) {
-            all.quorum(members.stream().map(voter -> voter.entrance(Listener.QUORUM)).toList());
+            all.quorum(IntStream.rangeClosed(1, size).mapToObj(voter -> voterPorts.applyAsInt(id, voter)).toList());
         }
         if (zooKeeper != null) {
             all.zooKeeper(zooKeeper);
