@@ -6,6 +6,7 @@ import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,10 +26,18 @@ public record ExamRun(CheckJob job, String command, String schedule) {
     public static final String LAB = "38";
     private static final String MAIN = "brokerfromscratch.testkit.outside.Examination";
 
+    /** Returns the file with all that the last examination in this project has printed. It is missing if that was stopped. */
+    public static Path printedIn(Path home) {
+        return home.resolve("target/lab/exam/result.txt");
+    }
+
     /** Returns the exit code. Its folder is its own, so that the learner can go on with {@code lab check} meanwhile. */
     public int run(Repository repository, Path home, Terminal terminal) throws IOException, InterruptedException {
-        var work = home.resolve("target/lab/exam");
+        var work = printedIn(home).getParent();
         try (var alone = WorkLock.on(work)) {
+            Files.deleteIfExists(printedIn(home));
+            Files.deleteIfExists(work.resolve("story.txt"));
+            Folders.empty(work.resolve("nodes"));
             var report = compile(repository, work.resolve("compiled"));
             if (report.problem() != null) {
                 ReportText.of(report, home, false, true, terminal.showsBlocks()).forEach(line -> terminal.say("%s", line));
@@ -54,7 +63,7 @@ public record ExamRun(CheckJob job, String command, String schedule) {
     private List<String> java(LabClassPath classPath, Path work) throws IOException {
         var classes = new LearnerClasses(work.resolve("compiled"), job.lab());
         var own = Stream.concat(Stream.of(classes.program()), classPath.forOwnBroker().stream());
-        var options = new ArrayList<>(List.of("-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
+        var options = new ArrayList<>(List.of("-Dorg.slf4j.simpleLogger.defaultLogLevel=off", "-Dexam.folder=" + work,
             "-Djava.io.tmpdir=" + Folders.empty(work.resolve("tmp")), "-Down.classpath=" + ChildProcess.joined(own.toList())));
         if (job.seed() != null) {
             options.add("-Dseed=" + job.seed());

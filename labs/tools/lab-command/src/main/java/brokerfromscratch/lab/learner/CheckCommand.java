@@ -58,8 +58,8 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(names = "--command", paramLabel = "COMMAND", description = OutsideRun.HELP)
     private String command;
 
-    @Option(names = "--exam", description = "Lab 38: the examination. It kills and pauses your nodes in random schedules for a "
-        + "few minutes, and judges what the clients were told. With --seed, it begins with that schedule.")
+    @Option(names = "--exam", description = "Lab 38: the examination. It kills, pauses and cuts off your nodes in random "
+        + "schedules, and judges what the clients were told. With --seed, it begins with that schedule.")
     private boolean exam;
 
     @Option(names = "--schedule", paramLabel = "MOVES",

@@ -2,6 +2,7 @@ package brokerfromscratch.testkit.outside;
 
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.ClusterPlan;
+import brokerfromscratch.brokers.Link;
 import brokerfromscratch.brokers.Listener;
 import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.check.CheckFailure;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** The nodes of one check, with the ids 1, 2 and 3. Each wait fails as soon as one of them has done something wrong. */
 public final class Brokers {
@@ -32,6 +34,7 @@ public final class Brokers {
         "broker.session.timeout.ms", "3000", "broker.heartbeat.interval.ms", "500");
 
     private final BrokerCluster cluster;
+    private final Network network;                  // null if the nodes reach each other directly
     private final Map<Integer, Program> programs = new TreeMap<>();
     private final Map<Integer, Integer> advertisedPorts = new TreeMap<>();
     private final Transcript transcript = new Transcript(new Referee(advertisedPorts));
@@ -40,7 +43,17 @@ public final class Brokers {
     private volatile Greeting greeting;             // null until the first nodes listen
 
     Brokers(int count) {
-        var plan = new ClusterPlan(count, (id, folder, settings) -> new Program(folder, settings, this::becomesTrue));
+        this(count, null, plan -> plan);
+    }
+
+    /** Makes three nodes whose files stay in this folder. {@code network} is null if they reach each other directly. */
+    Brokers(Path folder, Network network) {
+        this(BrokerCluster.THREE, network, plan -> (network == null ? plan : plan.withOwnVoters(network::port)).in(folder));
+    }
+
+    private Brokers(int count, Network network, UnaryOperator<ClusterPlan> more) {
+        this.network = network;
+        var plan = more.apply(new ClusterPlan(count, (id, folder, settings) -> new Program(folder, settings, this::becomesTrue)));
         try {
             cluster = plan.with(SETTINGS).with(count == 1 ? ALONE : IN_A_CLUSTER).link(Listener.CLIENTS, this::wiretap).build();
         } catch (IOException e) {
@@ -53,10 +66,11 @@ public final class Brokers {
         Runtime.getRuntime().addShutdownHook(cleanUp);
     }
 
-    private Wiretap wiretap(int node) {
+    private Link.Tap wiretap(int node) {
         var program = programs.get(node);
         var process = program.process();
-        return new Wiretap(node, transcript, () -> programs.size() == 1 && process != null && process == program.process());
+        var tap = new Wiretap(node, transcript, () -> programs.size() == 1 && process != null && process == program.process());
+        return network == null ? tap : network.tap(tap::caller, node, tap);
     }
 
     // ---- what happens to the nodes ----
@@ -74,8 +88,12 @@ public final class Brokers {
 
     /** Starts a node without waiting for it, because some brokers listen only when they have found a majority. */
     public void launch(int node) {
-        transcript.note("broker " + node + " starts");
+        note("broker " + node + " starts");
         cluster.launch(node);
+        if (network != null) {
+            var address = cluster.addresses(Listener.QUORUM).split(",")[node - 1];
+            network.open(node, Integer.parseInt(address.substring(address.indexOf(':') + 1)));
+        }
     }
 
     /** Returns when a node listens that was launched. */
@@ -86,8 +104,11 @@ public final class Brokers {
     /** Kills a node with SIGKILL, so that it cannot save anything. */
     public void kill(int node) {
         watch();
-        transcript.note("broker " + node + " is killed");
+        note("broker " + node + " is killed");
         programs.get(node).kill();
+        if (network != null) {
+            network.close(node);
+        }
     }
 
     public void killAll() {
@@ -102,17 +123,18 @@ public final class Brokers {
     /** Stops all threads of a node, and leaves its connections open. The check is skipped where that is not possible. */
     public void pause(int node) {
         programs.get(node).pause();
-        transcript.note("broker " + node + " is paused");
+        note("broker " + node + " is paused");
     }
 
     public void resume(int node) {
-        transcript.note("broker " + node + " continues");
+        note("broker " + node + " continues");
         programs.get(node).resume();
     }
 
-    /** Puts a sentence into the transcript. */
+    /** Puts a sentence into the transcript, and into the file with the output of each node. */
     public void note(String whatHappens) {
         transcript.note(whatHappens);
+        programs.values().forEach(program -> program.output().note(whatHappens));
     }
 
     /** Returns the nodes that run, and are not paused. */
@@ -218,6 +240,9 @@ public final class Brokers {
             closers.forEach(Runnable::run);
         } finally {
             cluster.close();
+            if (network != null) {
+                network.close();
+            }
             Runtime.getRuntime().removeShutdownHook(cleanUp);
         }
         if (explain) {

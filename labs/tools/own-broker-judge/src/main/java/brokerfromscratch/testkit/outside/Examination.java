@@ -4,19 +4,28 @@ import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.outside.Trial.Result;
 import brokerfromscratch.testkit.outside.Trial.Verdict;
 import brokerfromscratch.testkit.story.Shrinker;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.stream.LongStream;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * The examination at the end of lab 38, in the manner of Jepsen: it plays random schedules of {@link Move}s, each in a
  * {@link Trial}, and shortens the first one that fails. A seed decides the moves, but not the timing of real processes.
+ *
+ * <p>It leaves in its folder what it has printed ({@code result.txt}), the story of the last schedule or of the one that fails
+ * ({@code story.txt}), and the nodes of the one that fails (below {@code nodes}).
  */
 final class Examination {
     static final int PASSED = 0;
@@ -24,36 +33,47 @@ final class Examination {
     static final int WRONG_USE = 2;
     static final int NOT_JUDGED = 3;
     static final int SCHEDULES = 5;
-    private static final int MOVES = 8;
     private static final int TRIES_OF_A_GIVEN_SCHEDULE = 3;
     private static final int TRIES_TO_SHORTEN = 8;
+    private static final int LAST_MOVES = 4;
     private static final int WIDTH = 110;
 
-    private final Function<List<Move>, Result> trial;
+    private final BiFunction<List<Move>, Path, Result> trial;
     private final BooleanSupplier isBusy;
     private final PrintStream out;
     private final String command;
+    private final Path folder;
+    private final StringBuilder printed = new StringBuilder();
     private final Set<List<Move>> tried = new HashSet<>();
+    private final List<Result> results = new ArrayList<>();
     private boolean hasToldOfPauses;
-    private Result shortest;
+    private boolean needsDirectConnections;
+    private Result shortest;                        // null unless a schedule has failed
 
-    /** @param command what the learner types for an examination of this program */
-    Examination(Function<List<Move>, Result> trial, BooleanSupplier isBusy, PrintStream out, String command) {
+    /**
+     * @param trial   plays a schedule, with the nodes in a folder
+     * @param command what the learner types for an examination of this program
+     */
+    Examination(BiFunction<List<Move>, Path, Result> trial, BooleanSupplier isBusy, PrintStream out, String command,
+            Path folder) {
         this.trial = trial;
         this.isBusy = isBusy;
         this.out = out;
         this.command = command;
+        this.folder = folder;
     }
 
     /**
-     * The properties {@code seed} and {@code exam.schedule} choose what is played. The command that starts a node, and the one
-     * that the learner has typed, are in the environment, because Windows would change the quotes in an argument.
+     * The properties {@code seed} and {@code exam.schedule} choose what is played, and {@code exam.folder} where. The command
+     * that starts a node, and the one that the learner has typed, are in the environment, because Windows would change the quotes
+     * in an argument.
      */
     public static void main(String[] arguments) {
         if (!System.getenv().getOrDefault("OWN_COMMAND", "").isEmpty()) {
             System.setProperty(Program.COMMAND, System.getenv("OWN_COMMAND"));
         }
-        var examination = new Examination(Trial::of, Examination::isBusy, System.out, System.getenv("OWN_TYPED"));
+        var examination = new Examination(Trial::of, Examination::isBusy, System.out, System.getenv("OWN_TYPED"),
+            Path.of(System.getProperty("exam.folder")));
         var schedule = System.getProperty("exam.schedule");
         System.exit(schedule != null ? examination.repeat(schedule)
             : examination.random(Long.getLong("seed", ThreadLocalRandom.current().nextLong(1, 1_000_000))));
@@ -61,15 +81,20 @@ final class Examination {
 
     /** Plays the schedules of this seed and of the next ones. Returns the exit code. */
     int random(long seed) {
-        say("The examination: %d random schedules of %d moves, from seed %d on. It takes a few minutes.", SCHEDULES, MOVES, seed);
+        say("The examination: %d random schedules of %s, from seed %d on. It takes several minutes.", SCHEDULES,
+            count(Move.schedule(seed)), seed);
         for (var each : LongStream.range(0, SCHEDULES).map(i -> seed + i).toArray()) {
-            var result = play("seed " + each, Move.schedule(each, MOVES));
+            var result = play("seed " + each, Move.schedule(each));
             if (result.verdict() != Verdict.PASSED) {
-                return conclude(result, "--seed " + each);
+                return saved(conclude(result, "--seed " + each));
             }
         }
         say("%nPassed. Nothing was lost, doubled or reordered, nothing that was read has vanished, and each commit was kept.");
-        return PASSED;
+        tellOfCuts();
+        if (!command.contains("--command")) {
+            say("To publish your broker:  %s", command.replaceFirst(" check .*", " hand-in --publish ../my-broker"));
+        }
+        return saved(PASSED);
     }
 
     /** Plays one schedule several times, because its timing differs. Returns the exit code. */
@@ -84,19 +109,37 @@ final class Examination {
         for (int i = 1; i <= TRIES_OF_A_GIVEN_SCHEDULE; i++) {
             var result = play("try " + i + " of " + TRIES_OF_A_GIVEN_SCHEDULE, schedule);
             if (result.verdict() != Verdict.PASSED) {
-                return conclude(result, null);
+                return saved(conclude(result, null));
             }
         }
         say("%nThis schedule passes now. The whole examination: %s", command);
-        return PASSED;
+        tellOfCuts();
+        return saved(PASSED);
     }
 
-    /** A wait in vain counts only if it happens twice. */
-    private Result play(String name, List<Move> schedule) {
+    private void tellOfCuts() {
+        if (needsDirectConnections) {
+            wrapped("But cuts and delays are not judged, because your nodes served no client with links between them. A link "
+                + "carries only TCP, closes both directions together, and gives each node its own controller.quorum.voters.");
+        } else if (results.stream().anyMatch(Result::isBypassed)) {
+            wrapped("But cuts and delays are not judged, because your nodes bypass the links: one that was cut off has "
+                + "acknowledged a write, and the others have got it. Connect only to the addresses in controller.quorum.voters.");
+        }
+    }
+
+    /** A wait in vain counts only if it happens twice. If that is before the first move, the links may be the cause. */
+    private Result play(String name, List<Move> all) {
+        var schedule = needsDirectConnections ? withoutLinks(all) : all;
         var result = timed(name, schedule);
         if (result.verdict() == Verdict.STUCK) {
             say("    %s. That can be the computer's fault, so the schedule is played again.", result.details().get(0));
             result = timed(name, schedule);
+        }
+        if (result.verdict() == Verdict.STUCK && result.moves().isEmpty() && schedule.stream().anyMatch(Move::needsLinks)
+                && results.size() == 2 && !isBusy.getAsBoolean()) {
+            say("    Your nodes may need direct connections, so it is played without links, cuts and delays.");
+            needsDirectConnections = true;
+            return play(name, schedule);
         }
         if (!result.couldPause() && !hasToldOfPauses) {
             hasToldOfPauses = true;
@@ -105,11 +148,15 @@ final class Examination {
         return result;
     }
 
+    private static List<Move> withoutLinks(List<Move> schedule) {
+        return schedule.stream().filter(move -> !move.needsLinks()).toList();
+    }
+
     private Result timed(String name, List<Move> schedule) {
-        out.printf("  %-12s ", name);
-        out.flush();
+        print("  %-12s ".formatted(name));
         var began = System.nanoTime();
-        var result = trial.apply(schedule);
+        var result = trial.apply(schedule, folder.resolve("nodes").resolve("try-" + (results.size() + 1)));
+        results.add(result);
         say("%s (%d s)", switch (result.verdict()) {
             case PASSED -> "ok: " + result.details().get(0);
             case WRONG -> "FAILS after " + count(result.moves());
@@ -120,14 +167,16 @@ final class Examination {
 
     /** @param seedOption repeats the whole schedule; null if the learner has chosen it, and then it is not shortened */
     private int conclude(Result failure, String seedOption) {
+        shortest = failure;
         if (failure.verdict() == Verdict.STUCK && isBusy.getAsBoolean()) {
             say("%nNot judged: the computer is busy, so the nodes may just be slow. Try again when it has less to do.");
+            tellOfFolder();
             return NOT_JUDGED;
         }
-        shortest = failure;
         if (seedOption != null && failure.verdict() == Verdict.WRONG && failure.moves().size() > 1) {
             say("");
             failure.details().stream().limit(3).forEach(this::wrapped);
+            tellOfFolder();
             say("Looking for a shorter schedule, with at most %d tries. If you stop this: %s %s", TRIES_TO_SHORTEN, command,
                 seedOption);
             shorten();
@@ -136,8 +185,34 @@ final class Examination {
         shortest.story().forEach(line -> say("  %s", line));
         say("");
         shortest.details().forEach(this::wrapped);
-        say("%nTo repeat it:  %s%s", command, shortest.moves().isEmpty() ? "" : " --schedule " + Move.typed(shortest.moves()));
+        say("");
+        tellOfFolder();
+        say("To repeat it:  %s%s", command, shortest.moves().isEmpty() ? "" : " --schedule " + Move.typed(shortest.moves()));
         return FAILED;
+    }
+
+    private void tellOfFolder() {
+        var here = Path.of("").toAbsolutePath();
+        say("Each node's output.txt, settings and data stay here until the next examination:%n  %s",
+            shortest.folder().startsWith(here) ? here.relativize(shortest.folder()) : shortest.folder());
+    }
+
+    /** Writes the files, deletes the nodes of all other tries, and returns the exit code. */
+    private int saved(int exitCode) {
+        try {
+            Files.writeString(folder.resolve("result.txt"), printed);
+            Files.write(folder.resolve("story.txt"), (shortest == null ? results.get(results.size() - 1) : shortest).story());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        for (var result : results.stream().filter(each -> each != shortest).toList()) {
+            try {
+                Utils.delete(result.folder().toFile());
+            } catch (IOException stillOpen) {
+                // the next examination deletes it
+            }
+        }
+        return exitCode;
     }
 
     /** Each try takes many seconds. The cause is usually near the end, so the last moves alone come first. */
@@ -145,7 +220,7 @@ final class Examination {
         var all = shortest.moves();
         var length = 2;
         while (length < all.size() && !stillFails(all.subList(all.size() - length, all.size()))) {
-            length++;
+            length += length < LAST_MOVES ? 1 : LAST_MOVES;
         }
         new Shrinker<Move>(this::stillFails).shrink(shortest.moves());
     }
@@ -183,6 +258,12 @@ final class Examination {
     }
 
     private void say(String format, Object... values) {
-        out.println(format.formatted(values));
+        print(format.formatted(values) + System.lineSeparator());
+    }
+
+    private void print(String text) {
+        printed.append(text);
+        out.print(text);
+        out.flush();
     }
 }

@@ -26,7 +26,8 @@ final class History {
     static final long NO_COMMIT = -1;
 
     private static final String LOST = "A record is acknowledged when a majority has it, and only a node that has all such "
-        + "records may win an election. Look at the vote, and at what a follower keeps of its own journal.";
+        + "records may win an election. Look at the vote, at what a follower keeps of its own journal, and at whether it "
+        + "refuses entries that a leader of an older term has sent.";
     private static final String VANISHED = "A consumer may read only what is committed. A node carries out an entry only then, "
         + "also after a start, and a follower removes the entries that its leader does not have.";
 

@@ -39,6 +39,7 @@ final class Output {
 
     /** Puts a line into the file that says what was done to the nodes. */
     synchronized void note(String what) {
+        file.getParent().toFile().mkdirs();         // the node may not have started yet
         write(("-- " + what + System.lineSeparator()).getBytes(StandardCharsets.UTF_8));
     }
 
@@ -75,8 +76,8 @@ final class Output {
     private void write(byte[] bytes) {
         try {
             Files.write(file, bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        } catch (IOException noFolder) {
-            // The node has never started, or its check is over. No verdict depends on this file.
+        } catch (IOException notWritten) {
+            // no verdict depends on this file
         }
     }
 }

@@ -1,12 +1,11 @@
 package brokerfromscratch.testkit.outside;
 
 import brokerfromscratch.testkit.Patience;
-import brokerfromscratch.testkit.outside.History.Place;
-import brokerfromscratch.testkit.outside.History.Reading;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,16 +13,10 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.message.ProduceRequestData;
-import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.apache.kafka.common.utils.Utils;
 import org.opentest4j.TestAbortedException;
 
 /**
@@ -35,36 +28,58 @@ final class Trial {
     private static final Duration FOR_A_MAJORITY = Duration.ofSeconds(10);
     private static final Duration FOR_A_LEADER_ALONE = Duration.ofMillis(1_200);
     private static final Duration LONGER_THAN_A_TIMEOUT = Duration.ofMillis(3_500);
+    private static final Duration FOR_THE_REST_OF_A_CUT = Duration.ofSeconds(6);
+    private static final Duration FOR_ONE_MESSAGE = Duration.ofMillis(150);
+    private static final Duration DELAY = Duration.ofMillis(300);
     private static final int VISITORS = 40;
+    private static final int VISITORS_AT_A_CUT = 4;
 
     /** A schedule is STUCK if a wait was in vain. Unlike WRONG, that can be the fault of the computer. */
     enum Verdict { PASSED, WRONG, STUCK }
 
     /**
-     * @param moves   those that were played
-     * @param story   a sentence for each of them
-     * @param details the failure, or else how much was judged
+     * @param moves      those that were played
+     * @param story      a sentence for each of them
+     * @param details    the failure, or else how much was judged
+     * @param isBypassed true if a node has acknowledged a write although its links let nothing out
+     * @param folder     has a folder for each node, with its output, settings and data
      */
-    record Result(Verdict verdict, List<Move> moves, List<String> story, List<String> details, boolean couldPause) {
+    record Result(Verdict verdict, List<Move> moves, List<String> story, List<String> details, boolean couldPause,
+            boolean isBypassed, Path folder) {
     }
 
-    private final Brokers brokers = new Brokers(NODES.size());
-    private final Caller caller = new Caller(brokers);
+    private final Path folder;
+    private final Network network;                  // null if the nodes reach each other directly
+    private final Brokers brokers;
+    private final Caller caller;
     private final History history = new History();
-    private final Workload workload = new Workload(brokers, history);
+    private final Workload workload;
+    private final Visitors visitors;
     private final List<Move> played = new ArrayList<>();
     private final List<String> story = new ArrayList<>();
     private final Set<Integer> paused = new TreeSet<>();
-    private final Map<Exchange, Reading> ofVisitors = new HashMap<>();
-    private int visitors;
+    private final Set<Integer> mute = new TreeSet<>();
+    private final Set<Integer> deaf = new TreeSet<>();
     private boolean couldPause = true;
 
-    private Trial() {
+    private Trial(Path folder, Network network) {
+        this.folder = folder;
+        this.network = network;
+        brokers = new Brokers(folder, network);
+        caller = new Caller(brokers);
+        workload = new Workload(brokers, history);
+        visitors = new Visitors(caller, history);
         brokers.transcript().dismissReferee();
     }
 
-    static Result of(List<Move> schedule) {
-        var trial = new Trial();
+    /** Plays a schedule, and leaves the files of the nodes in a folder. Only if a move needs links are there any. */
+    static Result of(List<Move> schedule, Path folder) {
+        Trial trial;
+        try {
+            trial = new Trial(folder, schedule.stream().anyMatch(Move::needsLinks) ? new Network(NODES.size()) : null);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         try {
             trial.begin();
             schedule.forEach(trial::play);
@@ -72,7 +87,8 @@ final class Trial {
             return trial.result(Verdict.PASSED,
                 List.of("%d readings, %d commits".formatted(trial.history.acknowledgements(), trial.history.commits())));
         } catch (AssertionError failure) {
-            return trial.failed(failure);
+            var result = trial.failed(failure);
+            return result.verdict() == Verdict.STUCK && trial.hasCut() ? trial.lookForLoss(result) : result;
         } finally {
             trial.brokers.end(false);
         }
@@ -93,47 +109,118 @@ final class Trial {
     private void play(Move move) {
         var leader = leader();
         var away = away();
-        var victims = move.victims(leader, brokers.awake());
+        var victims = move.victims(leader, present());
+        var wasDelayed = !played.isEmpty() && played.get(played.size() - 1) == Move.DELAY_ALL;
         played.add(move);
+        story.add("Move %d:".formatted(played.size()));
+        brokers.note("move " + played.size() + ": " + move);
         history.now("after move " + played.size());
         workload.nextRound();
-        victims.forEach(node -> takeAway(node, move.pauses()));
-        tell(victims, paused.containsAll(victims) ? "paused" : "killed", leader);
+        takeAway(move, victims, leader);
         if (move.leavesLeaderAlone()) {
-            visit(leader);
-            return;
+            add("Node %d is alone, and gets %d more writes.".formatted(leader, VISITORS));
+            visitors.send(leader, VISITORS, false);
+            observe(FOR_A_LEADER_ALONE);
+        } else {
+            observe(move == Move.PAUSE_ALL ? LONGER_THAN_A_TIMEOUT : Duration.ZERO);
+            bringBack(move == Move.KILL_ALL || move == Move.PAUSE_ALL ? NODES : away);
+            if (move.cuts()) {
+                outlastTimeouts(move);
+            } else {
+                offerService();
+            }
+            add(workload.missing().isEmpty() ? "Clients are served." : "Clients wait.");
         }
-        if (move == Move.PAUSE_ALL) {
-            Patience.byTheClock(LONGER_THAN_A_TIMEOUT, watching(() -> false));
+        if (wasDelayed && move != Move.DELAY_ALL) {
+            network.delay(Duration.ZERO);
         }
-        bringBack(move == Move.KILL_ALL || move == Move.PAUSE_ALL ? NODES : away);
+    }
+
+    private void offerService() {
         workload.nextRound();
-        var isServed = Patience.atMost(FOR_A_MAJORITY, watching(() -> workload.missing().isEmpty()));
-        add(isServed ? "Clients are served." : "Clients wait.");
+        Patience.atMost(FOR_A_MAJORITY, watching(() -> workload.missing().isEmpty()));
+    }
+
+    /**
+     * Gives the other nodes the time to elect a leader, all of it if the mute one serves clients itself. Then they get writes,
+     * because stock clients may ask only the node that is cut off for Metadata, which still answers.
+     */
+    private void outlastTimeouts(Move cut) {
+        observe(LONGER_THAN_A_TIMEOUT);
+        workload.nextRound();
+        Patience.atMost(FOR_THE_REST_OF_A_CUT,
+            watching(() -> workload.missing().isEmpty() && !(cut.mutes() && visitors.wasServedBehindCut())));
+        present().forEach(node -> visitors.send(node, VISITORS_AT_A_CUT, false));
+        Patience.atMost(FOR_A_LEADER_ALONE, watching(() -> present().stream().noneMatch(visitors::waitFor)));
     }
 
     private void finish() {
         history.now("in the end");
         story.add("In the end:");
+        brokers.note("the end");
+        if (network != null) {
+            network.delay(Duration.ZERO);
+        }
         bringBack(away());
-        add("A new consumer reads the topic.");
         requireService("All three nodes run again.");
+        if (hasCut()) {
+            restartAll();
+        }
+        add("A new consumer reads the topic.");
         var known = history.known();
-        requireService("All three nodes run again.");           // these writes come after all that is known
-        history.remains(known, workload.readAll(this::watch));
+        compareWith(known);
         brokers.await("the readings that the group has not read", "0", watching(() -> workload.unreadByGroup(known) == 0),
             () -> workload.unreadByGroup(known), "Members join again at a new coordinator, and continue at their offsets.");
     }
 
-    // ---- the nodes ----
-
-    private List<Integer> away() {
-        return NODES.stream().filter(node -> !brokers.awake().contains(node)).toList();
+    private void compareWith(Set<String> known) {
+        requireService("All three nodes run again.");           // these writes come after all that is known
+        history.remains(known, workload.readAll(this::watch));
     }
 
-    /** Returns the leader of partition 0. If there is none that runs, any node takes its role. */
+    /** A late message can damage a journal while the node still has all records in its memory. */
+    private void restartAll() {
+        add("All nodes are killed, and start.");
+        brokers.restartAll();
+    }
+
+    /** Nodes with damaged journals are often just stuck. A loss is the better verdict, because no slow computer explains it. */
+    private Result lookForLoss(Result stuck) {
+        try {
+            if (away().isEmpty()) {
+                add("Clients wait.");
+                restartAll();
+                compareWith(history.known());
+                watch();
+            }
+            return stuck;
+        } catch (AssertionError failure) {
+            return history.violation().isPresent() ? failed(failure) : stuck;
+        }
+    }
+
+    // ---- the nodes ----
+
+    /** Returns the nodes that run, and are neither paused nor cut off. */
+    private List<Integer> present() {
+        return brokers.awake().stream().filter(node -> !isCutOff(node)).toList();
+    }
+
+    private List<Integer> away() {
+        return NODES.stream().filter(node -> !present().contains(node)).toList();
+    }
+
+    private boolean isCutOff(int node) {
+        return mute.contains(node) || deaf.contains(node);
+    }
+
+    private boolean hasCut() {
+        return played.stream().anyMatch(Move::cuts);
+    }
+
+    /** Returns the leader of partition 0. If there is none that is present, any node takes its role. */
     private int leader() {
-        var awake = brokers.awake();
+        var awake = present();
         var request = new MetadataRequestData()
             .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName(Workload.TOPIC)));
         return awake.size() == 1 ? awake.get(0) : awake.stream()
@@ -143,10 +230,51 @@ final class Trial {
             .map(partition -> partition.leaderId()).filter(awake::contains).findFirst().orElse(awake.get(0));
     }
 
+    private void takeAway(Move move, List<Integer> victims, int leader) {
+        if (move == Move.DELAY_ALL) {
+            network.delay(DELAY);
+            add("Messages between the nodes take %d ms, also in the next move.".formatted(DELAY.toMillis()));
+        } else if (move.cuts()) {
+            victims.forEach(node -> cutOff(node, move));
+            tell(victims, !move.deafens() ? "mute: what it sends is held" : !move.mutes() ? "deaf: what it is sent is held"
+                : "cut off", leader);
+        } else {
+            victims.forEach(node -> takeAway(node, move.pauses()));
+            tell(victims, paused.containsAll(victims) ? "paused" : "killed", leader);
+        }
+    }
+
+    /**
+     * Many leaders send a follower one message at a time, which is usually a heartbeat. So this one first gets writes while it
+     * waits for an answer, and then only that answer. Its next message has these writes, and is the one that the cut holds.
+     */
+    private void cutOff(int node, Move move) {
+        workload.willMissNews(node);
+        change(node, false, true);
+        visitors.send(node, VISITORS_AT_A_CUT, false);
+        observe(FOR_ONE_MESSAGE);
+        change(node, move.mutes(), !move.mutes());
+        visitors.send(node, VISITORS_AT_A_CUT, move.mutes());
+        observe(FOR_ONE_MESSAGE);
+        change(node, move.mutes(), move.deafens());
+    }
+
+    private void change(int node, boolean isMute, boolean isDeaf) {
+        mute.remove(node);
+        deaf.remove(node);
+        if (isMute) {
+            mute.add(node);
+        }
+        if (isDeaf) {
+            deaf.add(node);
+        }
+        network.cut(mute, deaf);
+    }
+
     private void takeAway(int node, boolean withPause) {
         if (withPause && couldPause) {
             try {
-                workload.willPause(node);
+                workload.willMissNews(node);
                 brokers.pause(node);
                 paused.add(node);
                 return;
@@ -159,7 +287,13 @@ final class Trial {
 
     private void bringBack(List<Integer> nodes) {
         var sleepers = nodes.stream().filter(paused::contains).toList();
-        var dead = nodes.stream().filter(node -> !paused.contains(node)).toList();
+        var dead = nodes.stream().filter(node -> !paused.contains(node) && !isCutOff(node)).toList();
+        for (var node : nodes.stream().filter(this::isCutOff).toList()) {
+            add("The cut of node %d ends, and the held messages arrive.".formatted(node));
+            brokers.note("the cut of broker " + node + " ends");
+            visitors.cutEnds(node);
+            change(node, false, false);
+        }
         if (!sleepers.isEmpty()) {
             add(named(sleepers, "continues.", "continue."));
         }
@@ -171,27 +305,16 @@ final class Trial {
         brokers.start(dead);
     }
 
-    /** Writes to a leader that is alone. Nobody repeats these writes, so they stay different from its successor's journal. */
-    private void visit(int leader) {
-        add("Node %d is alone, and gets %d more writes.".formatted(leader, VISITORS));
-        for (int i = 0; i < VISITORS; i++) {
-            var reading = new Reading("visitor " + ++visitors, 0);
-            var batch = MemoryRecords.withRecords(Compression.NONE,
-                new SimpleRecord(System.currentTimeMillis(), Utils.utf8(reading.toString())));
-            var request = new ProduceRequestData().setAcks((short) -1).setTimeoutMs(3_000);
-            request.topicData().add(new ProduceRequestData.TopicProduceData().setName(Workload.TOPIC)
-                .setPartitionData(List.of(new ProduceRequestData.PartitionProduceData().setIndex(0).setRecords(batch))));
-            ofVisitors.put(caller.send(leader, request), reading);
-        }
-        Patience.byTheClock(FOR_A_LEADER_ALONE, watching(() -> false));
-    }
-
     // ---- waiting ----
 
     private void requireService(String why) {
         workload.nextRound();
         brokers.await("what clients cannot do", "nothing", watching(() -> workload.missing().isEmpty()), workload::missing,
             why + " Below, look for a request without a response, or for one that a client repeats.");
+    }
+
+    private void observe(Duration time) {
+        Patience.byTheClock(time, watching(() -> false));
     }
 
     private BooleanSupplier watching(BooleanSupplier condition) {
@@ -201,16 +324,9 @@ final class Trial {
         };
     }
 
-    /** Fails if something has happened that no slow computer explains. A visitor can get its answer many moves later. */
+    /** Fails if something has happened that no slow computer explains. */
     private void watch() {
-        for (var exchange : ofVisitors.keySet().stream().filter(each -> each.isAnswered() || each.isClosed).toList()) {
-            var reading = ofVisitors.remove(exchange);
-            caller.hangUp(exchange);
-            if (exchange.isAnswered() && exchange.error() == Errors.NONE) {
-                exchange.response(ProduceResponseData.class).responses().forEach(topic -> topic.partitionResponses()
-                    .forEach(result -> history.acknowledged(reading, new Place(0, result.baseOffset()))));
-            }
-        }
+        visitors.collect();
         history.violation().ifPresent(violation -> {
             throw violation;
         });
@@ -221,7 +337,6 @@ final class Trial {
 
     private void tell(List<Integer> victims, String how, int leader) {
         var role = victims.equals(List.of(leader)) ? ", the leader," : "";
-        story.add("Move %d:".formatted(played.size()));
         if (!victims.isEmpty()) {
             add(named(victims, "is ", "are ").replaceFirst(" is ", role + " is ") + how + ".");
         }
@@ -259,6 +374,7 @@ final class Trial {
     }
 
     private Result result(Verdict verdict, List<String> details) {
-        return new Result(verdict, List.copyOf(played), List.copyOf(story), details, couldPause);
+        return new Result(verdict, List.copyOf(played), List.copyOf(story), details, couldPause, visitors.wasServedBehindCut(),
+            folder);
     }
 }

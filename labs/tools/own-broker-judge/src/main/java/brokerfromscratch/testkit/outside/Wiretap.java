@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.HexFormat;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -22,6 +23,8 @@ import org.apache.kafka.common.requests.RequestHeader;
 final class Wiretap implements Link.Tap {
     /** Begins the ids of our clients. Other connections are those of the nodes among themselves, and are not judged. */
     static final String CLIENT = "check";
+    /** Kafka and the finished broker have their id in their client id: {@code broker-2-fetcher-0}, {@code replica-2}. */
+    private static final Pattern NODE_ID = Pattern.compile("\\b[1-3]\\b");
     private static final int MAX_FRAME_BYTES = 50_000_000;
     private static final int SHOWN_BYTES = 16;
 
@@ -33,12 +36,18 @@ final class Wiretap implements Link.Tap {
     private final Deque<Exchange> open = new ArrayDeque<>();
     private Exchange lastWithoutAcks;
     private boolean isIgnored;
+    private volatile int caller = Network.A_CLIENT;
 
     /** @param mustAnswer is true as long as the broker has no reason to close this connection */
     Wiretap(int node, Transcript transcript, BooleanSupplier mustAnswer) {
         this.node = node;
         this.transcript = transcript;
         this.mustAnswer = mustAnswer;
+    }
+
+    /** Returns who has opened this connection: a node's id, or one of the constants of {@link Network}. */
+    int caller() {
+        return caller;
     }
 
     @Override
@@ -52,6 +61,7 @@ final class Wiretap implements Link.Tap {
                 onRequest(frame);
             }
         } catch (RuntimeException notOurs) {
+            caller = Network.SOME_NODE;
             isIgnored = true;
         }
     }
@@ -59,7 +69,10 @@ final class Wiretap implements Link.Tap {
     private void onRequest(ByteBuffer frame) {
         var header = RequestHeader.parse(frame);
         isIgnored = !header.clientId().startsWith(CLIENT);
-        if (!isIgnored) {
+        if (isIgnored) {
+            var id = NODE_ID.matcher(header.clientId());
+            caller = id.find() ? Integer.parseInt(id.group()) : Network.SOME_NODE;
+        } else {
             var body = AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(frame));
             var exchange = new Exchange(node, header, body.request.data());
             if (exchange.request instanceof ProduceRequestData produce && produce.acks() == 0) {

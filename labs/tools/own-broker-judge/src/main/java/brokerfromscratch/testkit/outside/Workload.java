@@ -45,7 +45,7 @@ final class Workload {
     private final List<Runnable> stoppers = new ArrayList<>();
     private final Map<Integer, Latest> latest = new ConcurrentHashMap<>();
     private final Set<String> readByGroup = ConcurrentHashMap.newKeySet();
-    private final Set<Integer> everPaused = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> everAway = ConcurrentHashMap.newKeySet();
     private final AtomicInteger round = new AtomicInteger();
     private volatile int committedInRound = -1;
     private volatile int rereadInRound = -1;
@@ -103,9 +103,9 @@ final class Workload {
         return lastError;
     }
 
-    /** Call this before the pause. */
-    void willPause(int node) {
-        everPaused.add(node);
+    /** Call this before a node is paused or cut off. */
+    void willMissNews(int node) {
+        everAway.add(node);
     }
 
     /** Returns all values up to the newest acknowledged ones. A new consumer reads them, in the thread of the caller. */
@@ -226,13 +226,13 @@ final class Workload {
     }
 
     /**
-     * A coordinator that was paused answers from its old state until it learns of its successor, also in Apache Kafka. So the
-     * answer of such a node counts only if that node has acknowledged the last commit.
+     * A coordinator that was paused or cut off answers from its old state until it learns of its successor, also in Apache
+     * Kafka. So the answer of such a node counts only if that node has acknowledged the last commit.
      */
     private void fetchOffsets(Consumer<String, String> clerk) {
         var offsets = clerk.committed(Set.copyOf(PARTITIONS));
         var node = lastNodeFor(ApiKeys.OFFSET_FETCH);
-        if (node >= 0 && (node == lastCommittedAt || !everPaused.contains(node))) {
+        if (node >= 0 && (node == lastCommittedAt || !everAway.contains(node))) {
             for (var each : PARTITIONS) {
                 var offset = offsets.get(each);
                 history.offsetFetched(each.partition(), offset == null ? History.NO_COMMIT : offset.offset());

@@ -14,6 +14,6 @@
  * just hangs. Therefore each wait of a check ends as soon as the referee has found one, or a program has ended.
  *
  * <p>The Examination of lab 38 plays schedules of Moves, each in a Trial. There, the clients are a Workload, and the History
- * judges in place of the referee.
+ * judges in place of the referee. The nodes reach each other through the Network, which moves can cut.
  */
 package brokerfromscratch.testkit.outside;

@@ -6,6 +6,7 @@ import brokerfromscratch.testkit.outside.Trial.Result;
 import brokerfromscratch.testkit.outside.Trial.Verdict;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The examination")
 class ExaminationTest {
@@ -21,6 +23,11 @@ class ExaminationTest {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final List<List<Move>> played = new ArrayList<>();
     private boolean isBusy;
+    private boolean isBypassed;
+    private boolean needsDirectConnections;
+
+    @TempDir
+    private Path folder;
 
     @Test
     @DisplayName("plays the same different schedules for the same seed")
@@ -37,7 +44,7 @@ class ExaminationTest {
     @Test
     @DisplayName("uses each move, and reads each schedule as it prints it")
     void moves() {
-        var all = LongStream.range(0, 30).mapToObj(seed -> Move.schedule(seed, 8)).flatMap(List::stream).toList();
+        var all = LongStream.range(0, 30).mapToObj(seed -> Move.schedule(seed)).flatMap(List::stream).toList();
 
         assertThat(all).contains(Move.values());
         assertThat(Move.parse(Move.typed(all))).isEqualTo(all);
@@ -47,7 +54,7 @@ class ExaminationTest {
     @DisplayName("shortens a schedule that fails, and prints the command that repeats it")
     void shortens() {
         var seed = LongStream.iterate(1, each -> each + 1)
-            .filter(each -> Collections.indexOfSubList(Move.schedule(each, 8), FATAL) == 4).findFirst().orElseThrow();
+            .filter(each -> Collections.indexOfSubList(Move.schedule(each), FATAL) == 4).findFirst().orElseThrow();
 
         var exitCode = of(moves -> Collections.indexOfSubList(moves, FATAL) >= 0 ? Verdict.WRONG : Verdict.PASSED).random(seed);
 
@@ -79,10 +86,51 @@ class ExaminationTest {
         assertThat(printed.toString()).contains("'dance' is no move", "pause-all");
     }
 
+    @Test
+    @DisplayName("has a cut, a one-way cut and a delay in each schedule")
+    void cuts() {
+        assertThat(LongStream.range(0, 30).mapToObj(Move::schedule)).allSatisfy(moves ->
+            assertThat(moves).contains(Move.CUT_LEADER, Move.DELAY_ALL).containsAnyOf(Move.MUTE_LEADER, Move.DEAFEN_LEADER));
+    }
+
+    @Test
+    @DisplayName("says that the cuts are not judged if the nodes bypass the links, and only then")
+    void bypassed() {
+        of(moves -> Verdict.PASSED).random(7);
+        assertThat(folder.resolve("result.txt")).content().contains("Passed.").doesNotContain("not judged");
+        isBypassed = true;
+
+        assertThat(of(moves -> Verdict.PASSED).random(7)).isEqualTo(Examination.PASSED);
+        assertThat(folder.resolve("result.txt")).content().contains("not judged, because your nodes bypass the links");
+    }
+
+    @Test
+    @DisplayName("judges only kills and pauses if the nodes do not work with links")
+    void withoutLinks() {
+        needsDirectConnections = true;
+
+        assertThat(of(moves -> Verdict.PASSED).random(7)).isEqualTo(Examination.PASSED);
+
+        assertThat(played).hasSize(2 + Examination.SCHEDULES);
+        assertThat(printed.toString()).contains("cuts and delays are not judged");
+    }
+
+    @Test
+    @DisplayName("keeps the nodes of the schedule that it shows, says where, and deletes the others")
+    void keepsNodes() {
+        of(moves -> played.size() == 2 ? Verdict.WRONG : Verdict.PASSED).random(7);
+
+        assertThat(folder.resolve("nodes").toFile().list()).containsExactly("try-2");
+        assertThat(printed.toString()).contains(Path.of("nodes", "try-2").toString());
+    }
+
     private Examination of(Function<List<Move>, Verdict> broker) {
-        return new Examination(moves -> {
+        return new Examination((moves, nodes) -> {
             played.add(moves);
-            return new Result(broker.apply(moves), moves, List.of(), List.of("details"), true);
-        }, () -> isBusy, new PrintStream(printed, true), "lab check 38 --exam");
+            nodes.toFile().mkdirs();
+            var cannotBegin = needsDirectConnections && moves.stream().anyMatch(Move::needsLinks);
+            return new Result(cannotBegin ? Verdict.STUCK : broker.apply(moves), cannotBegin ? List.of() : moves, List.of(),
+                List.of("details"), true, isBypassed, nodes);
+        }, () -> isBusy, new PrintStream(printed, true), "lab check 38 --exam", folder);
     }
 }
