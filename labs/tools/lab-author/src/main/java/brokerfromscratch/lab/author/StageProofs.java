@@ -2,9 +2,11 @@ package brokerfromscratch.lab.author;
 
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
+import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.ReportText;
@@ -29,6 +31,7 @@ import java.util.stream.Stream;
 record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine) {
     private static final int MAX_MINUTES = 180;
     private static final int MAX_LINES_OF_CODE = 1_500;
+    private static final String SCHEDULE = "--schedule ";
 
     Proof textsAgree() {
         var against = new ArrayList<>(Catalogue.read(places).unreadable());
@@ -95,12 +98,26 @@ record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine) {
         return List.copyOf(Catalogue.read(places).mistakes().keySet());
     }
 
-    Proof mistakeIsCaught(String name) throws IOException {
+    Proof mistakeIsCaught(String name) throws IOException, InterruptedException {
         var mistake = Catalogue.read(places).mistakes().get(name);
+        var sentence = "%s is caught with \"%s\"".formatted(name, mistake.message());
+        if (mistake.caughtBy().startsWith(SCHEDULE)) {
+            var failure = failureOfExamination(withMistake(name), mistake.caughtBy().substring(SCHEDULE.length()));
+            return new Proof(sentence, failure.contains(mistake.message()) ? List.of() : List.of("see the examination above"));
+        }
         var report = run(withMistake(name), null, Set.of(mistake.caughtBy()));
         var isCaught = report.check(mistake.caughtBy()).filter(check -> check.status() == Status.FAILED)
             .filter(check -> (check.message() + " " + check.suspicion()).contains(mistake.message())).isPresent();
-        return new Proof("%s is caught with \"%s\"".formatted(name, mistake.message()), isCaught ? List.of() : inWords(report));
+        return new Proof(sentence, isCaught ? List.of() : inWords(report));
+    }
+
+    /** Returns what the examination has printed, in one line, or nothing unless it has failed. */
+    private String failureOfExamination(OwnBrokerSource source, String schedule) throws IOException, InterruptedException {
+        var work = work();
+        var exitCode = new ExamRun(lab.check().withSources(source.writeTo(work.resolve("sources"))), null, schedule)
+            .run(lab.repository(), work, Terminal.ofThisProcess());
+        var printed = ExamRun.printedIn(work);
+        return exitCode == 1 && Files.exists(printed) ? Files.readString(printed).replaceAll("\\s+", " ") : "";
     }
 
     private OwnBrokerSource withMistake(String name) {
@@ -117,9 +134,14 @@ record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine) {
     }
 
     /** Each process has a folder of its own, so that proofs of several labs can run at the same time. */
-    private LabReport run(OwnBrokerSource source, String commandOrNull, Set<String> only) throws IOException {
+    private Path work() {
         var work = places.tried().resolve("process-" + ProcessHandle.current().pid());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> Folders.deleteIfPossible(work)));
+        return work;
+    }
+
+    private LabReport run(OwnBrokerSource source, String commandOrNull, Set<String> only) throws IOException {
+        var work = work();
         return engine.check(lab.check().withSources(source.writeTo(work.resolve("sources"))).withWork(work)
             .withOnly(only).withMoment(CheckJob.When.ALWAYS).withJudge(OutsideRun.complete().of(commandOrNull)));
     }

@@ -65,7 +65,7 @@ public final class StagesCommand implements AuthorTool {
         return holds ? 0 : 1;
     }
 
-    private void prove(StageProofs proofs) throws IOException {
+    private void prove(StageProofs proofs) throws IOException, InterruptedException {
         if (parts.contains(Part.texts)) {
             tell(proofs.textsAgree());
         }
