@@ -22,6 +22,8 @@ import org.opentest4j.TestAbortedException;
 /**
  * Plays one schedule on three new nodes. Between the moves, nothing has to succeed, because Kafka waits for a broker that was the
  * last one in sync, where a majority of Raft goes on. Only before the first move and after the last one must clients be served.
+ *
+ * <p>No node starts during a cut or a delay, because Kafka ends its process if it cannot register with its controller.
  */
 final class Trial {
     private static final List<Integer> NODES = List.of(1, 2, 3);
@@ -107,16 +109,19 @@ final class Trial {
     }
 
     private void play(Move move) {
-        var leader = leader();
-        var away = away();
-        var victims = move.victims(leader, present());
         var wasDelayed = !played.isEmpty() && played.get(played.size() - 1) == Move.DELAY_ALL;
         played.add(move);
         story.add("Move %d:".formatted(played.size()));
         brokers.note("move " + played.size() + ": " + move);
         history.now("after move " + played.size());
+        if (move.needsLinks() && brokers.awake().size() + paused.size() < NODES.size()) {
+            bringBack(away());
+            offerService();
+        }
+        var leader = leader();
+        var away = away();
         workload.nextRound();
-        takeAway(move, victims, leader);
+        takeAway(move, move.victims(leader, present()), leader);
         if (move.leavesLeaderAlone()) {
             add("Node %d is alone, and gets %d more writes.".formatted(leader, VISITORS));
             visitors.send(leader, VISITORS, false);
@@ -299,6 +304,9 @@ final class Trial {
         }
         if (!dead.isEmpty()) {
             add(named(dead, "starts.", "start."));
+        }
+        if (!dead.isEmpty() && network != null) {
+            network.delay(Duration.ZERO);
         }
         sleepers.forEach(brokers::resume);
         sleepers.forEach(paused::remove);
