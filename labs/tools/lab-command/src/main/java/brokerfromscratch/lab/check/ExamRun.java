@@ -36,7 +36,7 @@ public record ExamRun(CheckJob job, String command, String schedule) {
         var work = printedIn(home).getParent();
         try (var alone = WorkLock.on(work)) {
             Files.deleteIfExists(printedIn(home));
-            Files.deleteIfExists(work.resolve("story.txt"));
+            Files.deleteIfExists(work.resolve("recording.svg"));
             Folders.empty(work.resolve("nodes"));
             var report = compile(repository, work.resolve("compiled"));
             if (report.problem() != null) {

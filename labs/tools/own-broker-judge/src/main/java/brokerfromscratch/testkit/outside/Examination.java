@@ -1,5 +1,6 @@
 package brokerfromscratch.testkit.outside;
 
+import brokerfromscratch.recording.MovingPicture;
 import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.outside.Trial.Result;
 import brokerfromscratch.testkit.outside.Trial.Verdict;
@@ -24,8 +25,8 @@ import org.apache.kafka.common.utils.Utils;
  * The examination at the end of lab 38, in the manner of Jepsen: it plays random schedules of {@link Move}s, each in a
  * {@link Trial}, and shortens the first one that fails. A seed decides the moves, but not the timing of real processes.
  *
- * <p>It leaves in its folder what it has printed ({@code result.txt}), the story of the last schedule or of the one that fails
- * ({@code story.txt}), and the nodes of the one that fails (below {@code nodes}).
+ * <p>It leaves in its folder what it has printed ({@code result.txt}), a picture of the last schedule if all pass
+ * ({@code recording.svg}), and the nodes of the one that fails (below {@code nodes}).
  */
 final class Examination {
     static final int PASSED = 0;
@@ -201,7 +202,10 @@ final class Examination {
     private int saved(int exitCode) {
         try {
             Files.writeString(folder.resolve("result.txt"), printed);
-            Files.write(folder.resolve("story.txt"), (shortest == null ? results.get(results.size() - 1) : shortest).story());
+            if (exitCode == PASSED && results.stream().noneMatch(Result::isBypassed)) {
+                Files.writeString(folder.resolve("recording.svg"),
+                    MovingPicture.of("The last schedule played", results.get(results.size() - 1).outages().run()));
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,5 +1,6 @@
 package brokerfromscratch.testkit.outside;
 
+import brokerfromscratch.recording.Outages;
 import brokerfromscratch.testkit.Patience;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,7 +48,7 @@ final class Trial {
      * @param folder     has a folder for each node, with its output, settings and data
      */
     record Result(Verdict verdict, List<Move> moves, List<String> story, List<String> details, boolean couldPause,
-            boolean isBypassed, Path folder) {
+            boolean isBypassed, Path folder, Outages outages) {
     }
 
     private final Path folder;
@@ -62,6 +63,8 @@ final class Trial {
     private final Set<Integer> paused = new TreeSet<>();
     private final Set<Integer> mute = new TreeSet<>();
     private final Set<Integer> deaf = new TreeSet<>();
+    private final Outages outages = new Outages();
+    private String drawn = "";                      // the line of the story, as far as the last picture has told it
     private boolean couldPause = true;
 
     private Trial(Path folder, Network network) {
@@ -106,6 +109,7 @@ final class Trial {
             "a node that creates the topic", "All three nodes run.");
         workload.start();
         requireService("All three nodes run, and nothing has failed yet.");
+        draw();
     }
 
     private void play(Move move) {
@@ -122,6 +126,7 @@ final class Trial {
         var away = away();
         workload.nextRound();
         takeAway(move, move.victims(leader, present()), leader);
+        draw();
         if (move.leavesLeaderAlone()) {
             add("Node %d is alone, and gets %d more writes.".formatted(leader, VISITORS));
             visitors.send(leader, VISITORS, false);
@@ -136,6 +141,7 @@ final class Trial {
             }
             add(workload.missing().isEmpty() ? "Clients are served." : "Clients wait.");
         }
+        draw();
         if (wasDelayed && move != Move.DELAY_ALL) {
             network.delay(Duration.ZERO);
         }
@@ -176,6 +182,7 @@ final class Trial {
         compareWith(known);
         brokers.await("the readings that the group has not read", "0", watching(() -> workload.unreadByGroup(known) == 0),
             () -> workload.unreadByGroup(known), "Members join again at a new coordinator, and continue at their offsets.");
+        draw();
     }
 
     private void compareWith(Set<String> known) {
@@ -354,6 +361,15 @@ final class Trial {
         story.add(story.remove(story.size() - 1) + " " + sentence);
     }
 
+    /** Adds a picture with the sentences that the story has got since the last one. */
+    private void draw() {
+        var line = story.get(story.size() - 1);
+        var states = NODES.stream().map(node -> paused.contains(node) ? "paused" : !brokers.awake().contains(node) ? "killed"
+            : isCutOff(node) ? "cut off" : Outages.RUNS).toList();
+        outages.add(line.substring(line.startsWith(drawn) ? drawn.length() : 0).strip(), states, history.acknowledgements());
+        drawn = line;
+    }
+
     private static String named(List<Integer> nodes, String ofOne, String ofSeveral) {
         var numbers = nodes.stream().map(String::valueOf).collect(Collectors.joining(", ")).replaceFirst(", (\\d)$", " and $1");
         return nodes.size() == 1 ? "Node " + numbers + " " + ofOne : "Nodes " + numbers + " " + ofSeveral;
@@ -383,6 +399,6 @@ final class Trial {
 
     private Result result(Verdict verdict, List<String> details) {
         return new Result(verdict, List.copyOf(played), List.copyOf(story), details, couldPause, visitors.wasServedBehindCut(),
-            folder);
+            folder, outages);
     }
 }

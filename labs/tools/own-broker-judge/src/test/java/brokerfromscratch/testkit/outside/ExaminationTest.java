@@ -2,6 +2,7 @@ package brokerfromscratch.testkit.outside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.recording.Outages;
 import brokerfromscratch.testkit.outside.Trial.Result;
 import brokerfromscratch.testkit.outside.Trial.Verdict;
 import java.io.ByteArrayOutputStream;
@@ -39,6 +40,7 @@ class ExaminationTest {
         of(moves -> Verdict.PASSED).random(7);
 
         assertThat(played).isEqualTo(first).hasSize(Examination.SCHEDULES).doesNotHaveDuplicates();
+        assertThat(folder.resolve("recording.svg")).content().contains("A node starts.");
     }
 
     @Test
@@ -128,9 +130,11 @@ class ExaminationTest {
         return new Examination((moves, nodes) -> {
             played.add(moves);
             nodes.toFile().mkdirs();
+            var outages = new Outages();
+            outages.add("A node starts.", List.of(Outages.RUNS), 1);
             var cannotBegin = needsDirectConnections && moves.stream().anyMatch(Move::needsLinks);
             return new Result(cannotBegin ? Verdict.STUCK : broker.apply(moves), cannotBegin ? List.of() : moves, List.of(),
-                List.of("details"), true, isBypassed, nodes);
+                List.of("details"), true, isBypassed, nodes, outages);
         }, () -> isBusy, new PrintStream(printed, true), "lab check 38 --exam", folder);
     }
 }
