@@ -16,6 +16,7 @@ import brokerfromscratch.lab.demo.SpeedTrials;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.apache.kafka.streams.Topology;
 import picocli.CommandLine.Command;
@@ -29,6 +30,9 @@ import wordcount.WordCountTopology;
     "Counts the words of this repository's texts with Kafka Streams, and kills a broker halfway.",
     "Fails if an acknowledged line is lost, duplicated or out of order, or if the count of a word is not exact."})
 public final class DemoCommand implements Callable<Integer> {
+    /** Each group of the demo has one member, so it need not wait three seconds for others. */
+    private static final Map<String, String> NO_WAIT_FOR_MEMBERS = Map.of("group.initial.rebalance.delay.ms", "0");
+
     @Spec
     private CommandSpec spec;
 
@@ -69,7 +73,7 @@ public final class DemoCommand implements Callable<Integer> {
         var classPath = mine ? LearnerCode.classPath(repository, line -> terminal.say("%s", line)) : List.<Path>of();
         var folder = DemoFolder.fresh(repository.demos(), ProcessHandle.current().pid());
         var command = mine ? BrokerJar.of(classPath) : BrokerJar.of(repository.brokerJar());
-        var cluster = brokers == 1 ? BrokerCluster.of(new Broker(folder, command))
+        var cluster = brokers == 1 ? BrokerCluster.of(new Broker(folder, command, NO_WAIT_FOR_MEMBERS))
             : BrokerCluster.ofThree(folder.resolve("data"), 0, command);
         var ending = BrokerCleanup.stopping(cluster.brokers());
         if (speed) {
