@@ -81,6 +81,12 @@
          Random calls and the moments are left to `lab author verify`, which runs them with the finished classes and other answers -->
     <groups/>
     <excludedGroups>long,random-calls,moment</excludedGroups>
+    <!-- Build.java downloads these plugins side by side -->
+    <resources.plugin.version>3.3.1</resources.plugin.version>
+    <compiler.plugin.version>3.14.1</compiler.plugin.version>
+    <jar.plugin.version>3.4.2</jar.plugin.version>
+    <shade.plugin.version>3.6.2</shade.plugin.version>
+    <exec.plugin.version>3.6.2</exec.plugin.version>
     <kafka.version>4.4.0</kafka.version>
     <slf4j.version>1.7.36</slf4j.version>
     <junit.version>6.1.3</junit.version>
@@ -90,6 +96,7 @@
     <archunit.version>1.5.0</archunit.version>
     <pcollections.version>4.0.2</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
+    <jline.version>4.6.0</jline.version>
     <asciidoctorj.version>3.0.1</asciidoctorj.version>
     <asciidoctorj.diagram.version>3.2.1</asciidoctorj.diagram.version>
     <asciidoctorj.plantuml.version>1.2026.2</asciidoctorj.plantuml.version>
@@ -518,6 +525,11 @@
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
       </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-terminal-jni</artifactId>
+        <version>${jline.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -530,11 +542,11 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>${resources.plugin.version}</version>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>${compiler.plugin.version}</version>
           <configuration>
             <showWarnings>true</showWarnings>
             <compilerArgs>
@@ -560,7 +572,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>${jar.plugin.version}</version>
           <dependencies>
             <!-- the version that kafka-clients brings, so that it is downloaded once, not twice (7 MB) -->
             <dependency>
@@ -572,7 +584,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>${shade.plugin.version}</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
@@ -585,7 +597,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>${exec.plugin.version}</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -680,7 +692,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- `lab` builds with -Dlab.jars: two jars and no tests, and nothing downloaded that only tests need (18 MB) -->
+    <!-- `lab` builds with -Dlab.jars: no tests, and nothing downloaded that only our own tests need -->
     <profile>
       <id>lab-jars</id>
       <activation>

@@ -23,7 +23,7 @@
   </properties>
 
   <profiles>
-    <!-- not for `lab`, so that `lab demo` downloads no JUnit -->
+    <!-- not for `lab`, which builds without tests -->
     <profile>
       <id>step-checks</id>
       <activation>

@@ -14,9 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,19 +24,18 @@ import java.util.zip.ZipFile;
  * Builds with Maven what a command needs, prints a line for each module, and explains a failure. The scripts run this source file
  * ({@code java Build.java check 02}), because it builds the jar that would contain it. So it uses only the JDK's classes.
  *
+ * <p>One build serves the demo and all labs, so a newcomer waits once. Only the console and the authors' commands come later.
+ *
  * <p>Nobody should wait for a build to read the help. So for {@code --help}, it prints the text from COMMANDS.md instead.
  * The list of the incidents comes from their README.md in the same way.
  */
 final class Build {
-    private static final int DOWNLOAD_MB = 43;         // measured with an empty local repository: 40, and 2.9 for the exporter
-    private static final int LABS_MB = 14;             // what the labs need besides, measured so: 13.0, and 0.8 for Avro
+    private static final int DOWNLOAD_MB = 60;         // measured with an empty local repository: 57.8
     private static final int CONSOLE_MB = 9;           // the jars of the web server have 7 MB, and Avro has 0.7
     private static final int SHOWN_ERRORS = 12;
     private static final int HELP_SHOWN = 100;         // the scripts end with 0 then
 
     private static final boolean WINDOWS = File.separatorChar == '\\';
-    private static final Set<String> WITH_CHECKS = Set.of("start", "check", "watch", "moment", "which", "break", "compare",
-        "diagnose", "jshell", "hand-in", "grade", "author");
     private static final Pattern MAVEN = Pattern.compile("Apache Maven ((\\d+)\\.(\\d+)[\\w.-]*)");
     private static final Pattern MODULE = Pattern.compile("] Building (.+?) \\d.*(\\[\\d+/\\d+])");
     private static final Pattern ERROR = Pattern.compile("\\[ERROR]\\s+\\S.*?(?= -> \\[Help 1]$|$)");
@@ -48,8 +45,32 @@ final class Build {
         Install Maven 3.8 or newer: with your system's packages (Debian, Ubuntu, Fedora, Homebrew: maven), or from
         maven.apache.org; then add its bin folder to the PATH. After that, open a new terminal.""";
 
+    /** What the first build would wait for, one row after the other: five plugins, and libraries of the later modules. */
+    private static final List<String> DOWNLOADS = List.of(
+        "org.apache.maven.plugins:maven-resources-plugin:${resources.plugin.version}",
+        "org.apache.maven.plugins:maven-compiler-plugin:${compiler.plugin.version}",
+        "org.apache.maven.plugins:maven-jar-plugin:${jar.plugin.version}",
+        "org.apache.maven.plugins:maven-shade-plugin:${shade.plugin.version}",
+        "org.codehaus.mojo:exec-maven-plugin:${exec.plugin.version}",
+        "org.pcollections:pcollections com.google.re2j:re2j info.picocli:picocli org.jline:jline-terminal-jni");
+    private static final String POM = """
+        <project>
+          <modelVersion>4.0.0</modelVersion>
+          <parent>
+            <groupId>brokerfromscratch</groupId><artifactId>broker-from-scratch</artifactId><version>5-SNAPSHOT</version>
+            <relativePath>../../../pom.xml</relativePath>
+          </parent>
+          <artifactId>%s</artifactId>
+          %s
+        </project>""";
+    /** It excludes zstd, because our pom gives the jar plugin another version of it. */
+    private static final String DEPENDENCY = """
+        <dependency>
+          <groupId>$1</groupId><artifactId>$2</artifactId><version>$3</version>
+          <exclusions><exclusion><groupId>com.github.luben</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>""";
+
     private final Path root;
-    private final boolean labs;
     private final boolean author;
     private final boolean console;
     private final Path work;
@@ -58,7 +79,6 @@ final class Build {
 
     private Build(Path root, String... arguments) {
         this.root = root;
-        this.labs = needsLabs(arguments);
         this.author = isForAuthors(arguments);
         this.console = needsConsole(arguments);
         this.work = root.resolve("target/lab");
@@ -118,13 +138,6 @@ final class Build {
         return Stream.concat(Stream.concat(Stream.of(above, ""), rows), below).toList();
     }
 
-    /** True if a command compiles or checks a learner's code. All others need only the broker and the lab command. */
-    static boolean needsLabs(String... arguments) {
-        var command = arguments.length == 0 ? "" : arguments[0];
-        return WITH_CHECKS.contains(command)
-            || List.of("run", "demo", "console", "book").contains(command) && Arrays.asList(arguments).contains("--mine");
-    }
-
     /** True for {@code lab author}, whose commands are in a module of their own. */
     static boolean isForAuthors(String... arguments) {
         return arguments.length > 0 && arguments[0].equals("author");
@@ -163,7 +176,7 @@ final class Build {
         deleteUnfinishedFiles(building);
         Files.deleteIfExists(building);
         Files.createFile(building);
-        if (runMaven() != 0) {
+        if (!(isFirst() && runMaven(sideBySide())) && !runMaven("-pl", modules())) {
             explainFailure();
             System.exit(1);
         }
@@ -178,8 +191,8 @@ final class Build {
 
     /** Returns the files that tell {@code UpToDate} when this build began. */
     private List<Path> stamps() {
-        return Stream.of("built", labs ? "built-for-labs" : "", author ? "built-for-authors" : "",
-            console ? "built-for-console" : "").filter(not(String::isEmpty)).map(work::resolve).toList();
+        return Stream.of("built", author ? "built-for-authors" : "", console ? "built-for-console" : "")
+            .filter(not(String::isEmpty)).map(work::resolve).toList();
     }
 
     /**
@@ -202,13 +215,17 @@ final class Build {
 
     /** Returns the jars of all modules that cannot be opened. */
     static List<File> brokenJars(Path root) {
-        return targets(root).flatMap(Build::children).filter(file -> file.getName().endsWith(".jar")).filter(jar -> {
+        return jars(root).filter(jar -> {
             try (var complete = new ZipFile(jar)) {
                 return false;
             } catch (IOException e) {
                 return true;
             }
         }).toList();
+    }
+
+    static Stream<File> jars(Path root) {
+        return targets(root).flatMap(Build::children).filter(file -> file.getName().endsWith(".jar"));
     }
 
     /** Returns the folders into which Maven builds the modules. The learner's labs are not among them. */
@@ -244,18 +261,17 @@ final class Build {
         }
     }
 
+    private boolean isFirst() {
+        return !Files.exists(work.resolve("built"));
+    }
+
     private void announce() {
-        var isFirst = !Files.exists(work.resolve("built"));
         var isFirstConsole = console && !Files.exists(work.resolve("built-for-console"));
-        if (labs && !Files.exists(work.resolve("built-for-labs"))) {
-            say("First use of a lab: Maven builds the checks for your code, and installs the finished layers in its own folder");
-            say("(~/.m2), where your IDE finds them. It downloads up to " + (isFirst ? DOWNLOAD_MB + LABS_MB : LABS_MB) + " MB.");
-        } else if (isFirst) {
-            say("First start: Maven builds the broker and this command. Later starts build only what has changed.");
-            say("Maven downloads up to " + DOWNLOAD_MB + " MB to its own folder (~/.m2).");
+        if (isFirst()) {
+            say("First start: Maven builds the broker, the checks and this command, once.");
+            say("It downloads up to " + DOWNLOAD_MB + " MB of libraries and plugins to its own folder (~/.m2).");
         } else if (!isFirstConsole) {
-            say((brokenJars(root).isEmpty() ? "Sources have changed" : "A build was interrupted")
-                + ": building the broker and this command.");
+            say((brokenJars(root).isEmpty() ? "Sources have changed" : "A build was interrupted") + ": building again.");
         }
         if (isFirstConsole) {
             say("First use of the console, an incident or the registry: Maven builds all three, and downloads up to "
@@ -263,18 +279,43 @@ final class Build {
         }
     }
 
-    private int runMaven() throws IOException, InterruptedException {
-        var command = author ? "labs/tools/lab-author"
-            : console ? "labs/tools/console-and-registry,labs/tools/incidents" : "labs/tools/lab-command";
-        var maven = (labs ? maven("-B", "-Dlab.jars", "-pl", "labs/tools/lab-testkit," + command, "-am", "install")
-            : maven("-B", "-Dlab.jars", "-pl", "mini-broker," + command, "-am", "package")).directory(root.toFile()).start();
+    private String modules() {
+        return ":testkit,:lab-command" + (author ? ",:author" : "") + (console ? ",:console,:incidents" : "");
+    }
+
+    /**
+     * Returns options with which Maven downloads side by side. It fetches plugins one file after the other, which is half of a
+     * first build, but the dependencies of different modules at the same time. So each row of {@link #DOWNLOADS} becomes an empty
+     * module. This only saves time: if it fails, the plain build follows.
+     */
+    private String[] sideBySide() throws IOException {
+        var folder = Files.createDirectories(work.resolve("downloads"));
+        var selected = new StringBuilder(modules());
+        var listed = new StringBuilder();
+        for (var row : DOWNLOADS) {
+            var name = "download-" + DOWNLOADS.indexOf(row);
+            var dependencies = row.replaceAll("([^: ]+):([^: ]+):?(\\S*)", DEPENDENCY).replace("<version></version>", "");
+            Files.writeString(folder.resolve(name), POM.formatted(name, "<dependencies>" + dependencies + "</dependencies>"));
+            selected.append(",:").append(name);
+            listed.append("<module>").append(name).append("</module>");
+        }
+        var all = Files.writeString(folder.resolve("pom.xml"),
+            POM.formatted("downloads", "<packaging>pom</packaging><modules>" + listed + "<module>../../..</module></modules>"));
+        return new String[] {"-T12", "-f", root.relativize(all).toString(), "-pl", selected.toString()};
+    }
+
+    /** Returns true if the build has succeeded. */
+    private boolean runMaven(String... options) throws IOException, InterruptedException {
+        var builder = maven("-B", "-Dlab.jars", "-am", "package").directory(root.toFile());
+        builder.command().addAll(List.of(options));
+        var maven = builder.start();
         try (var lines = maven.inputReader(); var copy = new PrintWriter(Files.newBufferedWriter(log), true)) {
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
                 copy.println(line);
                 report(line);
             }
         }
-        return maven.waitFor();
+        return maven.waitFor() == 0;
     }
 
     /**
@@ -282,7 +323,8 @@ final class Build {
      * processes that share something with the terminal, so Maven gets the standard input.
      */
     private static ProcessBuilder maven(String... arguments) {
-        var command = Stream.concat(WINDOWS ? Stream.of("cmd", "/c", "mvn") : Stream.of("mvn"), Stream.of(arguments)).toList();
+        var command = new ArrayList<>(WINDOWS ? List.of("cmd", "/c", "mvn") : List.of("mvn"));
+        command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command).redirectErrorStream(true).redirectInput(ProcessBuilder.Redirect.INHERIT);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         return builder;
@@ -291,7 +333,7 @@ final class Build {
     /** Prints a line for each module, and a sign of life now and then while Maven downloads. */
     private void report(String line) {
         var module = MODULE.matcher(line);
-        if (module.find()) {
+        if (module.find() && !module.group(1).startsWith("download")) {
             say("  " + module.group(2) + " " + module.group(1));
         } else if (line.contains("Downloaded from ") && ++downloads % 50 == 0) {
             say("  downloaded " + downloads + " files ...");

@@ -49,11 +49,6 @@ public record Repository(Path root) {
         return root.resolve("target/lab/built");
     }
 
-    /** The same for the last build that included the testkit and installed the finished layers. */
-    public Path labsStamp() {
-        return root.resolve("target/lab/built-for-labs");
-    }
-
     /** The same for the last build that included the commands for authors. */
     public Path authorsStamp() {
         return root.resolve("target/lab/built-for-authors");

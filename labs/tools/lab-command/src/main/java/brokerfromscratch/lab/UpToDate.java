@@ -1,5 +1,6 @@
 package brokerfromscratch.lab;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -24,24 +25,30 @@ final class UpToDate {
     public static void main(String[] arguments) throws IOException {
         var repository = Repository.ofThisCommand();
         System.exit(!Build.asksForIncidents(arguments)              // Build prints that list, and builds nothing
-            && check(repository) && (!Build.needsLabs(arguments) || checkForLabs(repository))
+            && check(repository)
             && (!Build.needsConsole(arguments) || checkForConsole(repository))
             && (!Build.isForAuthors(arguments) || checkForAuthors(repository)) ? 0 : 1);
     }
 
-    /** True if the broker and this command are built, and no source was changed, added or deleted since the last build began. */
+    /** True if the broker, the testkit and this command are built, and no source has changed since the last build began. */
     static boolean check(Repository repository) throws IOException {
-        return exist(repository.brokerJar(), repository.commandJar(), repository.buildStamp())
-            && Build.brokenJars(repository.root()).isEmpty()
-            && areBrokersSourcesOlder(repository, repository.buildStamp(), "mini-broker/cluster",
-                "labs/tools/lab-command");
+        if (!exist(repository.brokerJar(), repository.commandJar(), repository.testkitJar(), repository.listOfJars())
+            || !Build.brokenJars(repository.root()).isEmpty()) {
+            return false;
+        }
+        var upToDate = ofLastBuild(repository);
+        return upToDate.isTestkitOlder(repository)
+            && upToDate.isBrokerOlder(repository, "mini-broker/cluster", "mini-broker/wire-testkit", "labs/tools/lab-command");
     }
 
-    /** The same for the jars that the checks of labs need. */
-    static boolean checkForLabs(Repository repository) throws IOException {
-        return exist(repository.testkitJar(), repository.listOfJars(), repository.labsStamp())
-            && areBrokersSourcesOlder(repository, repository.labsStamp(), "mini-broker/cluster", "mini-broker/wire-testkit")
-            && of(repository.labsStamp()).isTestkitOlder(repository);
+    /** If the first build was not ours but {@code mvn verify}, there is no stamp, and its oldest jar takes that place. */
+    private static UpToDate ofLastBuild(Repository repository) throws IOException {
+        if (exist(repository.buildStamp())) {
+            return of(repository.buildStamp());
+        }
+        var isUnfinished = exist(repository.buildStamp().resolveSibling("building"));
+        var oldestMs = Build.jars(repository.root()).mapToLong(File::lastModified).min().orElse(0);
+        return new UpToDate(FileTime.fromMillis(isUnfinished ? 0 : oldestMs));
     }
 
     /** The same for the commands for authors. */
@@ -53,7 +60,7 @@ final class UpToDate {
     /** The same for the console, the incidents and the registry. */
     static boolean checkForConsole(Repository repository) throws IOException {
         return exist(repository.consoleJar(), repository.incidentsJar(), repository.consoleStamp())
-            && areBrokersSourcesOlder(repository, repository.consoleStamp(), "mini-broker/cluster",
+            && of(repository.consoleStamp()).isBrokerOlder(repository, "mini-broker/cluster",
                 "labs/tools/console-and-registry", "labs/tools/incidents");
     }
 
@@ -65,10 +72,9 @@ final class UpToDate {
         return Stream.of(files).allMatch(Files::isRegularFile);
     }
 
-    private static boolean areBrokersSourcesOlder(Repository repository, Path stamp, String... others) throws IOException {
-        var upToDate = of(stamp);
-        return upToDate.isOlder(repository.root().resolve("pom.xml")) && upToDate.areModulesOlder(repository, "mini-broker")
-            && upToDate.areModulesOlder(repository.root().resolve("solutions")) && upToDate.areModulesOlder(repository, others);
+    private boolean isBrokerOlder(Repository repository, String... others) throws IOException {
+        return isOlder(repository.root().resolve("pom.xml")) && areModulesOlder(repository, "mini-broker")
+            && areModulesOlder(repository.root().resolve("solutions")) && areModulesOlder(repository, others);
     }
 
     /** The testkit also contains the fixtures, which are beside the checks of their labs. */

@@ -43,13 +43,22 @@ class BuildTest {
     }
 
     @Test
+    @DisplayName("is one for the demo and the labs, and is repeated plainly if downloading side by side fails")
+    void oneBuild() throws Exception {
+        build("");
+
+        assertThat(Files.readAllLines(folder.resolve("calls.txt"))).allMatch(call -> call.contains(":testkit,:lab-command"))
+            .map(call -> call.contains(":download-0")).containsExactly(true, false);
+    }
+
+    @Test
     @DisplayName("first deletes the jars that cannot be opened, and makes the other commands build again")
     void brokenJars() throws Exception {
         var empty = Files.write(file("solutions/01-records/target/records.jar", 1), new byte[0]);
         var complete = empty.resolveSibling("complete.jar");
         new JarOutputStream(Files.newOutputStream(complete), new Manifest()).close();
         var half = Files.write(file("mini-broker/target/broker.jar", 1), Arrays.copyOf(Files.readAllBytes(complete), 60));
-        var stamp = file("target/lab/built-for-labs", 1);
+        var stamp = file("target/lab/built-for-console", 1);
 
         build("");
 
@@ -86,10 +95,6 @@ class BuildTest {
         assertThat(Build.needsConsole("run", "--port", "0", "--registry")).isTrue();
         assertThat(Build.needsConsole("run", "--port", "0")).isFalse();
         assertThat(Build.needsConsole("demo")).isFalse();
-        assertThat(Build.needsLabs("console")).isFalse();
-        assertThat(Build.needsLabs("console", "--mine")).isTrue();
-        assertThat(Build.needsLabs("book")).isFalse();
-        assertThat(Build.needsLabs("book", "--mine")).isTrue();
     }
 
     @Test
@@ -133,8 +138,9 @@ class BuildTest {
         var answer = Files.writeString(folder.resolve("answer.txt"), output);
         var isWindows = File.separatorChar == '\\';
         var maven = Files.writeString(folder.resolve(isWindows ? "mvn.cmd" : "mvn"), (isWindows
-            ? "@if \"%%1\"==\"-version\" (echo Apache Maven 3.9.0) else (type \"%s\" & exit /b 1)%n"
-            : "#!/bin/sh%n[ \"$1\" = -version ] && echo Apache Maven 3.9.0 || { cat '%s'; exit 1; }%n").formatted(answer));
+            ? "@if \"%%1\"==\"-version\" (echo Apache Maven 3.9.0) else (echo %%*>>calls.txt& type \"%s\" & exit /b 1)%n"
+            : "#!/bin/sh%n[ $1 = -version ] && echo Apache Maven 3.9.0 || { echo \"$*\" >>calls.txt; cat '%s'; exit 1; }%n")
+            .formatted(answer));
         assertThat(maven.toFile().setExecutable(true)).isTrue();
         var builder = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Dlab.root=" + root,
             "-cp", "target/classes", Build.class.getName(), "list").redirectErrorStream(true);

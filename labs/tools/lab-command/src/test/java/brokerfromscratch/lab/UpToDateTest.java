@@ -20,6 +20,8 @@ class UpToDateTest {
     private static final FileTime BUILT = FileTime.fromMillis(1_000_000_000_000L);
     private static final FileTime BEFORE = FileTime.fromMillis(BUILT.toMillis() - 1);
     private static final FileTime AFTER = FileTime.fromMillis(BUILT.toMillis() + 1);
+    private static final String ASSERTION = "labs/tools/assertions/src/main/java/Expect.java";
+    private static final String FIXTURE = "labs/17-raft-election/src/test/java/brokerfromscratch/testkit/election/Voter.java";
 
     @TempDir
     private Path root;
@@ -31,7 +33,8 @@ class UpToDateTest {
         for (var source : List.of("pom.xml", "mini-broker/pom.xml", "labs/tools/lab-command/pom.xml", "solutions/02-segments/pom.xml",
             "solutions/02-segments/src/main/java/Segment.java", "solutions/02-segments/src/main/java/Index.java",
             "solutions/02-segments/src/test/java/SegmentTest.java", "mini-broker/target/mini-broker.jar",
-            "labs/tools/lab-command/target/lab-command.jar", "target/lab/built")) {
+            "labs/tools/lab-command/target/lab-command.jar", "target/lab/built", ASSERTION, FIXTURE,
+            root.relativize(repository.testkitJar()).toString(), root.relativize(repository.listOfJars()).toString())) {
             Files.createDirectories(root.resolve(source).getParent());
             create(root.resolve(source));
         }
@@ -46,9 +49,10 @@ class UpToDateTest {
     }
 
     @Test
-    @DisplayName("not if a source of a layer is newer, be it code or a pom")
+    @DisplayName("not if a source of a layer or of the testkit is newer, be it code or a pom")
     void newer() throws IOException {
-        var sources = List.of("solutions/02-segments/src/main/java/Segment.java", "solutions/02-segments/pom.xml", "pom.xml");
+        var sources = List.of("solutions/02-segments/src/main/java/Segment.java", "solutions/02-segments/pom.xml", "pom.xml",
+            ASSERTION, FIXTURE);
         for (var source : sources) {
             Files.setLastModifiedTime(root.resolve(source), AFTER);
             assertThat(UpToDate.check(repository)).as(source).isFalse();
@@ -91,7 +95,7 @@ class UpToDateTest {
     }
 
     @Test
-    @DisplayName("not if a jar is missing or empty, or no build has ever ended well")
+    @DisplayName("not if a jar is missing or empty")
     void missing() throws IOException {
         Files.delete(repository.brokerJar());
         assertThat(UpToDate.check(repository)).isFalse();
@@ -102,31 +106,28 @@ class UpToDateTest {
         create(repository.brokerJar());
         assertThat(UpToDate.check(repository)).isTrue();
 
-        Files.delete(repository.buildStamp());
+        Files.delete(repository.testkitJar());
         assertThat(UpToDate.check(repository)).isFalse();
     }
 
     @Test
-    @DisplayName("for the labs only if the testkit is built, too, and neither it nor a layer has changed since")
-    void forLabs() throws IOException {
-        assertThat(UpToDate.checkForLabs(repository)).isFalse();
+    @DisplayName("after mvn verify, which leaves no stamp, if every source is older than every jar")
+    void builtByMaven() throws IOException {
+        Files.delete(repository.buildStamp());
+        Build.jars(root).forEach(jar -> jar.setLastModified(AFTER.toMillis()));
+        Files.setLastModifiedTime(root.resolve(ASSERTION), BUILT);
+        assertThat(UpToDate.check(repository)).isTrue();
 
-        var assertion = "labs/tools/assertions/src/main/java/Expect.java";
-        var fixture = "labs/17-raft-election/src/test/java/brokerfromscratch/testkit/election/Voter.java";
-        for (var made : List.of(repository.testkitJar(), repository.listOfJars(), repository.labsStamp(),
-            root.resolve(assertion), root.resolve(fixture))) {
-            Files.createDirectories(made.getParent());
-            create(made);
-        }
-        setBefore(root.resolve("labs"));
-        Files.setLastModifiedTime(repository.labsStamp(), BUILT);
-        assertThat(UpToDate.checkForLabs(repository)).isTrue();
+        Files.setLastModifiedTime(repository.brokerJar(), BEFORE);
+        assertThat(UpToDate.check(repository)).isFalse();
+    }
 
-        for (var source : List.of(assertion, fixture, "solutions/02-segments/pom.xml")) {
-            Files.setLastModifiedTime(root.resolve(source), AFTER);
-            assertThat(UpToDate.checkForLabs(repository)).as(source).isFalse();
-            Files.setLastModifiedTime(root.resolve(source), BEFORE);
-        }
+    @Test
+    @DisplayName("not if our own first build has not ended well")
+    void unfinished() throws IOException {
+        Files.move(repository.buildStamp(), root.resolve("target/lab/building"));
+
+        assertThat(UpToDate.check(repository)).isFalse();
     }
 
     @Test

@@ -31,7 +31,7 @@ public final class Layers {
         return all;
     }
 
-    /** The folder in which Maven has installed the layers. */
+    /** Maven's local repository. */
     public static Path localRepository(Repository repository) {
         return LabClassPath.localRepository(repository);
     }

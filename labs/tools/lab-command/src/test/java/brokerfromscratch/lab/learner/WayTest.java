@@ -10,8 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -157,19 +155,6 @@ class WayTest {
         }
         assertThat(course.say(new WhichCommand())).as("given code is not the learner's").startsWith("No step is green yet");
         assertThat(course.say(new StartCommand(), "02", "--step", "2")).as("nothing to do").doesNotContain("saved in");
-    }
-
-    @Test
-    @DisplayName("start gives the IDE the sources of the layers, without the files that contain lessons")
-    void sources() throws Exception {
-        course.write("solutions/02-segments/src/main/java/minibroker/segment/Given.java", "package minibroker.segment; class Given {}");
-        var folder = Files.createDirectories(course.localRepository().resolve("brokerfromscratch/solution-02-segments/5-SNAPSHOT"));
-        Files.createFile(folder.resolve("solution-02-segments-5-SNAPSHOT.jar"));
-        course.say(new StartCommand(), "02");
-
-        try (var jar = new ZipFile(folder.resolve("solution-02-segments-5-SNAPSHOT-sources.jar").toFile())) {
-            assertThat(jar.stream().map(ZipEntry::getName)).containsExactly("minibroker/segment/Given.java");
-        }
     }
 
     @Test
