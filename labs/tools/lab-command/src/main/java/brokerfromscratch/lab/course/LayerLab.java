@@ -46,8 +46,7 @@ public final class LayerLab extends CourseLab {
         if (stepOrNull != null) {
             fillInStepsBefore(file.step(stepOrNull).number(), context);
         }
-        opening.tell("   (the steps alone: " + repository().show(home().resolve("README.adoc")) + ")",
-            step -> whereToWrite(step, context));
+        opening.tell(step -> whereToWrite(step, context));
     }
 
     /** Changes only the files that have an open step before this one; in these, later steps are open again. */

@@ -12,14 +12,13 @@ record Opening(CourseLab lab, LearnerContext context) {
     }
 
     /**
-     * Tells the goal of the lab, and what to do next.
+     * Tells the goal of the lab, the text of the first open step, and what to do next.
      *
-     * @param alsoRead follows the command that opens the chapter
-     * @param place    returns where the learner writes a step
+     * @param place returns where the learner writes a step
      */
-    void tell(String alsoRead, Function<LabFile.Step, String> place) {
+    void tell(Function<LabFile.Step, String> place) {
         var file = lab.file();
-        context.terminal().say("Lab %s: %s", lab.folder(), file.learn());
+        context.terminal().say("%s", Paragraph.indented("", "Lab " + lab.folder() + ": " + file.learn()));
         context.terminal().say("%s", Paragraph.indented("", "The moment at its end: " + file.moment()));
         if (file.changes() != null && Files.exists(lab.aside(file.edition() - 1))) {
             context.terminal().say("%s", Paragraph.indented("", "New in this edition: " + file.changes()));
@@ -30,19 +29,27 @@ record Opening(CourseLab lab, LearnerContext context) {
             context.terminal().say("This lab has no steps. Read %s",
                 context.repository().show(lab.home().resolve("README.adoc")));
         } else {
-            sayWhatToOpen(file, alsoRead, place);
+            sayWhatToOpen(file, place);
         }
     }
 
-    private void sayWhatToOpen(LabFile file, String alsoRead, Function<LabFile.Step, String> place) {
+    private void sayWhatToOpen(LabFile file, Function<LabFile.Step, String> place) {
         var step = context.step(file, null);
         var terminal = context.terminal();
+        var chapter = Chapter.of(lab);
+        var section = chapter.sectionOf(step.number(), "");
+        chapter.section(section).stream().flatMap(line -> Paragraph.broken(line, Paragraph.WIDTH).stream())
+            .forEach(line -> terminal.say("%s", line));
         terminal.say("Step %d of %d: %s (%s, %d minutes)", step.number(), file.steps().size(), step.title(), step.kind(),
             step.minutes());
-        terminal.say("  read    %s%s", LearnerContext.type("book", lab.lab()), alsoRead);
+        if (chapter.leadsUpTo(section)) {
+            terminal.say("  read    first what leads up to this step: key c in %s", LearnerContext.type("watch", lab.lab()));
+        }
         terminal.say("  IDE     open the folder labs as your project, not the one above it");
         terminal.say("  open    %s", place.apply(step));
-        terminal.say("  then    %s", LearnerContext.type("watch", lab.lab()) + "   checks your code whenever you save");
+        terminal.say("  then    %s   checks your code whenever you save", LearnerContext.type("watch", lab.lab()));
         terminal.say("  stuck?  %s", LearnerContext.type("hint", lab.lab(), step.number()));
+        terminal.say("  book    %s    in a browser, with pictures; it must be built first",
+            LearnerContext.type("book", lab.lab()));
     }
 }

@@ -46,7 +46,7 @@ public final class OwnBrokerLab extends CourseLab {
         }
         var opening = new Opening(this, context);
         opening.begin();
-        opening.tell("", step -> repository().show(sources().resolve("Main.java")));
+        opening.tell(step -> repository().show(sources().resolve("Main.java")));
         offerOurs(context.terminal());
     }
 

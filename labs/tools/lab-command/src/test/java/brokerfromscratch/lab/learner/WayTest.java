@@ -121,12 +121,13 @@ class WayTest {
     }
 
     @Test
-    @DisplayName("start names the goal, the file and its line, and the next command")
+    @DisplayName("start shows the goal, the text of the step, the file and its line, and the next command")
     void start() throws Exception {
         var line = course.text().lines().toList().indexOf("        throw todo(\"Lab 02, step 1: where does it end?\");") + 1;
+        course.write("book/chapters/02-segments.adoc", "[#step-1]\n== Step 1\n\nAdd the `bytes`.");
 
         assertThat(course.say(new StartCommand(), "2")).contains("Lab 02-segments: a file that only grows",
-            "Step 1 of 3: Append (core, 10 minutes)",
+            "Add the bytes.", "Step 1 of 3: Append (core, 10 minutes)",
             "Segment.java:" + line, "lab watch 02", "lab hint 02 1");
         assertThat(course.progress().current()).hasValue("02");
     }

@@ -1,0 +1,47 @@
+package brokerfromscratch.lab.course;
+
+import brokerfromscratch.lab.marks.MarkedLayer;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A lab's chapter as plain text, so that nobody has to build the book in order to read. A paragraph is one line.
+ *
+ * @param anchors  the line of each anchor, such as {@code step-1} or {@code must-scan-all}
+ * @param headings the first line of each section, in ascending order
+ */
+public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Integer> headings) {
+    /** It has no lines if this copy of the course has no book. */
+    public static Chapter of(CourseLab lab) {
+        var root = lab.repository().root();
+        var file = root.resolve("book/chapters/" + lab.folder() + ".adoc");
+        return new PlainText(root, LearnerContext.type("book", lab.lab())).of(Files.exists(file) ? MarkedLayer.text(file) : "");
+    }
+
+    /** Returns the first line of the section that has this requirement, or else of the step. */
+    public int sectionOf(int step, String must) {
+        var line = anchors.getOrDefault("must-" + must, anchors.getOrDefault(step == 0 ? "moment" : "step-" + step, 0));
+        return headings.stream().filter(heading -> heading <= line).reduce(0, Math::max);
+    }
+
+    /** Returns where the reading for a section begins: after the section of the step before it. */
+    public int readingFor(int section) {
+        return anchors.entrySet().stream().filter(anchor -> anchor.getKey().startsWith("step-") && anchor.getValue() < section)
+            .map(anchor -> endOf(anchor.getValue())).reduce(0, Math::max);
+    }
+
+    /** True if that reading has a section besides the chapter's opening. */
+    boolean leadsUpTo(int section) {
+        return headings.stream().anyMatch(heading -> heading > 0 && heading >= readingFor(section) && heading < section);
+    }
+
+    /** Returns the lines of the section that begins at this line. */
+    public List<String> section(int first) {
+        return lines.subList(first, endOf(first));
+    }
+
+    private int endOf(int section) {
+        return headings.stream().filter(heading -> heading > section).findFirst().orElse(lines.size());
+    }
+}

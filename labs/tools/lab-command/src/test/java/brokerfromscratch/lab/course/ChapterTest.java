@@ -1,0 +1,62 @@
+package brokerfromscratch.lab.course;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import brokerfromscratch.lab.Repository;
+import java.nio.file.Path;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A chapter in the terminal")
+class ChapterTest {
+    private static final Course COURSE = Course.of(new Repository(Path.of("../../..")));
+
+    @Test
+    @DisplayName("keeps the words and the code, and drops the markup")
+    void markup() {
+        var chapter = new PlainText(Path.of(""), "./lab book 02").of("""
+            `./lab` is _xref:a.adoc#b[a link]_,
+            *bold*, and `a_b * c_d * e`.
+
+            [start=2]
+            . [[must-x]]second
+
+            [horizontal]
+            `call()`:: its meaning
+
+            image::a.svg[]
+            """);
+
+        assertThat(chapter.lines()).containsExactly("./lab is a link, bold, and a_b * c_d * e.", "", "  2. second", "",
+            "  call()", "      its meaning", "", "  [A picture: ./lab book 02 shows it.]", "");
+    }
+
+    @Test
+    @DisplayName("opens at a requirement's section, or where the reading for it begins")
+    void places() {
+        var chapter = Chapter.of(COURSE.lab("02"));
+        var section = chapter.sectionOf(1, "scan-torn");
+
+        assertThat(chapter.lines().get(section)).startsWith("Step 1, continued");
+        assertThat(chapter.lines().get(chapter.readingFor(section))).isEqualTo("A power failure invents a reading");
+        assertThat(chapter.readingFor(chapter.sectionOf(1, "scan-all"))).isZero();
+        assertThat(chapter.leadsUpTo(section)).isTrue();
+        assertThat(chapter.leadsUpTo(chapter.sectionOf(1, ""))).isFalse();
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("has the text of each step of each lab, and no AsciiDoc is left")
+    void allLabs() {
+        for (var lab : COURSE.labs().stream().filter(CourseLab::exists).toList()) {
+            var chapter = Chapter.of(lab);
+            for (var step : lab.file().steps()) {
+                assertThat(chapter.section(chapter.sectionOf(step.number(), ""))).as(lab.folder()).hasSizeGreaterThan(5)
+                    .first().asString().startsWith("Step " + step.number());
+            }
+            assertThat(chapter.lines().stream().filter(line -> line.contains("xref:") || line.contains("[[must")
+                || line.contains("include::") || line.contains("tag::") || line.startsWith("["))).as(lab.folder()).isEmpty();
+        }
+    }
+}
