@@ -8,6 +8,7 @@
  *   marks        lessons in the finished code, and the starters that are made from them
  *   check        runs checks of the learner's code
  *   course       the two kinds of lab, and the learner's progress
+ *   screen       what lab watch shows in a terminal
  *   demo         a test of a running broker, for lab demo and lab check --mine
  *   sites        two sites with MirrorMaker between them: lab site
  *   explore      starts brokers, looks at them, and makes them fail: lab run, lab look, lab break

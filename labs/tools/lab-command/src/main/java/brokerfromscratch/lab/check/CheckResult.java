@@ -108,7 +108,7 @@ public record CheckResult(String className, String method, String title, String 
     }
 
     /** True for the last check of a step, which makes random calls. */
-    boolean isRandom() {
+    public boolean isRandom() {
         return method.equals("randomCalls");
     }
 

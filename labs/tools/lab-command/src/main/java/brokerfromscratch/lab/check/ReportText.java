@@ -32,6 +32,7 @@ public sealed class ReportText {
     private final Requirements musts;
     private final boolean symbols;
     final List<String> lines = new ArrayList<>();
+    private int width = WIDTH;
 
     ReportText(LabReport report, Path home, boolean symbols) {
         this.report = report;
@@ -48,7 +49,17 @@ public sealed class ReportText {
      * @param symbols false if the terminal supports only ASCII
      */
     public static List<String> of(LabReport report, Path home, boolean all, boolean part, boolean symbols) {
+        return of(report.judge().text(report, home, symbols), report, all, part);
+    }
+
+    /** Returns the usual report for a window with this many columns. */
+    public static List<String> inWidth(LabReport report, Path home, boolean symbols, int width) {
         var text = report.judge().text(report, home, symbols);
+        text.width = width;
+        return of(text, report, false, false);
+    }
+
+    private static List<String> of(ReportText text, LabReport report, boolean all, boolean part) {
         if (report.problem() != null) {
             text.problem(report.problem());
         } else if (report.checks().stream().allMatch(check -> check.status() == Status.NOT_RUN)) {
@@ -231,7 +242,7 @@ public sealed class ReportText {
         var line = new StringBuilder();
         var wrapped = new StringBuilder();
         for (var word : text.strip().split("\\s+")) {
-            if (line.length() + word.length() > WIDTH - 2 - label.length()) {
+            if (line.length() + word.length() > width - 2 - label.length()) {
                 wrapped.append(line).append('\n');
                 line.setLength(0);
             }
@@ -260,7 +271,7 @@ public sealed class ReportText {
     }
 
     private String heading(String text) {
-        return text + " ".repeat(Math.max(2, WIDTH - text.length() - lab.folder().length())) + lab.folder();
+        return text + " ".repeat(Math.max(2, width - text.length() - lab.folder().length())) + lab.folder();
     }
 
     // ---- a line for each step ----
@@ -291,7 +302,7 @@ public sealed class ReportText {
     /** Shows which requirements hold already, so that a step has several small wins. */
     void requirements(int step) {
         var marks = RequirementMark.ofStep(report, step, home);
-        var room = WIDTH - 8;
+        var room = width - 8;
         for (var each : marks) {
             var words = each.words();
             var sign = each.state() == State.IN_DOUBT ? "?" : mark(each.state() == State.HOLDS, each.state() == State.BROKEN);

@@ -4,6 +4,7 @@ import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.steps.LabFile;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -46,13 +47,24 @@ public final class HintCommand extends LearnerCommand {
 
     private static void show(LabFile.Hint hint, int number, LearnerContext context) {
         context.terminal().say("");
-        context.terminal().say("Hint %d, %s", number, switch (hint.level()) {
+        context.terminal().say("%s", heading(hint, number));
+        context.terminal().say("%s", hint.level() == LabFile.Level.code ? Paragraph.asWritten("  ", hint.text())
+            : Paragraph.indented("  ", hint.text()));
+    }
+
+    static String heading(LabFile.Hint hint, int number) {
+        return "Hint " + number + ", " + switch (hint.level()) {
             case question -> "a question";
             case idea -> "the idea";
             case code -> "almost the code";
-        });
-        context.terminal().say("%s", hint.level() == LabFile.Level.code ? Paragraph.asWritten("  ", hint.text())
-            : Paragraph.indented("  ", hint.text()));
+        };
+    }
+
+    /** Returns the text for a window of any width: each paragraph is one line, unless it was arranged by hand. */
+    static List<String> paragraphs(LabFile.Hint hint) {
+        var isArranged = hint.level() == LabFile.Level.code || hint.text().contains("\n ");
+        var text = isArranged ? hint.text() : hint.text().replaceAll("(?<=.)\n(?=.)", " ");
+        return Paragraph.asWritten("  ", text).lines().toList();
     }
 
     private static String whatIsLeft(LabFile lab, LabFile.Step step, int shown) {

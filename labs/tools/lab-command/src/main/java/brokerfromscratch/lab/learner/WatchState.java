@@ -1,0 +1,224 @@
+package brokerfromscratch.lab.learner;
+
+import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.CheckResult;
+import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.OutsideRun;
+import brokerfromscratch.lab.check.ReportText;
+import brokerfromscratch.lab.check.Watch;
+import brokerfromscratch.lab.course.Chapter;
+import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.NextStep;
+import brokerfromscratch.lab.screen.FullScreen;
+import brokerfromscratch.lab.screen.Line;
+import brokerfromscratch.lab.screen.Page;
+import brokerfromscratch.lab.screen.Standing;
+import brokerfromscratch.lab.screen.WatchScreen;
+import brokerfromscratch.lab.screen.Window;
+import brokerfromscratch.lab.steps.LabFile;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** What the screen of {@code lab watch} shows, and how results and keys change it. One thread calls all methods. */
+final class WatchState {
+    private static final Terminal SILENT = Terminal.into(new PrintStream(OutputStream.nullOutputStream()));
+    private static final String MOMENT = "The moment";
+    private static final String REPORT = "The report";
+
+    private final LearnerContext context;
+    private final CourseLab lab;
+    private final Path holdingFile;         // so that a new start does not celebrate old wins
+    private final List<String> ofMoment = new ArrayList<>();
+    private Standing standing;
+    private String status = "";
+    private String answer;                  // takes the place of the status until the next key or result; null for none
+    private Page page;                      // null while the main screen is shown
+    private boolean isBeforeMoment;         // the next result completes the last one, and has the same wins
+    private boolean isOver;
+    private String nextLab;                 // null unless the learner has asked for it
+
+    WatchState(LearnerContext context, CourseLab lab, CheckJob job) throws IOException {
+        this.context = context;
+        this.lab = lab;
+        this.holdingFile = Files.createDirectories(context.repository().root().resolve("target/lab"))
+            .resolve("holding-" + lab.lab() + ".txt");
+        var holding = new HashSet<>(Files.exists(holdingFile) ? Files.readAllLines(holdingFile) : Set.<String>of());
+        job.lab().steps().stream().map(LabFile.Step::number).filter(context.progress().lab(lab.lab())::isGreen)
+            .forEach(step -> holding.add(Standing.green(step)));
+        this.standing = new Standing(new LabReport(job.lab(), job.judge(), null, List.of(), 0), lab.home(), holding);
+    }
+
+    List<Line> lines(Window window) {
+        var shown = answer == null ? status : answer;
+        return page != null ? page.lines(window, shown) : WatchScreen.lines(standing, afterwards(), shown, window);
+    }
+
+    boolean isOver() {
+        return isOver;
+    }
+
+    Optional<CourseLab> nextLab() {
+        return Optional.ofNullable(nextLab).map(context::existingLab);
+    }
+
+    // ---- results ----
+
+    void tell(String status) {
+        this.status = status;
+        answer = null;
+    }
+
+    void notJudged(String why) {
+        status = "Save a file to try again.";
+        page = new Page("Nothing was judged", List.of(why), 0);
+    }
+
+    void stepIsGreen(int step, LabReport soFar) {
+        ProgressUpdate.in(context.progress(), soFar, SILENT);
+        status = "Step %d is green. Checking ...".formatted(step);
+    }
+
+    /** A win closes the page that is open. After other results, the learner can read on. */
+    void checked(Watch.Result result) {
+        var wasDone = standing.isDone();
+        standing = new Standing(result.report(), lab.home(), isBeforeMoment ? standing.before() : standing.holding());
+        isBeforeMoment = !result.isComplete();
+        if (result.isComplete()) {
+            ProgressUpdate.in(context.progress(), result.report(), SILENT);
+        }
+        status = !result.isComplete() ? "The moment is running ..."
+            : "Checked at %s: %s. Save a file to check again.".formatted(WatchCommand.now(), verdict());
+        if (standing.isWin() || standing.isDone() && !wasDone || isOpen(REPORT)) {
+            page = null;
+        }
+        try {
+            Files.write(holdingFile, standing.holding());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private String verdict() {
+        return standing.report().problem() != null ? "no check could run" : standing.isDone() ? "the lab is done"
+            : standing.step().map(step -> "step " + step.number() + " is open").orElse("the moment is open");
+    }
+
+    void momentPrints(String line) {
+        ofMoment.add(line);
+        if (isOpen(MOMENT)) {
+            page = new Page(page.title(), ofMoment, ofMoment.size());
+        }
+    }
+
+    private boolean isOpen(String title) {
+        return page != null && page.title().startsWith(title);
+    }
+
+    // ---- keys ----
+
+    void press(int key, Window window, MomentProcess moment) throws IOException {
+        answer = key == FullScreen.NONE ? answer : null;
+        switch (key) {
+            case 'h' -> hint();
+            case 's' -> chapter(true);
+            case 'c' -> chapter(false);
+            case 'r' -> report(window);
+            case 'm' -> moment(moment, window);
+            case 'n' -> next();
+            case FullScreen.CTRL_C -> isOver = true;
+            case 'q' -> {
+                isOver = page == null;
+                page = null;
+            }
+            case '\r', '\n', FullScreen.ESCAPE -> {
+                standing = page == null ? new Standing(standing.report(), lab.home(), standing.holding()) : standing;
+                page = null;
+            }
+            default -> page = page == null ? null : scrolled(key, window);
+        }
+    }
+
+    private Page scrolled(int key, Window window) {
+        return switch (key) {
+            case FullScreen.DOWN, 'j' -> page.scrolledBy(1, window);
+            case FullScreen.UP, 'k' -> page.scrolledBy(-1, window);
+            case FullScreen.PAGE_DOWN, ' ' -> page.turned(1, window);
+            case FullScreen.PAGE_UP, 'b' -> page.turned(-1, window);
+            default -> page;
+        };
+    }
+
+    /** Shows the next hint below those that were shown before. */
+    private void hint() {
+        var step = standing.step().filter(open -> !open.hints().isEmpty()).orElse(null);
+        if (step == null) {
+            answer = "There is no hint for this. The chapter may help: press c.";
+            return;
+        }
+        var shown = Math.min(step.hints().size(), context.progress().lab(lab.lab()).hintsShown(step.number()) + 1);
+        context.progress().hintsShown(lab.lab(), step.number(), shown);
+        var text = new ArrayList<String>();
+        var newest = 0;
+        for (var hint : step.hints().subList(0, shown)) {
+            newest = text.size();
+            text.add(HintCommand.heading(hint, step.hints().indexOf(hint) + 1));
+            text.addAll(HintCommand.paragraphs(hint));
+            text.add("");
+        }
+        text.add(shown < step.hints().size() ? "Press h for the next one."
+            : "There are no more hints. Still stuck? " + LearnerContext.type("solution", lab.lab(), step.number()));
+        page = new Page("Step %d: %s".formatted(step.number(), step.title()), text, newest);
+    }
+
+    /** Opens the chapter at the step, or where the reading for that step begins. After the last one, that is the moment. */
+    void chapter(boolean atStep) {
+        var chapter = Chapter.of(lab);
+        var step = standing.step().filter(open -> atStep || !standing.isDone()).map(LabFile.Step::number).orElse(0);
+        var section = chapter.sectionOf(step, step == 0 ? "" : standing.next().map(CheckResult::must).orElse(""));
+        page = new Page("The chapter. With pictures: " + LearnerContext.type("book", lab.lab()), chapter.lines(),
+            atStep ? section : chapter.readingFor(section));
+    }
+
+    private void report(Window window) {
+        page = new Page(REPORT + ". To copy from it: " + LearnerContext.type("check", lab.lab()),
+            ReportText.inWidth(standing.report(), lab.home(), window.symbols(), window.width() - 1), 0);
+    }
+
+    /** {@code lab moment} cannot start a program in another language, but the report has its moment. */
+    private void moment(MomentProcess moment, Window window) throws IOException {
+        if (standing.report().judge() instanceof OutsideRun run && !run.command().isEmpty()) {
+            report(window);
+            return;
+        }
+        if (moment.start()) {
+            ofMoment.clear();
+        }
+        page = new Page(MOMENT + ". To copy from it: " + LearnerContext.type("moment", lab.lab()),
+            ofMoment.isEmpty() ? List.of("Starting ...") : ofMoment, 0);
+    }
+
+    private void next() {
+        var isFinished = context.progress().lab(lab.lab()).isFinished();
+        nextLab = context.course().next(lab.lab(), context.progress()).filter(next -> isFinished).orElse(null);
+        isOver = nextLab != null;
+        answer = isFinished ? "No lab is left on this route." : "This lab is not done. To begin another one: "
+            + LearnerContext.type("start", "NN");
+    }
+
+    private String afterwards() {
+        return !standing.isDone() ? "" : context.course().next(lab.lab(), context.progress())
+            .map(next -> "Press c for the end of the chapter, and n for lab %s.".formatted(context.lab(next).folder()))
+            .orElseGet(() -> new NextStep(context).inOneLine());
+    }
+}

@@ -1,0 +1,50 @@
+package brokerfromscratch.lab.screen;
+
+import brokerfromscratch.lab.screen.Line.Tone;
+import java.util.List;
+
+/**
+ * A text that a key has opened, and that may be longer than the window.
+ *
+ * @param text     lines of any length
+ * @param opensAt  the line of the text that is at the top at first
+ * @param scrolled how many rows the reader has moved from there; negative for upwards
+ */
+public record Page(String title, List<String> text, int opensAt, int scrolled) {
+    private static final String KEYS = "q back   Space more   arrows scroll   h hint   s step   c chapter   r report";
+
+    public Page(String title, List<String> text, int opensAt) {
+        this(title, List.copyOf(text), opensAt, 0);
+    }
+
+    public Page scrolledBy(int rows, Window window) {
+        var from = rows(text.subList(0, opensAt), window).size();
+        var top = Math.max(0, Math.min(top(window) + rows, lastTop(window)));
+        return new Page(title, text, opensAt, top - from);
+    }
+
+    /** Moves by whole windows. One row stays visible. */
+    public Page turned(int pages, Window window) {
+        return scrolledBy(pages * Math.max(1, window.room(KEYS) - 1), window);
+    }
+
+    public List<Line> lines(Window window, String status) {
+        var rows = rows(text, window);
+        var top = top(window);
+        var place = top < lastTop(window) ? "more below" : top > 0 ? "the end" : "";
+        var heading = Line.between(Tone.STRONG, title, place, window.width());
+        return window.frame(heading, rows.subList(top, rows.size()), status, KEYS);
+    }
+
+    private int top(Window window) {
+        return Math.max(0, Math.min(rows(text.subList(0, opensAt), window).size() + scrolled, lastTop(window)));
+    }
+
+    private int lastTop(Window window) {
+        return rows(text, window).size() - window.room(KEYS);
+    }
+
+    private static List<Line> rows(List<String> text, Window window) {
+        return text.stream().flatMap(line -> Line.of(Tone.PLAIN, line, window.width()).stream()).toList();
+    }
+}

@@ -1,0 +1,159 @@
+package brokerfromscratch.lab.screen;
+
+import brokerfromscratch.lab.check.CheckResult;
+import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.OutsideRun;
+import brokerfromscratch.lab.check.ReportText;
+import brokerfromscratch.lab.check.RequirementMark;
+import brokerfromscratch.lab.check.RequirementMark.State;
+import brokerfromscratch.lab.check.Status;
+import brokerfromscratch.lab.screen.Line.Tone;
+import brokerfromscratch.lab.steps.LabFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The screen of {@code lab watch}: what has just turned green, the requirement that is next, and at most one failure. */
+public final class WatchScreen {
+    private static final String KEYS = "h hint   s step   c chapter   r report   m moment   n next lab   q quit";
+
+    private final Standing standing;
+    private final LabReport report;
+    private final Window window;
+    private final List<Line> body = new ArrayList<>();
+
+    private WatchScreen(Standing standing, Window window) {
+        this.standing = standing;
+        this.report = standing.report();
+        this.window = window;
+    }
+
+    /** @param afterwards the sentence for a learner who has finished the lab */
+    public static List<Line> lines(Standing standing, String afterwards, String status, Window window) {
+        var screen = new WatchScreen(standing, window);
+        screen.fill(afterwards);
+        return window.frame(screen.title(), screen.body, status, KEYS);
+    }
+
+    private Line title() {
+        var holding = standing.holding();
+        var steps = report.lab().steps().stream()
+            .map(step -> mark(holding.contains(Standing.green(step.number()))) + " " + step.number());
+        var marks = Stream.concat(steps, Stream.of(mark(report.isMomentGreen()) + " moment")).collect(Collectors.joining("  "));
+        return Line.between(Tone.STRONG, "Lab %s: %s".formatted(report.lab().lab(), report.lab().title()), marks, window.width());
+    }
+
+    private void fill(String afterwards) {
+        var next = standing.next();
+        var fails = next.filter(check -> check.status() == Status.FAILED).isPresent();
+        if (report.problem() != null) {
+            problem();
+        } else if (report.checks().isEmpty()) {
+            add(Tone.PLAIN, "The first check is running. Meanwhile, press s to read the step.");
+        } else if (standing.isDone() && !fails) {
+            done(afterwards);
+        } else {
+            wins();
+            if (standing.isDone()) {
+                add(Tone.GOOD, afterwards + "\n");
+            }
+            if (report.isCoreGreen() && !fails) {
+                add(Tone.STRONG, "All core steps are green. Now the moment:");
+                add(Tone.PLAIN, "  " + report.lab().moment());
+            } else {
+                next.ifPresent(this::next);
+            }
+        }
+    }
+
+    private void problem() {
+        var lines = ReportText.of(report, standing.home(), false, false, window.symbols());
+        add(Tone.BAD, lines.get(0).replaceFirst(" {2,}\\S+$", "") + "\n");
+        lines.stream().skip(1).forEach(line -> add(Tone.PLAIN, line));
+    }
+
+    // ---- what is green ----
+
+    private void wins() {
+        if (standing.isFirstWin()) {
+            banner("Your code works: its first requirement holds!");
+        }
+        var steps = standing.newSteps();
+        var green = new ArrayList<>(steps.stream().map(step -> "Step %d is green: %s".formatted(step.number(), step.title()))
+            .toList());
+        standing.newRequirements().stream().filter(mark -> !report.isGreen(mark.check().step()))
+            .forEach(mark -> green.add(mark.words()));
+        var most = standing.isFirstWin() ? 3 : 2;
+        green.stream().limit(most).forEach(words -> add(Tone.GOOD, window.tick() + " " + words));
+        if (green.size() > most) {
+            add(Tone.GOOD, "%s and %d more".formatted(window.tick(), green.size() - most));
+        }
+        if (!green.isEmpty()) {
+            body.add(Line.EMPTY);
+        }
+    }
+
+    private void done(String afterwards) {
+        banner("You have finished lab %s!".formatted(report.lab().lab()));
+        add(Tone.GOOD, window.tick() + " " + report.lab().moment());
+        add(Tone.PLAIN, "  Press m to see it happen.\n");
+        standing.newSteps().stream().filter(step -> step.kind() == LabFile.Kind.stretch)
+            .forEach(step -> add(Tone.GOOD, "%s Step %d is green: %s\n".formatted(window.tick(), step.number(), step.title())));
+        add(Tone.STRONG, afterwards + "\n");
+        standing.step().ifPresent(step -> add(Tone.PLAIN,
+            "For another evening, there is step %d: %s. Press s to read it.\n".formatted(step.number(), step.title())));
+        if (report.checks().stream().anyMatch(check -> check.isReview() && check.status() == Status.FAILED)) {
+            add(Tone.PLAIN, "The code review has a remark. Press r to read it.");
+        }
+    }
+
+    private void banner(String words) {
+        var edge = "*".repeat(Math.min(window.width(), words.length() + 8));
+        add(Tone.BANNER, edge + "\n" + (edge.length() < words.length() + 8 ? words : "*   " + words + "   *") + "\n" + edge);
+        body.add(Line.EMPTY);
+    }
+
+    // ---- what is next ----
+
+    private void next(CheckResult check) {
+        standing.step().ifPresentOrElse(this::step,
+            () -> add(Tone.STRONG, check.isOfEarlierLab() ? "An earlier lab" : "The moment"));
+        var isListed = !check.isRandom() && !check.must().isEmpty() && !(report.judge() instanceof OutsideRun);
+        var rule = standing.markOf(check).filter(mark -> isListed).map(mark -> "your code must " + mark.words());
+        add(Tone.STRONG, check.isRandom() ? "Next:  your code must also pass random calls.\n"
+            : rule.map("Next:  "::concat).orElse("Next check:  " + check.title()) + ".\n");
+        if (standing.isFirstWin()) {
+            add(Tone.PLAIN, "Press c to read on in the chapter, or Enter to see what is missing.");
+        } else if (check.status() == Status.TODO) {
+            add(Tone.PLAIN, "  to write   " + check.message());
+            add(Tone.PLAIN, "  open       " + check.where().stream().findFirst()
+                .or(() -> standing.step().map(LabFile.Step::file)).orElse("") + "\n");
+            add(Tone.PLAIN, "Press s to read the step, or c for the chapter that leads to it.");
+        } else {
+            add(Tone.BAD, rule.isPresent() ? "Failing check:  " + check.title() : "This check fails:");
+            var failure = new Failure(check, report.judge() instanceof OutsideRun, window.width());
+            body.addAll(failure.in(window.room(KEYS) - body.size()));
+        }
+    }
+
+    private void step(LabFile.Step step) {
+        var marks = standing.marks(step.number());
+        var count = report.isInDoubt(step.number()) ? "the examples pass" : marks.isEmpty() ? "" : "%s  %d of %d".formatted(
+            marks.stream().map(mark -> mark(holds(mark))).collect(Collectors.joining(" ")),
+            marks.stream().filter(WatchScreen::holds).count(), marks.size());
+        body.add(Line.between(Tone.PLAIN, "Step %d: %s".formatted(step.number(), step.title()), count, window.width()));
+    }
+
+    private static boolean holds(RequirementMark mark) {
+        return mark.state() == State.HOLDS;
+    }
+
+    private String mark(boolean isGreen) {
+        return isGreen ? window.tick() : window.dot();
+    }
+
+    private void add(Tone tone, String text) {
+        body.addAll(Line.of(tone, text, window.width()));
+    }
+}

@@ -1,0 +1,48 @@
+package brokerfromscratch.lab.screen;
+
+import brokerfromscratch.lab.screen.Line.Tone;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * The room in a terminal. From top to bottom, each screen has a title, a body, a line of status, and the keys.
+ *
+ * @param symbols false if the terminal supports only ASCII
+ */
+public record Window(int width, int height, boolean symbols) {
+    /** Returns how many lines a body may have above these keys. */
+    int room(String keys) {
+        return Math.max(1, height - 3 - keys(keys).size());
+    }
+
+    /** Returns as many lines as the window has. */
+    List<Line> frame(Line title, List<Line> body, String status, String keys) {
+        var lines = new ArrayList<>(List.of(title, rule("")));
+        lines.addAll(body.subList(0, Math.min(body.size(), room(keys))));
+        lines.addAll(Collections.nCopies(2 + room(keys) - lines.size(), Line.EMPTY));
+        lines.add(rule(status));
+        lines.addAll(keys(keys));
+        return lines.subList(0, Math.min(lines.size(), height));
+    }
+
+    /** Returns a horizontal line that begins with as many of these words as fit. */
+    private Line rule(String words) {
+        var text = words.isEmpty() ? "" : Line.of(Tone.FAINT, words, width - 1).get(0).text() + " ";
+        return new Line(Tone.FAINT, text + "-".repeat(width - text.length()));
+    }
+
+    /** A key and its word stay together. */
+    private List<Line> keys(String keys) {
+        return Line.of(Tone.STRONG, keys.replaceAll("(?<=\\S) (?=\\S)", "\u00a0"), width).stream()
+            .map(line -> new Line(line.tone(), line.text().strip())).toList();
+    }
+
+    String tick() {
+        return symbols ? "\u2713" : "+";
+    }
+
+    String dot() {
+        return symbols ? "\u00b7" : "-";
+    }
+}
