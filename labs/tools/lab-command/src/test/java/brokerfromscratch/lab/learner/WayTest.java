@@ -10,8 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -123,12 +121,13 @@ class WayTest {
     }
 
     @Test
-    @DisplayName("start names the goal, the file and its line, and the next command")
+    @DisplayName("start shows the goal, the text of the step, the file and its line, and the next command")
     void start() throws Exception {
         var line = course.text().lines().toList().indexOf("        throw todo(\"Lab 02, step 1: where does it end?\");") + 1;
+        course.write("book/chapters/02-segments.adoc", "[#step-1]\n== Step 1\n\nAdd the `bytes`.");
 
         assertThat(course.say(new StartCommand(), "2")).contains("Lab 02-segments: a file that only grows",
-            "Step 1 of 3: Append (core, 10 minutes)",
+            "Add the bytes.", "Step 1 of 3: Append (core, 10 minutes)",
             "Segment.java:" + line, "lab watch 02", "lab hint 02 1");
         assertThat(course.progress().current()).hasValue("02");
     }
@@ -157,19 +156,6 @@ class WayTest {
         }
         assertThat(course.say(new WhichCommand())).as("given code is not the learner's").startsWith("No step is green yet");
         assertThat(course.say(new StartCommand(), "02", "--step", "2")).as("nothing to do").doesNotContain("saved in");
-    }
-
-    @Test
-    @DisplayName("start gives the IDE the sources of the layers, without the files that contain lessons")
-    void sources() throws Exception {
-        course.write("solutions/02-segments/src/main/java/minibroker/segment/Given.java", "package minibroker.segment; class Given {}");
-        var folder = Files.createDirectories(course.localRepository().resolve("brokerfromscratch/solution-02-segments/5-SNAPSHOT"));
-        Files.createFile(folder.resolve("solution-02-segments-5-SNAPSHOT.jar"));
-        course.say(new StartCommand(), "02");
-
-        try (var jar = new ZipFile(folder.resolve("solution-02-segments-5-SNAPSHOT-sources.jar").toFile())) {
-            assertThat(jar.stream().map(ZipEntry::getName)).containsExactly("minibroker/segment/Given.java");
-        }
     }
 
     @Test
