@@ -120,6 +120,15 @@ class BuildTest {
             .startsWith(usage);
     }
 
+    @Test
+    @DisplayName("is replaced by the short help, or with --all by the one with all commands")
+    void allCommands() throws Exception {
+        var page = Files.readAllLines(Path.of("COMMANDS.md"));
+
+        assertThat(Build.helpOf(page, "--help")).doesNotContain("For authors:");
+        assertThat(Build.helpOf(page, "--help", "--all")).contains("For authors:");
+    }
+
     private Path file(String name, int day) throws IOException {
         Files.createDirectories(folder.resolve(name).getParent());
         return Files.setLastModifiedTime(Files.writeString(folder.resolve(name), "x"), FileTime.from(day, TimeUnit.DAYS));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,8 @@ class CommandsPageTest {
     @DisplayName("has the help of each command, as the command itself prints it")
     void agrees() throws IOException {
         var page = Files.readString(PAGE);
-        var expected = page.substring(0, page.indexOf("\n## lab\n")) + sections(Lab.commandLine());
+        var expected = page.substring(0, page.indexOf("\n## lab\n")) + sections(Lab.commandLine())
+            .replaceFirst("\n## lab demo\n", Matcher.quoteReplacement(allCommands()) + "$0");
         if (Boolean.getBoolean("commands.update")) {
             Files.writeString(PAGE, expected);
         }
@@ -27,9 +29,19 @@ class CommandsPageTest {
         assertThat(PAGE).as("\"-Dcommands.update\" writes the page again").hasContent(expected);
     }
 
-    private static String sections(CommandLine command) {
+    private static String allCommands() {
+        var lab = Lab.commandLine();
+        lab.parseArgs("--help", "--all");
+        return section("lab --all", lab);
+    }
+
+    private static String section(String heading, CommandLine command) {
         var help = command.getUsageMessage().lines().map(String::stripTrailing).collect(Collectors.joining("\n"));
-        return "\n## " + command.getCommandSpec().qualifiedName() + "\n\n```\n" + help + "\n```\n"
+        return "\n## " + heading + "\n\n```\n" + help + "\n```\n";
+    }
+
+    private static String sections(CommandLine command) {
+        return section(command.getCommandSpec().qualifiedName(), command)
             + command.getSubcommands().values().stream().filter(each -> !each.getCommandSpec().usageMessage().hidden())
                 .map(CommandsPageTest::sections).collect(Collectors.joining());
     }

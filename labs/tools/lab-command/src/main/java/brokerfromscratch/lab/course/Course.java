@@ -16,11 +16,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** All labs in teaching order, including planned ones. They are listed in {@code course.yaml}. */
+/** All labs in teaching order, including planned ones, and the routes through them. They are listed in {@code course.yaml}. */
 public final class Course {
+    /** The name for the whole course, where that of a route can stand. */
+    public static final String NO_ROUTE = "all";
+
     /** The lab for a newcomer: it needs no other lab, and no knowledge of networks. */
     private static final String FIRST_LAB = "02";
 
+    private final List<Route> routes;
     private final List<Part> parts = new ArrayList<>();
     private final List<LayerLab> layerLabs = new ArrayList<>();
     private final List<OwnBrokerLab> ownBrokerLabs = new ArrayList<>();
@@ -36,8 +40,11 @@ public final class Course {
         }
     }
 
-    private Course(Repository repository, PartRow[] rows) {
-        for (var part : rows) {
+    private record Table(List<Route> routes, List<PartRow> parts) {}
+
+    private Course(Repository repository, Table table) {
+        routes = table.routes();
+        for (var part : table.parts()) {
             var layers = part.labs().stream().map(row -> new LayerLab(repository, row)).toList();
             var own = part.ownBroker().stream().map(row -> new OwnBrokerLab(repository, row)).toList();
             layerLabs.addAll(layers);
@@ -56,12 +63,33 @@ public final class Course {
 
     /** The same with another {@code course.yaml}. */
     public static Course of(Repository repository, InputStream table) throws IOException {
-        return new Course(repository, YamlFile.read(table, PartRow[].class));
+        return new Course(repository, YamlFile.read(table, Table.class));
     }
 
     /** Returns what a newcomer does after the demo. The README and the book use the same words. */
     public static String afterTheDemo() {
-        return "run %s start %s, and open the folder labs in your IDE".formatted(OperatingSystem.labCommand(), FIRST_LAB);
+        return howToBegin(FIRST_LAB);
+    }
+
+    public static String howToBegin(String lab) {
+        return "run %s start %s, and open the folder labs in your IDE".formatted(OperatingSystem.labCommand(), lab);
+    }
+
+    public List<Route> routes() {
+        return List.copyOf(routes);
+    }
+
+    /**
+     * Returns the route that the learner is on; empty for the whole course. Without a choice, it is the first route, until the
+     * learner works on a lab beside it. So somebody who follows the order of the book is not sent elsewhere.
+     */
+    public Optional<Route> route(Progress progress) {
+        if (progress.route().isPresent()) {
+            return routes.stream().filter(route -> route.name().equals(progress.route().get())).findFirst();
+        }
+        var worked = progress.editions().keySet().stream().filter(lab -> progress.lab(lab).hasResults());
+        var all = Stream.concat(worked, progress.current().stream()).toList();
+        return Optional.of(routes.get(0)).filter(route -> route.labs().containsAll(all));
     }
 
     public List<Part> parts() {
@@ -104,22 +132,37 @@ public final class Course {
                 .formatted(OperatingSystem.labCommand(), recommended(progress))));
     }
 
-    /** Returns the lab to start when none is in progress. */
+    /** Returns the lab to start when none is in progress. Part VIII follows a route. */
     public String recommended(Progress progress) {
-        return progress.isNew() && lab(FIRST_LAB).exists() ? FIRST_LAB : next("", progress).orElse(FIRST_LAB);
+        var onRoute = route(progress).flatMap(route -> firstOpen(route.labs(), "", progress).or(() -> afterRoute(progress)));
+        return onRoute.or(() -> firstOpen(numbers(labs()), "", progress)).orElse(FIRST_LAB);
+    }
+
+    /** Returns the first lab of Part VIII that is not finished. */
+    public Optional<String> afterRoute(Progress progress) {
+        return firstOpen(numbers(ownBrokerLabs), "", progress);
     }
 
     /**
-     * Returns the next lab that is not finished, in the order of the course. After the last one, it goes on with those that the
-     * learner has left out.
-     *
-     * @param done the lab before; "" for the first one
+     * Returns the next lab that is not finished: on the learner's route, or else in the order of the course. Part VIII is never
+     * interrupted. Empty if {@code done} has completed the route, whose end comes next.
      */
     public Optional<String> next(String done, Progress progress) {
-        var all = labs();
-        var later = all.subList(all.stream().map(CourseLab::lab).toList().indexOf(done) + 1, all.size());
-        return Stream.concat(later.stream(), all.stream()).filter(CourseLab::exists).map(CourseLab::lab)
-            .filter(lab -> !progress.lab(lab).isFinished()).findFirst();
+        var own = numbers(ownBrokerLabs);
+        var route = route(progress).map(Route::labs).orElse(List.of());
+        var onRoute = firstOpen(own.contains(done) ? own.subList(own.indexOf(done), own.size()) : List.of(), done, progress)
+            .or(() -> firstOpen(route, done, progress));
+        return route.contains(done) ? onRoute : onRoute.or(() -> firstOpen(numbers(labs()), done, progress));
+    }
+
+    /** Searches after {@code done}, and then among the labs that the learner has left out. */
+    private Optional<String> firstOpen(List<String> order, String done, Progress progress) {
+        return Stream.concat(order.stream().skip(order.indexOf(done) + 1L), order.stream())
+            .filter(lab -> lab(lab).exists() && !progress.lab(lab).isFinished()).findFirst();
+    }
+
+    private static List<String> numbers(List<? extends CourseLab> labs) {
+        return labs.stream().map(CourseLab::lab).toList();
     }
 
     /** Only the lab of a layer has folders of its own. */

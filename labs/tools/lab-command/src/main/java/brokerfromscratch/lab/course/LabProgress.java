@@ -67,6 +67,11 @@ public final class LabProgress {
         return finished != null || earlier != null && !isStarted();
     }
 
+    /** False if the learner has only looked at the lab. */
+    boolean hasResults() {
+        return isFinished() || !green.isEmpty();
+    }
+
     public boolean isGreen(int step) {
         return green.contains(step);
     }

@@ -18,6 +18,10 @@ public record LearnerContext(Repository repository, Course course, Progress prog
         return new LearnerContext(repository, Course.of(repository), Progress.of(repository), terminal);
     }
 
+    public static LearnerContext of(Progress progress, Terminal terminal) {
+        return at(progress.repository(), terminal);
+    }
+
     /** Returns the named lab. Without a name, it is the lab of the current directory, or else the current lab. */
     public CourseLab lab(String typedOrNull) {
         return course.labOrCurrent(typedOrNull, progress);

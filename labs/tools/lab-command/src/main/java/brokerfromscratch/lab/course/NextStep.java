@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.steps.LabFile;
+import java.util.Optional;
 
 /** Tells the learner what to do next. */
 public record NextStep(LearnerContext context) {
@@ -18,8 +19,7 @@ public record NextStep(LearnerContext context) {
             return "It is done%s. For details: %s".formatted(redNow(lab, progress), LearnerContext.type("check", lab.lab()));
         }
         if (progress.isFinished()) {
-            return "It is done." + context.course().next(lab.lab(), context.progress())
-                .map(next -> " Next lab: " + LearnerContext.type("start", next)).orElse("");
+            return "It is done." + after(lab.lab());
         }
         if (!lab.steps().isEmpty() && progress.isCoreGreen(lab)) {
             return "All core steps are green. Now run its moment: " + LearnerContext.type("moment", lab.lab());
@@ -27,6 +27,18 @@ public record NextStep(LearnerContext context) {
         var step = context.step(lab, null);
         return "Next is step %d: %s. Continue: %s. Stuck? %s".formatted(step.number(), step.title(),
             LearnerContext.type("watch", lab.lab()), LearnerContext.type("hint", lab.lab(), step.number()));
+    }
+
+    /** Returns what follows a lab that is done, after a blank. Empty if all labs are done. */
+    public String after(String lab) {
+        return context.course().next(lab, context.progress()).map(next -> " Next lab: " + LearnerContext.type("start", next))
+            .or(this::endOfRoute).orElse("");
+    }
+
+    private Optional<String> endOfRoute() {
+        return context.course().route(context.progress()).filter(route -> route.isFinished(context.progress()))
+            .map(route -> " That completes %s. Now its finale: %s".formatted(route.title(),
+                LearnerContext.type(route.end())));
     }
 
     /** Returns {@code , but step 3 is red now} for a finished lab. Empty if its core steps and its moment are still green. */

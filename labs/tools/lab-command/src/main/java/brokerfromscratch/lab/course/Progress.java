@@ -3,6 +3,7 @@ package brokerfromscratch.lab.course;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.steps.LabFile;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -40,6 +41,8 @@ public final class Progress {
     /** The content of the file. */
     static final class Saved {
         public String current;
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        public String route;
         public Map<String, LabProgress> labs = new TreeMap<>();
     }
 
@@ -58,6 +61,10 @@ public final class Progress {
         return new Progress(repository, true);
     }
 
+    Repository repository() {
+        return repository;
+    }
+
     /** True as long as no lab was started or checked. */
     public boolean isNew() {
         return read().labs.isEmpty();
@@ -66,6 +73,15 @@ public final class Progress {
     /** The number of the lab that was started last. */
     public Optional<String> current() {
         return Optional.ofNullable(read().current);
+    }
+
+    /** The name of the route that the learner has chosen. {@link Course#route} also knows the default. */
+    Optional<String> route() {
+        return Optional.ofNullable(read().route);
+    }
+
+    public void routeChosen(String name) {
+        change(place -> place.route = name);
     }
 
     public LabProgress lab(String lab) {
@@ -97,6 +113,7 @@ public final class Progress {
             change(place -> {
                 place.labs.merge(lab.lab(), here, (mine, imported) -> replace ? imported : mine.withFinished(imported));
                 place.current = place.current == null && lab.lab().equals(saved.current) ? saved.current : place.current;
+                place.route = place.route == null ? saved.route : place.route;
             });
         }
     }

@@ -6,14 +6,15 @@ import brokerfromscratch.lab.course.LabProgress;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.Paragraph;
+import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.steps.LabFile;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The parts of the course and the learner's progress: on one screen for {@code lab} alone, or with all labs. */
+/** The learner's place in the course: on one screen for {@code lab} alone, or with all labs. */
 public final class CourseOverview {
-    private static final Pattern COMMAND = Pattern.compile("lab [a-z]+( \\d+)+");
+    private static final Pattern COMMAND = Pattern.compile("lab [a-z]+( \\d+| --[a-z]+)+");
 
     private CourseOverview() {}
 
@@ -27,18 +28,33 @@ public final class CourseOverview {
         terminal.say("You build a broker for Kafka's own clients. Each lab is one evening.");
         terminal.say("You can begin anywhere, because our code replaces each lab that you leave out.");
         terminal.say("");
-        context.course().parts().forEach(part -> inOneLine(part, context));
+        context.course().route(context.progress()).ifPresentOrElse(route -> show(route, context),
+            () -> context.course().parts().forEach(part -> inOneLine(part, context)));
         terminal.say("");
         sayNextStep(context);
         terminal.say("");
+        other("--route", "the other routes, and how to choose one", context);
         other("--all", "the whole course, with each lab and its minutes", context);
         if (context.progress().isNew()) {
             other("demo", "see the result: a broker is killed, and loses nothing", context);
             other("import DIR", "import your work from an older clone", context);
         }
-        other("console", "watch three brokers in your browser, and break them", context);
-        other("incident", "repair a cluster that has a problem", context);
-        other("--help", "all commands", context);
+        other("--help", "the commands", context);
+    }
+
+    private static void show(Route route, LearnerContext context) {
+        var progress = context.progress();
+        var done = route.labs().stream().filter(lab -> progress.lab(lab).isFinished()).count();
+        context.terminal().say("You are on %s: %d of %d evenings done.", route.title(), done, route.labs().size());
+        var here = progress.current().filter(lab -> !progress.lab(lab).isFinished())
+            .or(() -> context.course().next(progress.current().orElse(""), progress)).filter(lab -> !route.isFinished(progress));
+        route.labs().stream().map(context.course()::lab).filter(CourseLab::exists).forEach(lab -> context.terminal()
+            .say("%s %s %-18s %3d min   %s", here.filter(lab.lab()::equals).isPresent() ? "->" : "  ", lab.lab(), lab.name(),
+                lab.file().minutes(), state(lab.file(), progress.lab(lab.lab()))));
+        context.terminal().say("%s %-21s %s", route.isFinished(progress) ? "->" : "  ", "the finale",
+            LearnerContext.type(route.end()));
+        context.terminal().say("   %-21s a broker of your own: %s", "and after it",
+            LearnerContext.type("start", context.course().ownBrokerLabs().get(0).lab()));
     }
 
     private static void inOneLine(Course.Part part, LearnerContext context) {
@@ -55,7 +71,8 @@ public final class CourseOverview {
     }
 
     private static void sayNextStep(LearnerContext context) {
-        var sentence = context.progress().isNew() ? "To begin, " + Course.afterTheDemo() + "."
+        var first = context.course().recommended(context.progress());
+        var sentence = context.progress().isNew() ? "To begin, " + Course.howToBegin(first) + "."
             : new NextStep(context).inOneLine();
         var unbroken = COMMAND.matcher(sentence).replaceAll(command -> command.group().replace(' ', Paragraph.NO_BREAK));
         context.terminal().say("%s", Paragraph.indented("", unbroken));

@@ -1,8 +1,9 @@
 package brokerfromscratch.lab.learner;
 
-import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.Progress;
 import java.util.LinkedHashMap;
 
@@ -28,8 +29,10 @@ final class ProgressUpdate {
             finished |= progress.momentChecked(report.lab(), report.isMomentGreen());
         }
         if (finished) {
-            terminal.say("The lab is done. The end of its chapter shows what to do next: %s book %s",
-                OperatingSystem.labCommand(), report.lab().lab());
+            var next = new NextStep(LearnerContext.of(progress, terminal)).after(report.lab().lab());
+            terminal.say("The lab is done. Read the end of its chapter: %s",
+                LearnerContext.type("book", report.lab().lab()));
+            next.strip().lines().forEach(line -> terminal.say("%s", line));
         }
     }
 }

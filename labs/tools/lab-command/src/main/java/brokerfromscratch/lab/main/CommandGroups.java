@@ -9,9 +9,30 @@ import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine;
 
-/** Groups the commands in {@code lab --help} by purpose. Commands without a group come last. */
+/**
+ * Lists the commands. {@code lab --help} has the ten that a first evening needs. With {@code --all}, it has all of them by
+ * purpose, and those without a group come last.
+ */
 final class CommandGroups implements IHelpSectionRenderer {
     private static final Map<String, List<String>> GROUPS = groups();
+    private static final String FIRST_TEN = """
+
+        Before the first lab:
+          demo       Kills a broker under load, and shows that nothing is lost.
+          doctor     Checks that this computer has what the labs need.
+
+        An evening, for example with lab 02:
+          start      Opens the lab, and shows which file to edit: lab start 02
+          book       Shows its chapter in your browser.
+          break      Runs the failure with which the chapter begins.
+          watch      Checks your code whenever you save.
+          check      Checks it once.
+          hint       Helps when you are stuck, a little more each time.
+          solution   Shows our code of a step.
+          moment     Lets an unmodified Kafka client use your code.
+
+        lab --help --all lists the other commands.
+        """;
 
     private static Map<String, List<String>> groups() {
         var groups = new LinkedHashMap<String, List<String>>();
@@ -33,6 +54,9 @@ final class CommandGroups implements IHelpSectionRenderer {
 
     @Override
     public String render(Help help) {
+        if (!Boolean.TRUE.equals(help.commandSpec().findOption("--all").getValue())) {
+            return FIRST_TEN.replace("\n", System.lineSeparator());
+        }
         var text = new StringBuilder();
         var others = new TreeSet<>(help.subcommands().keySet());
         GROUPS.forEach((title, names) -> {
@@ -40,7 +64,7 @@ final class CommandGroups implements IHelpSectionRenderer {
             names.forEach(others::remove);
         });
         append("More", List.copyOf(others), help, text);
-        return text.toString();
+        return text.append(System.lineSeparator()).toString();
     }
 
     private static void append(String title, List<String> names, Help help, StringBuilder text) {

@@ -8,6 +8,7 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.classroom.GradeCommand;
 import brokerfromscratch.lab.classroom.HandInCommand;
+import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.explore.BreakCommand;
 import brokerfromscratch.lab.explore.CompareCommand;
 import brokerfromscratch.lab.explore.ConnectCommand;
@@ -27,6 +28,7 @@ import brokerfromscratch.lab.learner.HintCommand;
 import brokerfromscratch.lab.learner.ImportCommand;
 import brokerfromscratch.lab.learner.MomentCommand;
 import brokerfromscratch.lab.learner.ResetCommand;
+import brokerfromscratch.lab.learner.RouteChoice;
 import brokerfromscratch.lab.learner.SolutionCommand;
 import brokerfromscratch.lab.learner.StartCommand;
 import brokerfromscratch.lab.learner.WatchCommand;
@@ -52,9 +54,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The {@code lab} command. The scripts {@code lab} and {@code lab.cmd} build its jar if necessary, and start it. */
 @Command(name = "lab", synopsisSubcommandLabel = "COMMAND",
-    description = {"Broker from Scratch: you build a broker for Kafka's clients, one layer at a time.",
+    description = {"Broker from Scratch: you build a broker for Kafka's clients, layer by layer.",
         "Without a COMMAND, it shows your progress and the next step."},
-    footer = {"", "lab COMMAND --help explains a command."},
+    footer = "lab COMMAND --help explains a command.",
     subcommands = {
         DemoCommand.class,
         RunCommand.class,
@@ -102,8 +104,11 @@ final class Lab implements Callable<Integer> {
     @Option(names = {"-h", "--help"}, usageHelp = true, scope = CommandLine.ScopeType.INHERIT, description = "Show this help.")
     private boolean help;
 
-    @Option(names = "--all", description = "Without a COMMAND: show the whole course, with each lab.")
+    @Option(names = "--all", description = "Show the whole course, with each lab.")
     private boolean wholeCourse;
+
+    @Option(names = "--route", paramLabel = "NAME", arity = "0..1", description = "List the routes, or choose one.")
+    private String route;
 
     /** Programs read some of the output, so numbers must have the same digits in each locale. */
     public static void main(String[] arguments) {
@@ -165,6 +170,10 @@ final class Lab implements Callable<Integer> {
     /** {@code lab} alone: one screen, or the whole course. */
     @Override
     public Integer call() {
+        if (route != null) {
+            new RouteChoice(LearnerContext.ofThisCommand()).choose(route);
+            return 0;
+        }
         if (wholeCourse) {
             return list(false);
         }

@@ -1,5 +1,25 @@
+# The routes through the course; the first one is the default. Tests compare the book and the timetables with them.
+# `end` is the command that follows the last lab, and `shows` says what it does.
+routes:
+- name: short
+  title: the short route
+  labs: ["02", "06", "07", "13", "17", "20"]
+  end: demo --mine --brokers 3
+  shows: three brokers run your code of all six, and the controller is killed
+- name: applications
+  title: the route for applications
+  labs: ["07", "10", "12", "20", "23", "40"]
+  end: demo --mine --brokers 3
+  shows: your word count runs on brokers with your code, and one is killed
+- name: operations
+  title: the route for operations
+  labs: ["13", "15", "17", "26", "27", "28"]
+  end: incident rotterdam
+  shows: a cluster has a problem, and you are on call
+
 # The whole course, in teaching order. A lab that exists says more of itself in labs/NN-name/lab.yaml.
 # Each one under `labs` is a LayerLab, and each one under `ownBroker` is an OwnBrokerLab.
+parts:
 - title: I. One partition on disk
   labs:
     - {lab: "00", name: event-loop, packageName: minibroker.runtime, learn: one turn of the loop and its timers; why one writer}

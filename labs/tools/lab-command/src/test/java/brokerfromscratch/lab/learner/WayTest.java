@@ -33,18 +33,21 @@ class WayTest {
     @Test
     @DisplayName("fits on one screen, with one next step and the other commands")
     void welcome() throws Exception {
-        assertThat(course.firstScreen()).containsOnlyOnce("lab start").containsSubsequence("You build a broker",
-            "I. One partition on disk", "lab start 02, and open the folder labs in your IDE.", "lab --all", "lab demo",
-            "lab import", "lab console", "lab incident", "lab --help");
+        assertThat(course.firstScreen()).containsSubsequence("You build a broker", "the short route: 0 of 6 evenings done",
+            "-> 02 segments", "the finale", "lab start 02, and open the folder labs in your IDE.", "lab --route", "lab --all",
+            "lab demo", "lab import", "lab --help");
         assertThat(course.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
 
         course.progress().started("02");
-        assertThat(course.firstScreen()).contains("-> I. One partition", "Next is step 1", "lab watch 02", "lab --help")
-            .doesNotContain("lab demo", "lab start");
-        assertThat(course.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
+        assertThat(course.firstScreen()).contains("-> 02 segments", "Next is step 1", "lab watch 02", "lab --help")
+            .doesNotContain("lab import", "lab start 02");
 
         course.finish();
-        assertThat(course.firstScreen()).contains("1 of 1 done");
+        assertThat(course.firstScreen()).contains("1 of 6 evenings done");
+
+        course.progress().routeChosen("all");
+        assertThat(course.firstScreen()).contains("-> I. One partition", "1 of 1 done").doesNotContain("finale");
+        assertThat(course.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
     }
 
     @Test
@@ -107,6 +110,7 @@ class WayTest {
     void onward() throws Exception {
         course.addLab("01", "records");
         course.addLab("07", "groups");
+        course.progress().routeChosen("all");
         course.progress().started("02");
         course.finish();
         assertThat(course.overview()).contains("It is done. Next lab: ", "lab start 07");

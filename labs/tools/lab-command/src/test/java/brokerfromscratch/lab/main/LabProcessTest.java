@@ -29,7 +29,7 @@ class LabProcessTest {
     @DisplayName("alone shows the next step, and that is no mistake; --all and list show each lab")
     @Tag("long")
     void alone() throws Exception {
-        assertThat(said(0)).contains("You build a broker", "II. A broker on the network", "start 02")
+        assertThat(said(0)).contains("You build a broker", "the short route", "start 02")
             .doesNotContain("a file that grows");
         assertThat(said(0, "--all")).contains("0 of 1 steps", "a file that grows", "start 02").isEqualTo(said(0, "list"));
     }

@@ -43,12 +43,23 @@ class LabTest {
     @Test
     @DisplayName("explains each of its commands")
     void help() {
-        assertThat(Lab.execute("--help")).isZero();
+        assertThat(Lab.execute("--help", "--all")).isZero();
         assertThat(text(out)).contains("Work through the labs:", "  start ", "Stuck:", "  hint ").doesNotContain("More:");
         assertThat(Lab.execute("demo", "--help")).isZero();
         assertThat(text(out)).contains("--keep", "--lines=N");
         assertThat(Lab.execute("run", "-h")).isZero();
         assertThat(text(out)).contains("--port=P", "--data=DIR");
+    }
+
+    @Test
+    @DisplayName("shows a beginner ten of its commands on one screen, and says where the others are")
+    void shortHelp() {
+        assertThat(Lab.execute("--help")).isZero();
+
+        assertThat(text(out).lines().filter(line -> line.matches("  [a-z].*")).map(line -> line.strip().split(" ")[0]))
+            .hasSize(10).isSubsetOf(Lab.commandLine().getSubcommands().keySet());
+        assertThat(text(out)).contains("lab --help --all");
+        assertThat(text(out).lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
     }
 
     @Test
@@ -70,7 +81,7 @@ class LabTest {
     @DisplayName("answers with one line and exit code 2 also where a lab, a step or an answer does not exist")
     void noSuchThing() {
         var calls = new String[][] {{"start", "segmets"}, {"hint", "zz"}, {"hint", "02", "2"},
-            {"hint", "02", "one"}, {"moment", "none"}, {"check", "02", "--mine"}};
+            {"hint", "02", "one"}, {"moment", "none"}, {"check", "02", "--mine"}, {"--route", "long"}};
         for (var call : calls) {
             err.reset();
             assertThat(Lab.execute(call)).as(String.join(" ", call)).isEqualTo(2);

@@ -1,0 +1,41 @@
+package brokerfromscratch.lab.learner;
+
+import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Paragraph;
+import brokerfromscratch.lab.course.Route;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** {@code lab --route}: lists the routes, or chooses one. A lab that is done counts on each of them. */
+public record RouteChoice(LearnerContext context) {
+    /** @param typed empty for the list */
+    public void choose(String typed) {
+        if (typed.isEmpty()) {
+            list();
+            return;
+        }
+        var names = Stream.concat(context.course().routes().stream().map(Route::name), Stream.of(Course.NO_ROUTE)).toList();
+        if (!names.contains(typed)) {
+            throw new WrongUse("there is no route '%s'. The routes: %s".formatted(typed, String.join(", ", names)));
+        }
+        context.progress().routeChosen(typed);
+        CourseOverview.showBriefly(context);
+    }
+
+    private void list() {
+        var chosen = context.course().route(context.progress()).map(Route::name).orElse(Course.NO_ROUTE);
+        for (var route : context.course().routes()) {
+            var labs = route.labs().stream().map(lab -> lab + Paragraph.NO_BREAK + context.course().lab(lab).name());
+            entry(route.name(), chosen, labs.collect(Collectors.joining(", ")) + ". At the end, " + route.shows() + ".");
+        }
+        entry(Course.NO_ROUTE, chosen, "Each lab, in the order of the book.");
+        context.terminal().say("A lab that is done counts on each route. Part VIII can follow any of them.");
+    }
+
+    private void entry(String name, String chosen, String text) {
+        context.terminal().say("%s %s", name.equals(chosen) ? "->" : "  ", LearnerContext.type("--route", name));
+        context.terminal().say("%s%n", Paragraph.indented("     ", text));
+    }
+}

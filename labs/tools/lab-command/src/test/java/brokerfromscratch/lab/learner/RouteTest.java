@@ -1,0 +1,90 @@
+package brokerfromscratch.lab.learner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import brokerfromscratch.lab.course.Course;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("A route")
+class RouteTest {
+    @TempDir
+    private Path root;
+    private SmallCourse learner;
+    private Course course;
+
+    @BeforeEach
+    void open() throws IOException {
+        learner = new SmallCourse(root);
+        course = Course.of(learner.repository());
+        for (var lab : "00 03 06 07 08 10 13 14 15 17 20".split(" ")) {
+            learner.addLab(lab, course.lab(lab).name());
+        }
+    }
+
+    @Test
+    @DisplayName("is the short one for a newcomer, and leads from lab to lab, and then to its finale")
+    void byDefault() {
+        var order = Stream.iterate("02", lab -> lab != null, lab -> {
+            finish(lab);
+            return course.next(lab, learner.progress()).orElse(null);
+        });
+
+        assertThat(order).containsExactly("02", "06", "07", "13", "17", "20");
+        assertThat(learner.firstScreen()).contains("6 of 6 evenings done", "-> the finale", "That completes the short route",
+            "lab demo --mine --brokers 3");
+        assertThat(learner.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
+    }
+
+    @Test
+    @DisplayName("does not take over somebody who is in the middle of the whole course, with the file of an earlier release")
+    void wholeCourse() throws IOException {
+        var done = """
+            {"started": "2026-11-02T19:00:00Z", "finished": "2026-11-02T21:00:00Z", "green": [1, 2], "moment": true}""";
+        learner.write(".lab/progress.json", """
+            {"current": "07", "labs": {"02": %s, "03": %1$s, "06": %1$s, "07": %1$s}}""".formatted(done));
+
+        assertThat(course.next("07", learner.progress())).contains("08");
+        assertThat(learner.firstScreen()).contains("-> III. Consumers", "lab start 08");
+    }
+
+    @Test
+    @DisplayName("is not left by looking into another lab")
+    void look() {
+        finish("02");
+        learner.progress().started("14");
+        finish("06", "07");
+
+        assertThat(course.next("07", learner.progress())).contains("13");
+    }
+
+    @Test
+    @DisplayName("that was chosen skips what is done, and continues after a lab beside it")
+    void chosen() {
+        learner.progress().routeChosen("operations");
+        assertThat(learner.firstScreen()).contains("the route for operations", "To begin, run", "lab start 13");
+
+        finish("13", "15", "14");
+        assertThat(course.next("14", learner.progress())).contains("17");
+    }
+
+    @Test
+    @DisplayName("of a later release is read as the whole course")
+    void unknown() {
+        learner.progress().routeChosen("scenic");
+
+        assertThat(course.recommended(learner.progress())).isEqualTo("00");
+    }
+
+    private void finish(String... labs) {
+        for (var lab : labs) {
+            learner.progress().started(lab);
+            learner.finish(lab);
+        }
+    }
+}
