@@ -6,11 +6,13 @@ import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.check.Compilation;
 import brokerfromscratch.lab.check.Layers;
+import brokerfromscratch.lab.marks.LessonRegion;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -137,6 +139,13 @@ public final class LearnerCode {
     /** True if any of the code that runs is the learner's. */
     public boolean hasAny() {
         return labs.stream().anyMatch(LearnerFiles::hasAny);
+    }
+
+    /** Returns the methods whose code is the learner's, for each lab that has some, in the order of the course. */
+    public Map<LayerLab, List<LessonRegion>> lessons() {
+        var lessons = new LinkedHashMap<LayerLab, List<LessonRegion>>();
+        labs.stream().filter(LearnerFiles::hasAny).forEach(lab -> lessons.put(lab.lab(), lab.lessons()));
+        return lessons;
     }
 
     /** Why code of the learner's is not used. */

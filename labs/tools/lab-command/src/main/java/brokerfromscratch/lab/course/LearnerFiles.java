@@ -157,6 +157,16 @@ final class LearnerFiles {
         return names.values().stream().flatMap(List::stream).toList();
     }
 
+    /** Returns the lessons in Java whose code is the learner's. */
+    List<LessonRegion> lessons() {
+        return lab.layer().sources().stream().flatMap(source -> source.regions().stream()).filter(region -> {
+            var written = names.getOrDefault(sources().resolve(region.file()), List.of());
+            var simpleName = Path.of(region.file()).getFileName().toString().replace(".java", "");
+            return region.member() != null
+                && (written.contains(simpleName) || written.contains(simpleName + "." + region.member()));
+        }).toList();
+    }
+
     /** Why code of a green step is not used. */
     List<String> problems() {
         return problems;

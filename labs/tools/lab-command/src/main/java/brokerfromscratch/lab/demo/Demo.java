@@ -34,12 +34,18 @@ public final class Demo {
 
     private final Repository repository;
     private final BrokerCluster cluster;
+    private final Crash crash;
     private final Topology wordCount;
     private final Terminal terminal;
 
     public Demo(Repository repository, BrokerCluster cluster, Topology wordCount, Terminal terminal) {
+        this(repository, cluster, Crash.PLAIN, wordCount, terminal);
+    }
+
+    Demo(Repository repository, BrokerCluster cluster, Crash crash, Topology wordCount, Terminal terminal) {
         this.repository = repository;
         this.cluster = cluster;
+        this.crash = crash;
         this.wordCount = wordCount;
         this.terminal = terminal;
     }
@@ -142,8 +148,8 @@ public final class Demo {
 
     private Map<Integer, Acknowledgement> send(List<Line> lines) throws IOException, InterruptedException {
         var sendBegan = System.nanoTime();
-        try (var sender = new Sender(cluster.bootstrapServers(), WordCountApplication.INPUT, lines.size())) {
-            var outage = new Outage(cluster, sender, terminal);
+        try (var sender = new Sender(crash.addressesForProducer(cluster), WordCountApplication.INPUT, lines.size())) {
+            var outage = new Outage(cluster, crash, sender, terminal);
             sendQuarters(sender, lines, outage::failIfFailed);
             outage.await();
             sender.awaitAcknowledgements();

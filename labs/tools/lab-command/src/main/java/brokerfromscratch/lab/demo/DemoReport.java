@@ -40,6 +40,20 @@ public record DemoReport(Repository repository, BrokerCluster cluster, boolean m
         terminal.say(totals(outcome));
     }
 
+    /** The same for the finale, whose story takes the place of the words and the advice. */
+    void tell(Demo.Outcome outcome, List<String> story, boolean brokerRuns, double seconds) {
+        tellFindings(outcome.findings());
+        tellCounts(outcome);
+        tellPlaces(brokerRuns, seconds);
+        if (brokerRuns) {
+            tellHowToReach();
+            terminal.say("");
+        }
+        story.forEach(line -> terminal.say("%s", line));
+        terminal.say("");
+        terminal.say(totals(outcome));
+    }
+
     private void tellFindings(List<Finding> findings) {
         if (findings.isEmpty()) {
             terminal.tell("lines", "each acknowledged line is in the topic exactly once, in the order in which it was sent");

@@ -3,17 +3,21 @@ package brokerfromscratch.lab.demo;
 import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Terminal;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.TopicPartitionInfo;
 import wordcount.WordCountApplication;
 
 /**
@@ -22,14 +26,18 @@ import wordcount.WordCountApplication;
  * started again at the end.
  */
 final class Outage {
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+
     private final BrokerCluster cluster;
+    private final Crash crash;
     private final Sender sender;
     private final Terminal terminal;
     private final CompletableFuture<Broker> killed;
 
     /** Kills the broker when half of the lines are acknowledged. */
-    Outage(BrokerCluster cluster, Sender sender, Terminal terminal) {
+    Outage(BrokerCluster cluster, Crash crash, Sender sender, Terminal terminal) {
         this.cluster = cluster;
+        this.crash = crash;
         this.sender = sender;
         this.terminal = terminal;
         this.killed = sender.halfAcknowledged().thenApplyAsync(half -> kill());
@@ -62,22 +70,40 @@ final class Outage {
 
     // ---- in a cluster ----
 
-    /** Kills the leader of the first partition, and waits until another broker leads. */
+    /** Kills a leader, and waits until other brokers lead. */
     private Broker killLeader() throws InterruptedException, ExecutionException {
-        try (var admin = Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, cluster.bootstrapServers()))) {
+        try (var admin = adminOf(cluster)) {
             var topic = describe(admin);
-            var leader = topic.partitions().get(0).leader().id();
-            cluster.broker(leader).kill();
+            var leader = crash.kill(cluster, admin, topic);
             var killedNanos = System.nanoTime();
-            terminal.tell("SIGKILL", "broker %d was killed, which led %d of the %d partitions; %s", leader, ledBy(leader, topic),
-                topic.partitions().size(), progress());
-            while (ledBy(leader, describe(admin)) > 0) {
-                TimeUnit.MILLISECONDS.sleep(20);
-            }
+            terminal.tell("SIGKILL", "broker %d was killed, which led %d of the %d partitions; %s", leader,
+                topic.partitions().stream().filter(partition -> isLedBy(leader, partition)).count(), topic.partitions().size(),
+                progress());
+            awaitAll(cluster, "other brokers lead all partitions", partition -> !isLedBy(leader, partition));
             terminal.tell("election", "%.1f s later, the other brokers lead all partitions",
                 (System.nanoTime() - killedNanos) / 1e9);
             return cluster.broker(leader);
         }
+    }
+
+    /** Waits until each partition of the lines meets a condition. */
+    static void awaitAll(BrokerCluster cluster, String what, Predicate<TopicPartitionInfo> condition)
+            throws InterruptedException {
+        var began = System.nanoTime();
+        try (var admin = adminOf(cluster)) {
+            while (!describe(admin).partitions().stream().allMatch(condition)) {
+                if (System.nanoTime() - began > PATIENCE.toNanos()) {
+                    throw new NotJudged("the demo has waited %d s in vain until %s".formatted(PATIENCE.toSeconds(), what));
+                }
+                TimeUnit.MILLISECONDS.sleep(20);
+            }
+        } catch (ExecutionException e) {
+            throw new NotJudged("no broker has answered while the demo waited until " + what, e);
+        }
+    }
+
+    private static Admin adminOf(BrokerCluster cluster) {
+        return Admin.create(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, cluster.bootstrapServers()));
     }
 
     private static TopicDescription describe(Admin admin) throws InterruptedException, ExecutionException {
@@ -85,10 +111,9 @@ final class Outage {
         return admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic);
     }
 
-    /** Returns how many partitions this broker leads. A partition without a leader counts, too. */
-    private static long ledBy(int broker, TopicDescription topic) {
-        return topic.partitions().stream()
-            .filter(partition -> partition.leader() == null || partition.leader().id() == broker).count();
+    /** A partition without a leader counts, too. */
+    private static boolean isLedBy(int broker, TopicPartitionInfo partition) {
+        return partition.leader() == null || partition.leader().id() == broker;
     }
 
     // ---- for the sender ----
@@ -110,10 +135,12 @@ final class Outage {
     }
 
     /** Starts the broker again if it is still down. */
-    void end() throws IOException {
+    void end() throws IOException, InterruptedException {
         var broker = killed.join();
         if (!broker.isRunning()) {
+            crash.beforeRestart(broker);
             start(broker);
+            crash.afterRestart(cluster);
         }
     }
 }

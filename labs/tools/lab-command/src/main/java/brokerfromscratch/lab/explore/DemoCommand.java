@@ -8,9 +8,11 @@ import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.course.LearnerCode;
+import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.demo.Demo;
 import brokerfromscratch.lab.demo.DemoFolder;
 import brokerfromscratch.lab.demo.DemoReport;
+import brokerfromscratch.lab.demo.Finale;
 import brokerfromscratch.lab.demo.LearnersWordCount;
 import brokerfromscratch.lab.demo.SpeedTrials;
 import java.io.IOException;
@@ -40,7 +42,8 @@ public final class DemoCommand implements Callable<Integer> {
     private int brokers;
 
     @Option(names = "--mine",
-        description = "Use your code of all steps that are green, in each broker, and the finished code for everything else.")
+        description = "Use your code of all steps that are green, and the finished code for everything else. With --brokers 3, "
+            + "this is the finale: the controller is killed, and you see what your methods did.")
     private boolean mine;
 
     @Option(names = "--lines", paramLabel = "N", defaultValue = "20000",
@@ -66,6 +69,9 @@ public final class DemoCommand implements Callable<Integer> {
         var repository = Repository.ofThisCommand();
         repository.requireBrokerJar();
         var terminal = Terminal.ofThisProcess();
+        if (mine && brokers > 1) {
+            return new Finale(LearnerContext.at(repository, terminal)).run(count, keep);
+        }
         var classPath = mine ? LearnerCode.classPath(repository, line -> terminal.say("%s", line)) : List.<Path>of();
         var folder = DemoFolder.fresh(repository.demos(), ProcessHandle.current().pid());
         var command = mine ? BrokerJar.of(classPath) : BrokerJar.of(repository.brokerJar());
@@ -96,9 +102,6 @@ public final class DemoCommand implements Callable<Integer> {
     private int demonstrate(Repository repository, BrokerCluster cluster, Topology wordCount, BrokerCleanup ending,
             Terminal terminal) throws IOException, InterruptedException {
         var began = System.nanoTime();
-        if (mine && brokers > 1) {
-            terminal.say("Each of the three brokers runs your code.");
-        }
         terminal.say("Kafka Streams counts the words in %d lines of this repository's own texts. Halfway, %s is killed.", count,
             brokers == 1 ? "the broker" : "the leader");
         terminal.say("");
