@@ -1,0 +1,69 @@
+package brokerfromscratch.book;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.Route;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The routes of course.yaml")
+class RoutesTest {
+    private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
+    private static final Course COURSE = Course.of(new Repository(ROOT));
+    private static final Route SHORT = COURSE.routes().get(0);
+
+    @Test
+    @DisplayName("are on the first page, each with its labs and its end")
+    void firstPage() throws IOException {
+        var entries = section("index.adoc", "Three routes").split("\n\n");
+        var routes = List.of(entries).stream().filter(entry -> entry.contains("::\n")).toList();
+
+        assertThat(routes).zipSatisfy(COURSE.routes(), (entry, route) -> {
+            assertThat(found("xref:chapters/(\\d\\d)", entry)).isEqualTo(route.labs());
+            assertThat(entry).contains(route.name(), "`./lab " + route.end() + "`");
+        });
+    }
+
+    @Test
+    @DisplayName("lead from each chapter of the short one to the next with a question, and from the last to the finale")
+    void chapters() throws IOException {
+        var folders = SHORT.labs().stream().map(lab -> COURSE.lab(lab).folder()).toList();
+        for (int i = 1; i < folders.size(); i++) {
+            assertThat(page("chapters/" + folders.get(i - 1) + ".adoc").strip().lines()).last().asString()
+                .contains("?", "xref:" + folders.get(i) + ".adoc");
+        }
+        assertThat(page("chapters/" + folders.get(folders.size() - 1) + ".adoc")).contains("./lab " + SHORT.end());
+    }
+
+    @Test
+    @DisplayName("agree with the timetables for instructors")
+    void timetables() throws IOException {
+        var days = found("(?m)^\\|\\d+ \\|lab (\\d\\d), step 1", section("teaching.adoc", "Two days"));
+        var term = section("teaching.adoc", "A term of sixteen weeks");
+
+        assertThat(SHORT.labs()).containsSubsequence(days)
+            .containsAll(found("(?m)^\\|\\d+ \\|lab (\\d\\d), step", page("teaching.adoc")));
+        assertThat(found("(?m)^\\|[1-6] \\|(\\d\\d) ", section("teaching.adoc", "Eight weeks"))).isEqualTo(SHORT.labs());
+        assertThat(found("(?m)^\\|\\d+ \\|(\\d\\d) ", term)).containsSubsequence(SHORT.labs());
+        assertThat(COURSE.routes()).allSatisfy(route -> assertThat(found("(\\d\\d) [a-zA-Z]", term)).containsAll(route.labs()));
+    }
+
+    private static List<String> found(String group, String text) {
+        return Pattern.compile(group).matcher(text).results().map(result -> result.group(1)).toList();
+    }
+
+    private static String section(String file, String title) throws IOException {
+        return page(file).split("\n== " + title + "\n")[1].split("\n== ")[0];
+    }
+
+    private static String page(String file) throws IOException {
+        return Files.readString(ROOT.resolve("book").resolve(file)).replace("\r\n", "\n");
+    }
+}
