@@ -50,6 +50,9 @@ public final class Finale {
         var ending = BrokerCleanup.stopping(cluster.brokers());
         say(("Each of three brokers runs your code, and records its calls. Kafka Streams counts the words in %d lines of this "
             + "repository's own texts. Halfway, we kill the broker that is controller and leader.").formatted(count));
+        if (written.labs().contains(context.course().lab("word-count").folder())) {
+            say("The word count is yours, too. It runs outside of the brokers, so its calls are not recorded.");
+        }
         context.terminal().say("");
         var began = System.nanoTime();
         var outcome = demonstrate(cluster, mine, written, count);

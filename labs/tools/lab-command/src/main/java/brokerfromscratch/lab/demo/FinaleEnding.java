@@ -7,13 +7,14 @@ import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.steps.LabFile;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The last words of the finale. They give the learner credit only for the steps whose code was in the brokers. */
 record FinaleEnding(LearnerContext context, WrittenMethods written) {
-    private static final String KEPT = "The cluster lost its controller and a leader. It kept each acknowledged line, stored none "
-        + "twice, and Kafka Streams counted each word once.";
+    private static final String KEPT = "The cluster lost its controller and a leader. It kept each acknowledged line, "
+        + "stored none twice, and Kafka Streams counted each word once.";
 
     List<String> verdict(Demo.Outcome outcome) {
         if (outcome.isBroken()) {
@@ -22,8 +23,8 @@ record FinaleEnding(LearnerContext context, WrittenMethods written) {
         if (outcome.unfinished().isPresent()) {
             return paragraphs("No line is lost, but the counts of the words were not judged.", ours());
         }
-        return paragraphs(KEPT, isComplete() ? "Each call above ran code that you wrote. A few evenings ago, all of these "
-            + "methods threw todo(...). This is the end of %s. Well done.".formatted(route().title()) : ours());
+        return paragraphs(KEPT, isComplete() ? "Each call above ran code that you wrote. When you began, all of these "
+            + "methods threw todo(...). This is the end of %s.".formatted(route().title()) : ours());
     }
 
     List<String> stopped() {
@@ -36,7 +37,8 @@ record FinaleEnding(LearnerContext context, WrittenMethods written) {
         }
         if (!isComplete()) {
             var open = labs().filter(lab -> !missingSteps(lab).isEmpty()).findFirst().orElseThrow();
-            return List.of("", "To go on: " + LearnerContext.type("start", open.lab()));
+            var isOnRoute = context.course().route(context.progress()).equals(Optional.of(route()));
+            return isOnRoute ? List.of("", "To go on: " + LearnerContext.type("start", open.lab())) : List.of();
         }
         var lines = new ArrayList<>(List.of("", "If you want more:",
             option("hand-in --publish ../my-broker", "write a folder that shows your work")));

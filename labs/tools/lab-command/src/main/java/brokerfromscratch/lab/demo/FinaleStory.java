@@ -99,7 +99,8 @@ final class FinaleStory {
         var entries = new ArrayList<Entry>();
         callByMeaning.forEach((meaning, call) -> entries.add(new Entry(call.ended(),
             "Broker %d %s (lab %s).".formatted(call.broker(), meaning, labOf(call)), call.inCode(WIDTH - INDENT.length()))));
-        entries.add(new Entry(times.killed(), "=== Broker %d, the controller, is killed ===".formatted(times.victim()), List.of()));
+        entries.add(new Entry(times.killed(), "=== Broker %d, the controller, is killed ===".formatted(times.victim()),
+            List.of()));
         entries.add(new Entry(times.restarted(), "=== Broker %d starts again ===".formatted(times.victim()), List.of()));
         entries.removeIf(entry -> entry.time().equals(Instant.MAX));
         entries.sort(Comparator.comparing(Entry::time));

@@ -69,7 +69,7 @@ final class WorstCrash implements Crash {
         var isLost = responseLost.await(RESPONSE_SECONDS, TimeUnit.SECONDS);
         killed = Instant.now();
         cluster.broker(victim).kill();
-        terminal.tell("controller", "is broker %d%s", victim, isLost ? "; we let its last response to the producer get lost" : "");
+        terminal.tell("controller", "is broker %d%s", victim, isLost ? "; we drop its last response to the producer" : "");
         return victim;
     }
 
