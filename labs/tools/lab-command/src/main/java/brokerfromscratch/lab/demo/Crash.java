@@ -16,6 +16,9 @@ interface Crash {
         return cluster.bootstrapServers();
     }
 
+    /** Returns when the second half of the lines may be sent. */
+    default void beforeSecondHalf() throws InterruptedException {}
+
     /** Kills the leader of the first partition, and returns its id. */
     default int kill(BrokerCluster cluster, Admin admin, TopicDescription topic) throws InterruptedException, ExecutionException {
         var leader = topic.partitions().get(0).leader().id();

@@ -162,6 +162,9 @@ public final class Demo {
 
     private void sendQuarters(Sender sender, List<Line> lines, Runnable whileWaiting) throws InterruptedException {
         for (int quarter = 0; quarter < QUARTERS; quarter++) {
+            if (quarter == QUARTERS / 2) {
+                crash.beforeSecondHalf();
+            }
             var end = firstOfQuarter(quarter + 1, lines.size());
             sender.send(lines.subList(firstOfQuarter(quarter, lines.size()), end), whileWaiting);
             terminal.tell("sent", "%d of %d lines", end, lines.size());

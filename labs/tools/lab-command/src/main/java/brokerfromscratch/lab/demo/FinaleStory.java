@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * Tells what the learner's methods did in the finale. Invariant: a sentence is told only together with a recorded call that shows
- * it, so a lab that the learner has not written has no sentence.
+ * it, so a lab that the learner has not written has no sentence. A sentence says what the code decided, which may be wrong.
  */
 final class FinaleStory {
     private static final int WIDTH = 80;
@@ -35,12 +35,12 @@ final class FinaleStory {
     private static final List<Scene> SCENES = List.of(
         new Scene(When.BEFORE_KILL, "PendingFetch.tryComplete", ".*", "false", "had nothing new for a Fetch, and let it wait"),
         new Scene(When.BEFORE_KILL, "ClassicGroup.sync", ".*", "\\{word-count.*", "gave Kafka Streams its partitions"),
-        new Scene(When.LAST_OF_VICTIM, "AcksAll.answer", ".*", ".*\\[NONE]", "saw that its last batch was committed"),
+        new Scene(When.LAST_OF_VICTIM, "AcksAll.answer", ".*", ".*\\[NONE]", "answered that its last batch was committed"),
         new Scene(When.AFTER_KILL, "Election.becomeCandidate", ".*", "", "became a candidate in a new epoch"),
         new Scene(When.AFTER_KILL, "Election.vote", ".*", "true", "gave a candidate its vote"),
-        new Scene(When.AFTER_KILL, "Election.state", ".*", ".*hasWon=true.*", "counted a majority: it is the controller"),
+        new Scene(When.AFTER_KILL, "Election.state", ".*", ".*hasWon=true.*", "counted a majority of the votes"),
         new Scene(When.AFTER_KILL, "InSyncReplicas.<init>", ".*", "", "began to lead a partition"),
-        new Scene(When.AFTER_KILL, "ProducerBatches.answerTo", ".*", "Duplicate.*", "recognised a batch that was sent again"),
+        new Scene(When.AFTER_KILL, "ProducerBatches.answerTo", ".*", "Duplicate.*", "answered that it had this batch already"),
         new Scene(When.AFTER_KILL, "Fencing.commitError", ".*word-count.*", "NONE", "let Kafka Streams commit its offsets"),
         new Scene(When.VICTIM_AGAIN, "Segment.recover", ".*", "[1-9]\\d*", "opened the torn file, and cut off its tail"),
         new Scene(When.VICTIM_AGAIN, "LogCopy.answered", "[1-9].*", "", "copied batches that it had missed"),

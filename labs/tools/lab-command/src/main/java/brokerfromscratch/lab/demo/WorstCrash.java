@@ -25,9 +25,11 @@ import wordcount.WordCountApplication;
 final class WorstCrash implements Crash {
     static final Listener LINKED = Listener.REMOTE;
     private static final int TORN_BYTES = 50;
-    private static final int RESPONSE_SECONDS = 5;      // none comes if no more lines go to this broker
+    private static final int RESPONSE_SECONDS = 10;     // none comes if no more lines go to this broker
+    private static final int CHOICE_SECONDS = 60;
 
     private final Terminal terminal;
+    private final CountDownLatch victimChosen = new CountDownLatch(1);
     private final CountDownLatch responseLost = new CountDownLatch(1);
     private volatile int victim;
     private volatile Instant killed = Instant.MAX;
@@ -63,9 +65,16 @@ final class WorstCrash implements Crash {
         return cluster.addresses(LINKED);
     }
 
+    /** Otherwise, on a busy computer, all lines could be acknowledged before a response is lost. */
+    @Override
+    public void beforeSecondHalf() throws InterruptedException {
+        victimChosen.await(CHOICE_SECONDS, TimeUnit.SECONDS);
+    }
+
     @Override
     public int kill(BrokerCluster cluster, Admin admin, TopicDescription topic) throws InterruptedException, ExecutionException {
         victim = admin.describeMetadataQuorum().quorumInfo().get().leaderId();
+        victimChosen.countDown();
         var isLost = responseLost.await(RESPONSE_SECONDS, TimeUnit.SECONDS);
         killed = Instant.now();
         cluster.broker(victim).kill();

@@ -49,7 +49,7 @@ class FinaleTest {
         solve(Course.of(OURS).routes().get(0).labs());
 
         assertThat(finale(0)).containsSubsequence("let it wait (lab 06)", "its partitions (lab 07)", "the controller, is killed",
-            "it is the controller (lab 17)", "sent again (lab 20)", "starts again", "cut off its tail (lab 02)",
+            "of the votes (lab 17)", "this batch already (lab 20)", "cut off its tail (lab 02)",
             "This is the end of the short route", "0 acknowledged lines lost").contains("all three are in sync (lab 13)");
     }
 
@@ -62,7 +62,7 @@ class FinaleTest {
             .replace("return next(expectedSequence(), baseSequence);", "return AppendDecision.ACCEPT;"));
 
         assertThat(finale(1)).contains("BROKEN: with your code", "our code stood in for lab 02, lab 06, lab 07, lab 13, lab 17.")
-            .doesNotContain("sent again", "(lab 17)", "This is the end");
+            .doesNotContain("this batch already", "(lab 17)", "This is the end");
     }
 
     private void solve(List<String> labs) throws IOException {
