@@ -17,8 +17,8 @@ class PackagesTest {
 
     /** From the bottom; {@code package-info} of the first one describes them. */
     private static final List<String> LAYERS = List.of(ROOT, ROOT + ".steps", ROOT + ".marks", ROOT + ".check", ROOT + ".course",
-        ROOT + ".screen", ROOT + ".demo", ROOT + ".sites", ROOT + ".explore", ROOT + ".learner", ROOT + ".publish", ROOT + ".classroom",
-        ROOT + ".pages", ROOT + ".main");
+        ROOT + ".screen", ROOT + ".demo", ROOT + ".sites", ROOT + ".explore", ROOT + ".learner", ROOT + ".publish",
+        ROOT + ".classroom", ROOT + ".pages", ROOT + ".main");
 
     private static final JavaClasses ALL = new ClassFileImporter()
         .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages(ROOT);
