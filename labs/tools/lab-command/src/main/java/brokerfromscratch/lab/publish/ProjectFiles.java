@@ -31,7 +31,7 @@ final class ProjectFiles {
     }
 
     private static String version(String name, String pom) {
-        return Pattern.compile(Pattern.quote(name) + "(?:</artifactId>\\s*<version)?>([\\d.]+)<").matcher(pom).results()
+        return Pattern.compile(Pattern.quote(name) + ">([\\d.]+)<").matcher(pom).results()
             .findFirst().orElseThrow(() -> new IllegalStateException("broken invariant: pom.xml has a version of " + name))
             .group(1);
     }

@@ -28,12 +28,12 @@
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>@maven-compiler-plugin@</version>
+        <version>@compiler.plugin.version@</version>
       </plugin>
       <!-- one jar that runs: java -jar my-broker.jar server.properties -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
-        <version>@maven-shade-plugin@</version>
+        <version>@shade.plugin.version@</version>
         <executions>
           <execution>
             <phase>package</phase>
