@@ -80,7 +80,7 @@ class ManualLinksCheck {
 
     /** A code host makes an anchor of each heading: in lower case, without punctuation, and with hyphens for blanks. */
     private static List<String> anchorsOf(Path page) throws IOException {
-        return Files.readAllLines(page).stream().filter(line -> line.startsWith("#"))
+        return Files.readAllLines(page).stream().filter(line -> line.startsWith("#") || line.startsWith("[#"))
             .map(line -> line.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").strip().replace(' ', '-')).toList();
     }
 }
