@@ -10,6 +10,7 @@ import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.course.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -189,6 +190,7 @@ final class Game implements Mailbox.Commands {
             terminal.say(story.filled("Not repaired yet. After a change, wait a moment and ask again. Or: {lab} incident hint"));
             return 1;
         }
+        Progress.of(repository).finalePassed("incident " + story.texts().name());
         repairedAfterMinutes.compareAndSet(0, Math.max(1, age().toMinutes()));
         terminal.say("Repaired after %d min, with %s. %s", repairedAfterMinutes.get(),
             List.of("no hint", "one hint", "two hints", "all hints").get(hintsSeen.get()),

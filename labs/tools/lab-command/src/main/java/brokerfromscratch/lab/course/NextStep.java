@@ -37,8 +37,10 @@ public record NextStep(LearnerContext context) {
 
     private Optional<String> endOfRoute() {
         return context.course().route(context.progress()).filter(route -> route.isFinished(context.progress()))
-            .map(route -> " That completes %s. Now its finale: %s".formatted(route.title(),
-                LearnerContext.type(route.end())));
+            .map(route -> context.progress().isFinalePassed(route)
+                ? " You have finished %s. To show your work: %s".formatted(route.title(),
+                    LearnerContext.type("hand-in --publish ../my-broker"))
+                : " That completes %s. Now its finale: %s".formatted(route.title(), LearnerContext.type(route.end())));
     }
 
     /** Returns {@code , but step 3 is red now} for a finished lab. Empty if its core steps and its moment are still green. */

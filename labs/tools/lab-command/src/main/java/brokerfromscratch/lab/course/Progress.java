@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -43,6 +44,8 @@ public final class Progress {
         public String current;
         @JsonInclude(JsonInclude.Include.NON_NULL)
         public String route;
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        public Set<String> finales = new TreeSet<>();       // the routes whose finale is passed
         public Map<String, LabProgress> labs = new TreeMap<>();
     }
 
@@ -84,6 +87,16 @@ public final class Progress {
         change(place -> place.route = name);
     }
 
+    /** Saves that a command has succeeded, for each route that has only this finale left. */
+    public void finalePassed(String command) {
+        Course.of(repository).routes().stream().filter(route -> route.end().equals(command) && route.isFinished(this))
+            .forEach(route -> change(place -> place.finales.add(route.name())));
+    }
+
+    public boolean isFinalePassed(Route route) {
+        return route.isFinished(this) && read().finales.contains(route.name());
+    }
+
     public LabProgress lab(String lab) {
         return read().labs.getOrDefault(lab, new LabProgress());
     }
@@ -114,6 +127,7 @@ public final class Progress {
                 place.labs.merge(lab.lab(), here, (mine, imported) -> replace ? imported : mine.withFinished(imported));
                 place.current = place.current == null && lab.lab().equals(saved.current) ? saved.current : place.current;
                 place.route = place.route == null ? saved.route : place.route;
+                place.finales.addAll(saved.finales);
             });
         }
     }

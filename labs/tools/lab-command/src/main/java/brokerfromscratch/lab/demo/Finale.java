@@ -66,6 +66,9 @@ public final class Finale {
         story.addAll(words.advice(outcome));
         new DemoReport(context.repository(), cluster, true, context.terminal())
             .tell(outcome, story, keep, (System.nanoTime() - began) / 1e9);
+        if (outcome.exitCode() == 0) {
+            context.progress().finalePassed(words.route().end());
+        }
         return outcome.exitCode();
     }
 

@@ -59,7 +59,7 @@ record FinaleEnding(LearnerContext context, WrittenMethods written) {
     }
 
     /** Returns the learner's route if it ends here, or else the first one, which does. */
-    private Route route() {
+    Route route() {
         var first = context.course().routes().get(0);
         return context.course().route(context.progress()).filter(route -> route.end().equals(first.end())).orElse(first);
     }

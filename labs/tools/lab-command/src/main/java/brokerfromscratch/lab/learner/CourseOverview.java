@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** The learner's place in the course: on one screen for {@code lab} alone, or with all labs. */
 public final class CourseOverview {
-    private static final Pattern COMMAND = Pattern.compile("lab [a-z]+( \\d+| --[a-z]+)+");
+    private static final Pattern COMMAND = Pattern.compile("lab [a-z-]+( \\d+| --[a-z]+| \\.\\./\\S+)+");
 
     private CourseOverview() {}
 
@@ -51,8 +51,9 @@ public final class CourseOverview {
         route.labs().stream().map(context.course()::lab).filter(CourseLab::exists).forEach(lab -> context.terminal()
             .say("%s %s %-18s %3d min   %s", here.filter(lab.lab()::equals).isPresent() ? "->" : "  ", lab.lab(), lab.name(),
                 lab.file().minutes(), state(lab.file(), progress.lab(lab.lab()))));
-        context.terminal().say("%s %-21s %s", route.isFinished(progress) ? "->" : "  ", "the finale",
-            LearnerContext.type(route.end()));
+        var isPassed = progress.isFinalePassed(route);
+        context.terminal().say("%s %-21s %s", route.isFinished(progress) && !isPassed ? "->" : "  ", "the finale",
+            (isPassed ? "done; to repeat it: " : "") + LearnerContext.type(route.end()));
         context.terminal().say("   %-21s a broker of your own: %s", "and after it",
             LearnerContext.type("start", context.course().ownBrokerLabs().get(0).lab()));
     }

@@ -51,6 +51,7 @@ class FinaleTest {
         assertThat(finale(0)).containsSubsequence("let it wait (lab 06)", "its partitions (lab 07)", "the controller, is killed",
             "of the votes (lab 17)", "this batch already (lab 20)", "cut off its tail (lab 02)",
             "This is the end of the short route", "0 acknowledged lines lost").contains("all three are in sync (lab 13)");
+        assertThat(Progress.of(learners).isFinalePassed(Course.of(learners).routes().get(0))).isTrue();
     }
 
     @Test
@@ -73,6 +74,7 @@ class FinaleTest {
             if (labs.contains(number)) {
                 copy(lab.finishedRoot(), lab.sourceRoot());
                 Progress.of(learners).checked(lab.file(), Map.of(1, true, 2, true, 3, true));
+                Progress.of(learners).momentChecked(lab.file(), true);
             }
         }
     }

@@ -42,6 +42,30 @@ class RouteTest {
     }
 
     @Test
+    @DisplayName("ends when its own finale has passed after its last lab")
+    void finale() {
+        learner.progress().finalePassed("demo --mine --brokers 3");
+        finish("02", "06", "07", "13", "17", "20");
+        learner.progress().finalePassed("incident rotterdam");
+        assertThat(learner.firstScreen()).contains("-> the finale");
+
+        learner.progress().finalePassed("demo --mine --brokers 3");
+        assertThat(learner.firstScreen()).contains("done; to repeat it", "lab hand-in --publish ../my-broker")
+            .doesNotContain("->", "Now its finale");
+        assertThat(learner.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
+    }
+
+    @Test
+    @DisplayName("and its finale are read from a file of release 5")
+    void saved() throws IOException {
+        learner.write(".lab/progress.json", """
+            {"route": "short", "finales": ["short"], "labs": {"03": {"green": [1], "solutions": [1]}}}""");
+        finish("02", "06", "07", "13", "17", "20");
+
+        assertThat(learner.firstScreen()).contains("You are on the short route", "done; to repeat it");
+    }
+
+    @Test
     @DisplayName("does not take over somebody who is in the middle of the whole course, with the file of an earlier release")
     void wholeCourse() throws IOException {
         var done = """
