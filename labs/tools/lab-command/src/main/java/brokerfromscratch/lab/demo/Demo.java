@@ -134,6 +134,7 @@ public final class Demo {
         settings.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 60_000);    // on a busy computer, a restart can take over 10 s
         settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_MAX_WAIT_MS);
         settings.put(StreamsConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, 200);   // the broker is usually back within a second
+        settings.put(ProducerConfig.RETRY_BACKOFF_MAX_MS_CONFIG, 200);
         var streams = new KafkaStreams(wordCount, settings);
         var running = new CountDownLatch(1);
         streams.setStateListener((state, before) -> {
