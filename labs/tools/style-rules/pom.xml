@@ -22,4 +22,16 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- without stack traces, because the parser backtracks by throwing exceptions -->
+          <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-StackTraceInThrowable -Duser.language= -Duser.region=</argLine>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>
