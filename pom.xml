@@ -62,12 +62,13 @@
     <module>labs/tools/own-broker-judge</module>
     <module>labs/tools/lab-testkit</module>
     <module>labs/tools/lab-command</module>
+    <!-- before the other modules that wait for lab-command, because it takes longest -->
+    <module>book</module>
     <module>labs/tools/lab-author</module>
     <module>labs/tools/console-and-registry</module>
     <module>labs/tools/incidents</module>
     <module>labs/tools/broker-checks</module>
     <module>labs/tools/lab-proofs</module>
-    <module>book</module>
     <module>slides</module>
   </modules>
 
@@ -96,6 +97,7 @@
     <archunit.version>1.5.0</archunit.version>
     <pcollections.version>4.0.2</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
+    <jmx.exporter.version>1.0.1</jmx.exporter.version>
     <jline.version>4.6.0</jline.version>
     <asciidoctorj.version>3.0.1</asciidoctorj.version>
     <asciidoctorj.diagram.version>3.2.1</asciidoctorj.diagram.version>
@@ -559,8 +561,9 @@
           <version>3.6.1</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
-            <!-- without language and region: tests compare texts with numbers in them, and IDEs take this line, too -->
-            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto -Duser.language= -Duser.region=</argLine>
+            <!-- without language and region: tests compare texts with numbers in them, and IDEs take this line, too.
+                 Without the verifier, because it loads many classes that a short test never uses -->
+            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Duser.language= -Duser.region=</argLine>
             <!-- they could choose a second collector, and then neither the tests nor their brokers would start.
                  Maven itself accepts one: NeverActAsServerClassMachine in .mvn/jvm.config only makes the serial one the default -->
             <excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</excludedEnvironmentVariables>
@@ -609,6 +612,18 @@
   </build>
 
   <profiles>
+    <!-- JDK 17 has no newer API to hide, and with a release, each compilation would first index the APIs of all older JDKs -->
+    <profile>
+      <id>jdk-17</id>
+      <activation>
+        <jdk>17</jdk>
+      </activation>
+      <properties>
+        <maven.compiler.release/>
+        <maven.compiler.source>17</maven.compiler.source>
+        <maven.compiler.target>17</maven.compiler.target>
+      </properties>
+    </profile>
     <profile>
       <id>tests</id>
       <activation>

@@ -156,6 +156,7 @@
               <arguments>
                 <!-- a short life: half the time of the default -->
                 <argument>@../.mvn/jvm.config</argument>
+                <argument>-Djruby.jit.threshold=3000</argument>
                 <argument>-Djava.awt.headless=true</argument>
                 <argument>-Dfile.encoding=UTF-8</argument>
                 <argument>-classpath</argument>

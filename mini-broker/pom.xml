@@ -12,7 +12,8 @@
   <description>Composes the layers: configuration, request table, main</description>
 
   <properties>
-    <jmx.exporter.version>1.0.1</jmx.exporter.version>
+    <!-- true in the first build of `lab`, whose remaining modules take longer than the class archive -->
+    <class.archive.in.background>false</class.archive.in.background>
     <jmx.exporter.folder>${settings.localRepository}/io/prometheus/jmx/jmx_prometheus_javaagent</jmx.exporter.folder>
   </properties>
 
@@ -179,6 +180,8 @@
             <configuration>
               <executable>${java.home}/bin/java</executable>
               <workingDirectory>${project.build.directory}</workingDirectory>
+              <async>${class.archive.in.background}</async>
+              <asyncDestroyOnShutdown>false</asyncDestroyOnShutdown>
               <!-- without an archive the broker only starts more slowly -->
               <successCodes>
                 <successCode>0</successCode>
@@ -186,7 +189,7 @@
               </successCodes>
               <arguments>
                 <argument>-Xmx256m</argument>
-                <argument>@../../.mvn/jvm.config</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:ArchiveClassesAtExit=${project.build.directory}/mini-broker.jsa</argument>
                 <argument>-Xlog:cds=off</argument>
                 <argument>-Xlog:cds+dynamic=off</argument>

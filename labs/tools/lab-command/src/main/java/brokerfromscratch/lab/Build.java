@@ -52,7 +52,9 @@ final class Build {
         "org.apache.maven.plugins:maven-jar-plugin:${jar.plugin.version}",
         "org.apache.maven.plugins:maven-shade-plugin:${shade.plugin.version}",
         "org.codehaus.mojo:exec-maven-plugin:${exec.plugin.version}",
-        "org.pcollections:pcollections com.google.re2j:re2j info.picocli:picocli org.jline:jline-terminal-jni");
+        "org.pcollections:pcollections com.google.re2j:re2j info.picocli:picocli org.jline:jline-terminal-jni",
+        "org.awaitility:awaitility org.slf4j:slf4j-simple com.fasterxml.jackson.dataformat:jackson-dataformat-csv"
+            + " io.prometheus.jmx:jmx_prometheus_javaagent:${jmx.exporter.version}");
     private static final String POM = """
         <project>
           <modelVersion>4.0.0</modelVersion>
@@ -301,7 +303,8 @@ final class Build {
         }
         var all = Files.writeString(folder.resolve("pom.xml"),
             POM.formatted("downloads", "<packaging>pom</packaging><modules>" + listed + "<module>../../..</module></modules>"));
-        return new String[] {"-T12", "-f", root.relativize(all).toString(), "-pl", selected.toString()};
+        return new String[] {"-T12", "-f", root.relativize(all).toString(), "-pl", selected.toString(),
+            "-Dclass.archive.in.background"};
     }
 
     /** Returns true if the build has succeeded. */
