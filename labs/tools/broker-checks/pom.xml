@@ -14,7 +14,7 @@
 
   <properties>
     <!-- the profiles overrule these four -->
-    <checks.forks>3</checks.forks>
+    <checks.forks>2</checks.forks>
     <checks.cluster/>
     <checks.groups>${groups}</checks.groups>
     <checks.excludedGroups>needs-apache,differential,${excludedGroups}</checks.excludedGroups>
@@ -209,6 +209,9 @@
     </profile>
     <profile>
       <id>long</id>
+      <properties>
+        <checks.forks>3</checks.forks>
+      </properties>
       <dependencies>
         <dependency>
           <!-- as above; MirrorMakerCheck starts it -->

@@ -7,10 +7,12 @@ import minibroker.record.BatchHeader;
 import minibroker.simulator.SeededRuns;
 import minibroker.simulator.SimNode;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag("long")
 @DisplayName("A log that is cut and goes on, as a follower's is")
 class CutsTest {
     private static final int PRODUCERS = 3;

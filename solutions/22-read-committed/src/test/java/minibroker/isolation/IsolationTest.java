@@ -11,6 +11,7 @@ import minibroker.log.AbortedTransaction;
 import minibroker.simulator.SeededRuns;
 import minibroker.simulator.Simulation;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A log with transactions")
@@ -18,6 +19,7 @@ class IsolationTest {
     private record Written(long producerId, int key, long offset) {}
 
     @Test
+    @Tag("long")
     @DisplayName("shows exactly what is committed, through kills, truncations and compactions")
     void showsWhatIsCommitted() {
         SeededRuns.of("solutions/22-read-committed", IsolationTest.class).check(10, run -> {

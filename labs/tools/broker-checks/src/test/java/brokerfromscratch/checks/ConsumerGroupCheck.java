@@ -44,6 +44,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
@@ -81,6 +82,7 @@ class ConsumerGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("reads on where it has committed, also after a restart of the broker")
     void readsOnAfterARestart(Cluster cluster) throws Exception {
         givenReadings(10);
@@ -115,6 +117,7 @@ class ConsumerGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("that is cooperative takes from its members only the partitions that move")
     void movesOnlyWhatMustMove() {
         var settings = Map.<String, Object>of("partition.assignment.strategy", CooperativeStickyAssignor.class.getName());
@@ -133,6 +136,7 @@ class ConsumerGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("lets a static member restart and keep its partitions, without a rebalance")
     void knowsStaticMembers() {
         var returning = Map.<String, Object>of("group.instance.id", "reader-1", "session.timeout.ms", 10_000);
@@ -171,6 +175,7 @@ class ConsumerGroupCheck {
 
     @Test
     @MiniBrokerOnly("Kafka accepts such a member, cannot store the group, and sends an error to all its members")
+    @Tag("long")
     @DisplayName("refuses a member with huge metadata, and the others notice nothing")
     void refusesHugeMembers() {
         var member = member(Map.of());
@@ -219,6 +224,7 @@ class ConsumerGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("without members can be told by a tool where to go on, and be deleted")
     void isChangedByTools() throws Exception {
         givenReadings(10);

@@ -107,6 +107,7 @@ class SigkillCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("has its topics with their ids, partitions and settings")
     void keepsTopics() throws Exception {
         var id = clients.createTopic("lasting", 3, Map.of("retention.ms", "123456"));
@@ -124,6 +125,7 @@ class SigkillCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("belongs to the same cluster")
     void keepsItsClusterId() throws Exception {
         var before = clients.admin().describeCluster().clusterId().get();
@@ -135,6 +137,7 @@ class SigkillCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("never gives out a producer id twice")
     void keepsProducerIds() throws Exception {
         clients.createTopic("warm-up", 1);
@@ -149,6 +152,7 @@ class SigkillCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("finds a clean-shutdown marker after a clean stop, and none after a kill")
     void leavesAMarker() throws Exception {
         var marker = cluster.dataOf(broker).resolve(".kafka_cleanshutdown");

@@ -8,9 +8,11 @@ import brokerfromscratch.testkit.zookeeper.TemporaryZooKeeper;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests layer 16. It is here and not in its module, because it needs the testkit's ZooKeeper. */
+@Tag("long")
 @DisplayName("A broker whose node in ZooKeeper belongs to another session")
 class BrokerRegistrationCheck {
     private final String place = TemporaryZooKeeper.newPlace();

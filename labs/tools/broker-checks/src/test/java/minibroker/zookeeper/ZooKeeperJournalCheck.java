@@ -28,10 +28,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests layer 16. It is here and not in its module, because it needs the testkit's ZooKeeper. */
+@Tag("long")
 @DisplayName("A proposal to ZooKeeper")
 class ZooKeeperJournalCheck {
     private final String place = TemporaryZooKeeper.newPlace();

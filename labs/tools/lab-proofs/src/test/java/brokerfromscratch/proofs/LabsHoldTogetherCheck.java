@@ -21,9 +21,9 @@ class LabsHoldTogetherCheck {
     private static final Path ROOT = Path.of("../../..").toAbsolutePath().normalize();
 
     @Test
-    @DisplayName("have texts that fit their checks and their finished layers")
-    void texts() throws IOException, InterruptedException {
-        lab("author", "verify", "--texts");
+    @Tag("long")
+    @DisplayName("of Part VIII have texts that fit their checks")
+    void ownBrokerTexts() throws IOException, InterruptedException {
         lab("author", "stages", "--only", "texts");
     }
 
@@ -35,7 +35,7 @@ class LabsHoldTogetherCheck {
 
     @Test
     @Tag("long")
-    @DisplayName("fit their finished layers: starters, checks, moments, mistakes and alternatives")
+    @DisplayName("fit their finished layers: texts, starters, checks, moments, mistakes and alternatives")
     void otherLabs() throws IOException, InterruptedException {
         lab("author", "verify", "--rest");
     }

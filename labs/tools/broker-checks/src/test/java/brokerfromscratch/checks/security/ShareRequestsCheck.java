@@ -35,9 +35,11 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Single requests in virtual time, to three brokers with logins and ACLs. The partition has ten records, one in each batch. */
+@Tag("long")
 @DisplayName("The requests of a share group")
 class ShareRequestsCheck {
     private static final String NAME = "jobs";

@@ -41,7 +41,7 @@ public final class VerifyCommand implements AuthorTool {
         + "and run one mistake of each step.")
     private boolean build;
 
-    @Option(names = "--rest", description = "Leave out what `mvn verify` proves: the texts, and lab 02.")
+    @Option(names = "--rest", description = "Leave out lab 02, which `mvn verify` proves.")
     private boolean rest;
 
     private final AtomicInteger wrong = new AtomicInteger();
@@ -107,9 +107,7 @@ public final class VerifyCommand implements AuthorTool {
         var began = System.nanoTime();
         var lines = new ArrayList<>(List.of(places.lab().folder()));
         var verification = new Verification(places, engine, proof -> lines.add(proof.inWords()));
-        if (!rest) {
-            verification.readTexts();
-        }
+        verification.readTexts();
         if (!textsOnly) {
             verification.runChecks(build);
         }

@@ -80,6 +80,7 @@ class ShellCommandsTest {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("have the faults of a test")
     void faults() throws Exception {
         ShellCommands.cluster(1);
