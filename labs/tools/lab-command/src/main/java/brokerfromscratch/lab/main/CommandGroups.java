@@ -22,7 +22,7 @@ final class CommandGroups implements IHelpSectionRenderer {
           doctor     Checks that this computer has what the labs need.
 
         An evening, for example with lab 02:
-          start      Opens the lab, and shows which file to edit: lab start 02
+          start      Opens the lab, and shows which file to edit: ./lab start 02
           book       Shows its chapter in your browser.
           break      Runs the failure with which the chapter begins.
           watch      Checks your code whenever you save.
@@ -31,7 +31,7 @@ final class CommandGroups implements IHelpSectionRenderer {
           solution   Shows our code of a step.
           moment     Lets an unmodified Kafka client use your code.
 
-        lab --help --all lists the other commands.
+        ./lab --help --all lists the other commands.
         """;
 
     private static Map<String, List<String>> groups() {

@@ -58,7 +58,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(name = "lab", synopsisSubcommandLabel = "COMMAND",
     description = {"Broker from Scratch: you build a broker for Kafka's clients, layer by layer.",
         "Without a COMMAND, it shows your progress and the next step."},
-    footer = "lab COMMAND --help explains a command.",
+    footer = "./lab COMMAND --help explains a command.",
     subcommands = {
         DemoCommand.class,
         RunCommand.class,
