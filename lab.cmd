@@ -12,7 +12,7 @@ set "root=%root:~0,-1%"
 set "command=%root%\labs\tools\lab-command"
 set "java=java"
 if defined JAVA_HOME set "java=%JAVA_HOME%\bin\java"
-set flags=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto "-Dlab.root=%root%"
+set flags=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote "-Dlab.root=%root%"
 
 "%java%" %flags% -cp "%command%\target\lab-command.jar" brokerfromscratch.lab.UpToDate %* 2>nul
 if not errorlevel 1 goto start
