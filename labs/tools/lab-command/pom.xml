@@ -54,6 +54,32 @@
 
   <build>
     <plugins>
+      <!-- Kafka's jars are beside ours, and not in it, because compressing them again would be most of the time of shading -->
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>kafka-jars</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${settings.localRepository}/org/apache/kafka/kafka-clients/${kafka.version}</directory>
+                  <includes>kafka-clients-${kafka.version}.jar</includes>
+                </resource>
+                <resource>
+                  <directory>${settings.localRepository}/org/apache/kafka/kafka-streams/${kafka.version}</directory>
+                  <includes>kafka-streams-${kafka.version}.jar</includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
@@ -67,7 +93,9 @@
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <excludes>
-                  <!-- codecs: the demo compresses nothing, and without them this jar is half as big -->
+                  <exclude>org.apache.kafka:kafka-clients</exclude>
+                  <exclude>org.apache.kafka:kafka-streams</exclude>
+                  <!-- codecs: the demo compresses nothing -->
                   <exclude>com.github.luben:zstd-jni</exclude>
                   <exclude>at.yawk.lz4:lz4-java</exclude>
                   <exclude>org.xerial.snappy:snappy-java</exclude>
@@ -89,8 +117,8 @@
                   <manifestEntries>
                     <!-- the codecs of kafka-clients load native code; JDK 24 and later warn of it otherwise -->
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                    <!-- the commands for authors, if they are built -->
-                    <Class-Path>../../lab-author/target/author-${project.version}.jar</Class-Path>
+                    <!-- with the commands for authors, if they are built -->
+                    <Class-Path>kafka-clients-${kafka.version}.jar kafka-streams-${kafka.version}.jar ../../lab-author/target/author-${project.version}.jar</Class-Path>
                   </manifestEntries>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
