@@ -178,7 +178,7 @@ final class Build {
         deleteUnfinishedFiles(building);
         Files.deleteIfExists(building);
         Files.createFile(building);
-        if (!(isFirst() && runMaven(sideBySide())) && !runMaven("-pl", modules())) {
+        if (!(isFirst() && succeeds(sideBySide())) && !succeeds(maven("-pl", modules()))) {
             explainFailure();
             System.exit(1);
         }
@@ -286,11 +286,11 @@ final class Build {
     }
 
     /**
-     * Returns options with which Maven downloads side by side. It fetches plugins one file after the other, which is half of a
+     * Returns a Maven that downloads and builds side by side. It fetches plugins one file after the other, which is half of a
      * first build, but the dependencies of different modules at the same time. So each row of {@link #DOWNLOADS} becomes an empty
      * module. This only saves time: if it fails, the plain build follows.
      */
-    private String[] sideBySide() throws IOException {
+    private ProcessBuilder sideBySide() throws IOException {
         var folder = Files.createDirectories(work.resolve("downloads"));
         var selected = new StringBuilder(modules());
         var listed = new StringBuilder();
@@ -303,15 +303,16 @@ final class Build {
         }
         var all = Files.writeString(folder.resolve("pom.xml"),
             POM.formatted("downloads", "<packaging>pom</packaging><modules>" + listed + "<module>../../..</module></modules>"));
-        return new String[] {"-T12", "-f", root.relativize(all).toString(), "-pl", selected.toString(),
-            "-Dclass.archive.in.background"};
+        var maven = maven("-T12", "-f", root.relativize(all).toString(), "-pl", selected.toString(),
+            "-Dclass.archive.in.background");
+        maven.environment().merge("MAVEN_OPTS", "-XX:-UseSerialGC -XX:+UseParallelGC -XX:MaxNewSize=320m",
+            (theirs, ours) -> ours + " " + theirs);
+        return maven;
     }
 
-    /** Returns true if the build has succeeded. */
-    private boolean runMaven(String... options) throws IOException, InterruptedException {
-        var builder = maven("-B", "-Dlab.jars", "-am", "package").directory(root.toFile());
-        builder.command().addAll(List.of(options));
-        var maven = builder.start();
+    private boolean succeeds(ProcessBuilder builder) throws IOException, InterruptedException {
+        builder.command().addAll(List.of("-B", "-Dlab.jars", "-am", "package"));
+        var maven = builder.directory(root.toFile()).start();
         try (var lines = maven.inputReader(); var copy = new PrintWriter(Files.newBufferedWriter(log), true)) {
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
                 copy.println(line);
