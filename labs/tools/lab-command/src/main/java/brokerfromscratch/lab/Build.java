@@ -63,6 +63,7 @@ final class Build {
             <relativePath>../../../pom.xml</relativePath>
           </parent>
           <artifactId>%s</artifactId>
+          <build><directory>target-${project.artifactId}</directory></build>
           %s
         </project>""";
     /** It excludes zstd, because our pom gives the jar plugin another version of it. */
