@@ -287,7 +287,7 @@ final class Build {
     }
 
     /**
-     * Returns a Maven that downloads and builds side by side. It fetches plugins one file after the other, which is half of a
+     * Returns the command for a build with parallel downloads. Maven fetches plugins one file after the other, which is half of a
      * first build, but the dependencies of different modules at the same time. So each row of {@link #DOWNLOADS} becomes an empty
      * module. This only saves time: if it fails, the plain build follows.
      */
