@@ -8,7 +8,7 @@ metadata:
   labels:
     app.kubernetes.io/name: mini-broker
     app.kubernetes.io/instance: mini-broker
-    app.kubernetes.io/version: "5-SNAPSHOT"
+    app.kubernetes.io/version: "6-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: mini-broker-0.1.0
 spec:
@@ -28,7 +28,7 @@ metadata:
   labels:
     app.kubernetes.io/name: mini-broker
     app.kubernetes.io/instance: mini-broker
-    app.kubernetes.io/version: "5-SNAPSHOT"
+    app.kubernetes.io/version: "6-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: mini-broker-0.1.0
 automountServiceAccountToken: false
@@ -42,7 +42,7 @@ metadata:
   labels:
     app.kubernetes.io/name: mini-broker
     app.kubernetes.io/instance: mini-broker
-    app.kubernetes.io/version: "5-SNAPSHOT"
+    app.kubernetes.io/version: "6-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: mini-broker-0.1.0
 data:
@@ -71,7 +71,7 @@ metadata:
   labels:
     app.kubernetes.io/name: mini-broker
     app.kubernetes.io/instance: mini-broker
-    app.kubernetes.io/version: "5-SNAPSHOT"
+    app.kubernetes.io/version: "6-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: mini-broker-0.1.0
 spec:
@@ -95,7 +95,7 @@ metadata:
   labels:
     app.kubernetes.io/name: mini-broker
     app.kubernetes.io/instance: mini-broker
-    app.kubernetes.io/version: "5-SNAPSHOT"
+    app.kubernetes.io/version: "6-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: mini-broker-0.1.0
 spec:
@@ -113,7 +113,7 @@ spec:
       labels:
         app.kubernetes.io/name: mini-broker
         app.kubernetes.io/instance: mini-broker
-        app.kubernetes.io/version: "5-SNAPSHOT"
+        app.kubernetes.io/version: "6-SNAPSHOT"
       annotations:
         # a changed configuration restarts the nodes, one by one
         checksum/config: 7c8a0fe93b847a37d8d82ff9edfdb7c041142c3dd9d4a955112901445f54582e

@@ -67,7 +67,7 @@
         <dependency>
           <groupId>brokerfromscratch</groupId>
           <artifactId>mini-broker-junit</artifactId>
-          <version>5-SNAPSHOT</version>
+          <version>6-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>

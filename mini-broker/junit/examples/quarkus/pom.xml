@@ -36,7 +36,7 @@
     <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>mini-broker-junit</artifactId>
-      <version>5-SNAPSHOT</version>
+      <version>6-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

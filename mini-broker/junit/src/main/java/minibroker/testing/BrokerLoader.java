@@ -21,7 +21,7 @@ import java.util.zip.ZipFile;
  * messages. There is one instance, because loading the classes takes longer than starting a broker.
  */
 final class BrokerLoader extends ClassLoader {
-    private static final String VERSION = "5-SNAPSHOT";
+    private static final String VERSION = "6-SNAPSHOT";
     private static final List<String> JARS = List.of("mini-broker.jar", "brokers-" + VERSION + ".jar",
         "containers-" + VERSION + ".jar", "wire-testkit-" + VERSION + ".jar");
     /** Each of these makes the JVM load hundreds of others. The broker and every client of Java need them all. */

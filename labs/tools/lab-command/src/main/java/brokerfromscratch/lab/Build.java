@@ -59,7 +59,7 @@ final class Build {
         <project>
           <modelVersion>4.0.0</modelVersion>
           <parent>
-            <groupId>brokerfromscratch</groupId><artifactId>broker-from-scratch</artifactId><version>5-SNAPSHOT</version>
+            <groupId>brokerfromscratch</groupId><artifactId>broker-from-scratch</artifactId><version>6-SNAPSHOT</version>
             <relativePath>../../../pom.xml</relativePath>
           </parent>
           <artifactId>%s</artifactId>

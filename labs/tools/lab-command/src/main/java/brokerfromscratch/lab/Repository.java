@@ -32,7 +32,7 @@ public record Repository(Path root) {
     }
 
     public Path clusterJar() {
-        return root.resolve("mini-broker/cluster/target/brokers-5-SNAPSHOT.jar");
+        return root.resolve("mini-broker/cluster/target/brokers-6-SNAPSHOT.jar");
     }
 
     public Path commandJar() {
@@ -69,17 +69,17 @@ public record Repository(Path root) {
     }
 
     public Path testkitJar() {
-        return root.resolve("labs/tools/lab-testkit/target/testkit-5-SNAPSHOT.jar");
+        return root.resolve("labs/tools/lab-testkit/target/testkit-6-SNAPSHOT.jar");
     }
 
     /** An empty jar. Its manifest lists all jars that the testkit needs. */
     public Path listOfJars() {
-        return root.resolve("labs/tools/lab-testkit/target/testkit-5-SNAPSHOT-class-path.jar");
+        return root.resolve("labs/tools/lab-testkit/target/testkit-6-SNAPSHOT-class-path.jar");
     }
 
     /** The classes of this command without third-party classes. */
     public Path plainCommandJar() {
-        return root.resolve("labs/tools/lab-command/target/lab-command-5-SNAPSHOT.jar");
+        return root.resolve("labs/tools/lab-command/target/lab-command-6-SNAPSHOT.jar");
     }
 
     /** Contains a folder for each demo. */

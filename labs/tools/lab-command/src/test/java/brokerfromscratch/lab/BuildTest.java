@@ -38,7 +38,7 @@ class BuildTest {
     @Test
     @DisplayName("prints a line for each module, and no other of Maven's lines")
     void progress() throws Exception {
-        assertThat(build("x\n[INFO] Building labs/tools/lab-command 5-SNAPSHOT   [23/23]\n[INFO] Building jar: /a 1/b.jar\n"))
+        assertThat(build("x\n[INFO] Building labs/tools/lab-command 6-SNAPSHOT   [23/23]\n[INFO] Building jar: /a 1/b.jar\n"))
             .contains("\n  [23/23] labs/tools/lab-command\n").doesNotContain("b.jar");
     }
 

@@ -63,7 +63,7 @@ record LabClassPath(List<Path> thirdParty, List<Path> ours) {
     private static Path jarOf(Repository repository, String artifact) {
         var module = artifact.startsWith("solution-") ? "solutions/" + artifact.substring("solution-".length())
             : BROKER_FOLDERS.getOrDefault(artifact, "labs/tools/" + artifact);
-        return repository.root().resolve(module).resolve("target").resolve(artifact + "-5-SNAPSHOT.jar");
+        return repository.root().resolve(module).resolve("target").resolve(artifact + "-6-SNAPSHOT.jar");
     }
 
     private LabClassPath requireAll() {

@@ -23,7 +23,7 @@ record CoverSheet(int schema, String name, String lab, int edition, String versi
     }
 
     static CoverSheet of(String name, LabFile lab, LabProgress progress) {
-        return new CoverSheet(1, name, lab.lab(), lab.edition(), "5-SNAPSHOT",
+        return new CoverSheet(1, name, lab.lab(), lab.edition(), "6-SNAPSHOT",
             Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(), progress.givenSteps());
     }
 }

@@ -22,7 +22,7 @@ import java.util.zip.ZipOutputStream;
  * are left out of those.
  */
 public final class InstalledJars {
-    private static final String VERSION = "5-SNAPSHOT";
+    private static final String VERSION = "6-SNAPSHOT";
     private static final String JAR = "-" + VERSION + ".jar";
 
     private final Path root;

@@ -45,7 +45,7 @@ final class Readme {
         }
         sections.forEach(this::section);
         paragraph("## About these results");
-        paragraph("`lab hand-in` ran the course's checks on exactly these sources on %s, with version 5-SNAPSHOT of the course "
+        paragraph("`lab hand-in` ran the course's checks on exactly these sources on %s, with version 6-SNAPSHOT of the course "
             + "and Java %d. To repeat that, copy a lab's sources into the course, and run `./lab check` with its number.",
             LocalDate.now(ZoneOffset.UTC), Runtime.version().feature());
         if (!sections.stream().allMatch(section -> section.work().isOwnBroker())) {

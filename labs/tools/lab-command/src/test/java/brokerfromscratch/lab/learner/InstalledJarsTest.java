@@ -63,11 +63,11 @@ class InstalledJarsTest {
     private void built(String module, String artifact) throws IOException {
         course.write(module + "/pom.xml", module);
         course.write(module + "/src/main/java/minibroker/Given.java", "class Given {}");
-        course.write(module + "/target/" + artifact + "-5-SNAPSHOT.jar", "ours");
+        course.write(module + "/target/" + artifact + "-6-SNAPSHOT.jar", "ours");
     }
 
     private Path installed(String artifact, String ending) {
-        return course.localRepository().resolve("brokerfromscratch/%1$s/5-SNAPSHOT/%1$s-5-SNAPSHOT".formatted(artifact) + ending);
+        return course.localRepository().resolve("brokerfromscratch/%1$s/6-SNAPSHOT/%1$s-6-SNAPSHOT".formatted(artifact) + ending);
     }
 
     private List<String> sourcesOf(String artifact) throws IOException {
