@@ -612,18 +612,6 @@
   </build>
 
   <profiles>
-    <!-- JDK 17 has no newer API to hide, and with a release, each compilation would first index the APIs of all older JDKs -->
-    <profile>
-      <id>jdk-17</id>
-      <activation>
-        <jdk>17</jdk>
-      </activation>
-      <properties>
-        <maven.compiler.release/>
-        <maven.compiler.source>17</maven.compiler.source>
-        <maven.compiler.target>17</maven.compiler.target>
-      </properties>
-    </profile>
     <profile>
       <id>tests</id>
       <activation>
