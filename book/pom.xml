@@ -135,7 +135,7 @@
             <configuration>
               <compileSourceRoots>
                 <root>${project.build.testSourceDirectory}</root>
-                <root>${project.basedir}/../labs/tools/console-and-registry/src/test/java/brokerfromscratch/browser</root>
+                <root>${project.basedir}/../labs/tools/web-console/src/test/java/brokerfromscratch/browser</root>
               </compileSourceRoots>
             </configuration>
           </execution>
@@ -362,8 +362,8 @@
       </dependencies>
       <properties>
         <player.scripts>labs/tools/stories/src/main/resources/brokerfromscratch/recording/player.js
-          labs/tools/console-and-registry/src/main/resources/page/queues.js
-          labs/tools/console-and-registry/src/main/resources/page/graphs.js
+          labs/tools/web-console/src/main/resources/page/queues.js
+          labs/tools/web-console/src/main/resources/page/graphs.js
           book/theme/engine.js
           book/theme/reading.js
           book/theme/playground.js

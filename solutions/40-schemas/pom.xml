@@ -9,7 +9,7 @@
   </parent>
   <artifactId>solution-40-schemas</artifactId>
   <name>solutions/40-schemas</name>
-  <description>An application, not a layer: a schema registry on one compacted topic. Its web server is in labs/tools/console-and-registry</description>
+  <description>An application, not a layer: a schema registry on one compacted topic. Its web server is in labs/tools/registry-server</description>
 
   <dependencies>
     <dependency>

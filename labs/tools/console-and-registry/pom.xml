@@ -8,134 +8,55 @@
     <version>6-SNAPSHOT</version>
     <relativePath>../../../pom.xml</relativePath>
   </parent>
-  <artifactId>console</artifactId>
+  <artifactId>console-and-registry</artifactId>
   <name>labs/tools/console-and-registry</name>
-  <description>The two web servers: the page of `lab console`, and the REST interface of lab 40's schema registry</description>
+  <description>Keeps the commands of release 5 working. The code is in web-console and registry-server</description>
 
-  <properties>
-    <!-- Jetty needs version 2 -->
-    <slf4j.version>2.0.17</slf4j.version>
-  </properties>
-
+  <!-- only so that `-am` builds them -->
   <dependencies>
     <dependency>
       <groupId>brokerfromscratch</groupId>
-      <artifactId>brokers</artifactId>
+      <artifactId>console</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>brokerfromscratch</groupId>
-      <artifactId>solution-40-schemas</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.javalin</groupId>
-      <artifactId>javalin</artifactId>
-      <version>7.2.3</version>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-simple</artifactId>
+      <artifactId>registry-server</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
-  <profiles>
-    <!-- only the `lab` command needs one jar with all libraries -->
-    <profile>
-      <id>console-jar</id>
-      <activation>
-        <property>
-          <name>lab.jars</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-shade-plugin</artifactId>
-            <executions>
-              <execution>
-                <phase>package</phase>
-                <goals>
-                  <goal>shade</goal>
-                </goals>
-                <configuration>
-                  <outputFile>${project.build.directory}/console-and-registry.jar</outputFile>
-                  <createDependencyReducedPom>false</createDependencyReducedPom>
-                  <transformers>
-                    <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                    <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                      <mainClass>brokerfromscratch.registry.RegistryMain</mainClass>
-                    </transformer>
-                  </transformers>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <id>tests-in-a-browser</id>
-      <activation>
-        <property>
-          <name>!lab.jars</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <!-- the tests start its jar, so it must be built first -->
-          <groupId>brokerfromscratch</groupId>
-          <artifactId>mini-broker</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>brokerfromscratch</groupId>
-          <artifactId>cluster-testkit</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.seleniumhq.selenium</groupId>
-          <artifactId>selenium-chrome-driver</artifactId>
-          <version>4.35.0</version>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <!-- downloads browsers; we use the one that is installed -->
-              <groupId>org.seleniumhq.selenium</groupId>
-              <artifactId>selenium-manager</artifactId>
-            </exclusion>
-            <exclusion>
-              <groupId>io.opentelemetry</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-            <exclusion>
-              <groupId>net.bytebuddy</groupId>
-              <artifactId>byte-buddy</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <!-- after package, because the tests start the broker's jar -->
-              <execution>
-                <id>default-test</id>
-                <phase>integration-test</phase>
-              </execution>
-            </executions>
-            <configuration>
-              <systemPropertyVariables>
-                <mini-broker.jar>${project.basedir}/../../../mini-broker/target/mini-broker.jar</mini-broker.jar>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
+  <build>
+    <finalName>console-and-registry</finalName>
+    <plugins>
+      <plugin>
+        <!-- a jar without classes, whose manifest starts the registry's jar -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <classesDirectory>${project.basedir}</classesDirectory>
+          <includes>
+            <include>pom.xml</include>
+          </includes>
+          <archive>
+            <manifestEntries>
+              <Main-Class>brokerfromscratch.registry.RegistryMain</Main-Class>
+              <Class-Path>../../registry-server/target/registry.jar</Class-Path>
+            </manifestEntries>
+          </archive>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -13,6 +13,6 @@
  *
  * <p>A {@code SchemaText} from a request becomes a {@code Candidate}, which is parsed within a {@code WorkLimit}.
  *
- * <p>The REST interface is in labs/tools/console-and-registry, so that the labs need no web server.
+ * <p>The REST interface is in labs/tools/registry-server, so that the labs need no web server.
  */
 package workbook.schemas;

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ManualLinksCheck {
     private static final Path ROOT = Path.of("../../..").toAbsolutePath().normalize();
     private static final List<String> FOLDERS = List.of("", "book", "book/pictures", "labs", "labs/tools",
-        "labs/tools/lab-command", "labs/tools/incidents", "labs/tools/console-and-registry", "labs/tools/kafka-tests",
-        "mini-broker", "mini-broker/bench", "mini-broker/deploy", "mini-broker/deploy/kind");
+        "labs/tools/lab-command", "labs/tools/incidents", "labs/tools/registry-server", "labs/tools/web-console",
+        "labs/tools/kafka-tests", "mini-broker", "mini-broker/bench", "mini-broker/deploy", "mini-broker/deploy/kind");
     /** A relative link in Markdown or AsciiDoc. Its groups are the file and the anchor. */
     private static final Pattern LINK = Pattern.compile("(?:]\\(|(?<!`)link:)([\\w./-]*)(?:#([\\w-]+))?[)\\[]");
     private static final Pattern PATH =

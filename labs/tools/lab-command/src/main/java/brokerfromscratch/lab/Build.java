@@ -283,7 +283,7 @@ final class Build {
     }
 
     private String modules() {
-        return ":testkit,:lab-command" + (author ? ",:author" : "") + (console ? ",:console,:incidents" : "");
+        return ":testkit,:lab-command" + (author ? ",:author" : "") + (console ? ",:console-and-registry,:incidents" : "");
     }
 
     /**

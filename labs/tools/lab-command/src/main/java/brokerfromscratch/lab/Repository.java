@@ -59,9 +59,12 @@ public record Repository(Path root) {
         return root.resolve("target/lab/built-for-console");
     }
 
-    /** The console and the registry, with their libraries. {@code java -jar} starts the registry. */
     public Path consoleJar() {
-        return root.resolve("labs/tools/console-and-registry/target/console-and-registry.jar");
+        return root.resolve("labs/tools/web-console/target/lab-console.jar");
+    }
+
+    public Path registryJar() {
+        return root.resolve("labs/tools/registry-server/target/registry.jar");
     }
 
     public Path incidentsJar() {

@@ -59,9 +59,9 @@ final class UpToDate {
 
     /** The same for the console, the incidents and the registry. */
     static boolean checkForConsole(Repository repository) throws IOException {
-        return exist(repository.consoleJar(), repository.incidentsJar(), repository.consoleStamp())
+        return exist(repository.consoleJar(), repository.registryJar(), repository.incidentsJar(), repository.consoleStamp())
             && of(repository.consoleStamp()).isBrokerOlder(repository, "mini-broker/cluster",
-                "labs/tools/console-and-registry", "labs/tools/incidents");
+                "labs/tools/web-console", "labs/tools/registry-server", "labs/tools/incidents");
     }
 
     private static UpToDate of(Path stamp) throws IOException {

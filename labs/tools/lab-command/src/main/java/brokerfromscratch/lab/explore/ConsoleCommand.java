@@ -17,7 +17,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Starts the program in labs/tools/console-and-registry. It has its own process, because it has its own libraries. */
+/** Starts the program in labs/tools/web-console. It has its own process, because it has its own libraries. */
 @Command(name = "console", description = {
     "Shows a cluster at work in your browser, with buttons that kill, pause, stop and start its brokers.",
     "It starts three new brokers, which end with it. The next start deletes their data."})

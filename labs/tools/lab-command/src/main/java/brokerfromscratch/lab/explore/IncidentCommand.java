@@ -47,9 +47,9 @@ public final class IncidentCommand implements Callable<Integer> {
         if (seed != null) {
             options.add("-Dincident.seed=" + seed);
         }
-        // the broker's jar has the codecs, which the reader may choose for a producer; the console's has graphs and Avro
+        // the broker's jar has the codecs, which the reader may choose for a producer; the next two have graphs and Avro
         var classPath = List.of(repository.incidentsJar(), repository.commandJar(), repository.brokerJar(),
-            repository.consoleJar());
+            repository.consoleJar(), repository.registryJar());
         return ChildProcess.run(
             ChildProcess.java(ChildProcess.joined(classPath), options, "brokerfromscratch.incidents.play.IncidentMain", words));
     }

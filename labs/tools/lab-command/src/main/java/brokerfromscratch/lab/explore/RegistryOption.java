@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Option;
 
-/** The options of {@code lab run} that start the program in labs/tools/console-and-registry beside the brokers. */
+/** The options of {@code lab run} that start the program in labs/tools/registry-server beside the brokers. */
 final class RegistryOption {
     private static final int USUAL_PORT = 8081;
 
@@ -42,13 +42,13 @@ final class RegistryOption {
         }
         var arguments = List.of(bootstrapServers, "" + freePort());
         var classPath = new ArrayList<>(mine);
-        classPath.add(repository.consoleJar());
+        classPath.add(repository.registryJar());
         var process = new ProcessBuilder(ChildProcess.java(ChildProcess.joined(classPath),
             List.of("-Dregistry.ends.with.parent=true"), "brokerfromscratch.registry.RegistryMain", arguments))
             .inheritIO().start();
         var report = process.onExit().thenRunAsync(() -> System.err.printf(
             "The registry has ended. Start it again in another terminal with%n  java -jar %s %s%n",
-            OperatingSystem.typed(repository.show(repository.consoleJar())), String.join(" ", arguments)),
+            OperatingSystem.typed(repository.show(repository.registryJar())), String.join(" ", arguments)),
             CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));      // Ctrl-C may end it before this process
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             report.cancel(false);

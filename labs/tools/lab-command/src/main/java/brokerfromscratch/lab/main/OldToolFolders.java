@@ -16,9 +16,9 @@ import java.util.List;
 final class OldToolFolders {
     private static final List<String> NAMES = List.of("author", "brokers", "checks", "command", "console", "containers", "proofs",
         "simulator", "style", "testkit", "wire-testkit", "zookeeper",
-        "tools/broker-processes", "tools/container-clusters", "tools/junit-extension",
+        "tools/broker-processes", "tools/container-clusters",
         "tools/compare-scenarios", "tools/diagnose-puzzles", "tools/jshell-commands", "tools/handler-testkit",
-        "tools/request-words", "tools/registry-server", "tools/web-console");
+        "tools/request-words");
 
     private OldToolFolders() {}
 

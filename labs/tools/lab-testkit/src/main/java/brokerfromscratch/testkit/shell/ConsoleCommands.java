@@ -12,7 +12,7 @@ import java.util.List;
 
 /** The command of JShell that shows the session's cluster in a browser. The console has its own libraries, so it is a process. */
 public final class ConsoleCommands {
-    private static final String MODULE = "labs/tools/console-and-registry";
+    private static final String MODULE = "labs/tools/web-console";
     private static final List<String> SOURCES =
         List.of("pom.xml", MODULE + "/pom.xml", MODULE + "/src/main", "mini-broker/cluster/src/main");
     private static final String READY = "Open in a browser: ";
@@ -77,7 +77,7 @@ public final class ConsoleCommands {
 
     /** Builds only the console, because this JVM uses the jars of the other modules. {@code lab jshell} has installed them. */
     private static Path builtJar() throws IOException {
-        var jar = Checkout.root().resolve(MODULE).resolve("target/console-and-registry.jar");
+        var jar = Checkout.root().resolve(MODULE).resolve("target/lab-console.jar");
         if (!isUpToDate(jar)) {
             ShellCommands.out().println("Maven builds the console, and downloads up to 9 MB the first time");
             Checkout.maven("build the console", "-Dlab.jars", "-pl", MODULE, "package");

@@ -18,7 +18,7 @@ from confluent_kafka.schema_registry import Schema, SchemaRegistryClient
 from serializer import expect, reading
 
 ROOT = Path(__file__).resolve().parents[4]
-JAR = ROOT / "labs/tools/console-and-registry/target/console-and-registry.jar"
+JAR = ROOT / "labs/tools/registry-server/target/registry.jar"
 REGISTRY = r"registry: (\S+) \(process (\d+)\)"
 started: list[subprocess.Popen[str]] = []
 acknowledged: list[tuple[int, str, str]] = []        # id, subject, schema
