@@ -37,7 +37,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -49,7 +48,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>What no such rule can see: a {@code synchronized} block, and the order of a map that somebody else made.
  */
-@Tag("long")
 @DisplayName("Behind the doors")
 class DoorsCheck {
     private static final Set<String> HARMLESS_CONCURRENCY = Set.of(

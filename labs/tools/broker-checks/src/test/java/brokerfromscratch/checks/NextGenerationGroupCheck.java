@@ -46,7 +46,6 @@ import org.junit.jupiter.api.TestInfo;
 @ClusterTest(settings = {"group.consumer.heartbeat.interval.ms=50", "group.consumer.min.heartbeat.interval.ms=50",
     "group.consumer.assignment.interval.ms=0", "group.consumer.migration.policy=disabled", "group.initial.rebalance.delay.ms=0",
     "offsets.topic.num.partitions=2"})
-@Tag("long")
 @DisplayName("A group with group.protocol=consumer")
 class NextGenerationGroupCheck {
     static final List<ApiKeys> APIS = List.of(ApiKeys.CONSUMER_GROUP_HEARTBEAT, ApiKeys.CONSUMER_GROUP_DESCRIBE);
@@ -86,6 +85,7 @@ class NextGenerationGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("goes on in the same epoch after the broker was killed")
     void survivesAKill(Cluster cluster) throws Exception {
         var member = member(Map.of("metadata.recovery.strategy", "none"));
@@ -103,6 +103,7 @@ class NextGenerationGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("keeps the partitions of a static member for its next process, and rejects a second one")
     void keepsStaticMembers() throws Exception {
         var a = member(Map.of("group.instance.id", "a"));
@@ -122,6 +123,7 @@ class NextGenerationGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("reads the topics that a regular expression selects, also those that are created or deleted later")
     void followsARegularExpression() throws Exception {
         var member = clients.consumer(settings(Map.of()));
@@ -136,6 +138,7 @@ class NextGenerationGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("changes its protocol in both directions while it is empty, and keeps its offsets, also after a restart")
     void changesItsProtocol(Cluster cluster) throws Exception {
         var offset = 0;
@@ -156,6 +159,7 @@ class NextGenerationGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("rejects a member of the other protocol while it has members, if the broker's policy is disabled")
     void doesNotMixProtocols() {
         var classic = member(CLASSIC);
@@ -168,6 +172,7 @@ class NextGenerationGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("takes offsets in a transaction from a member, but not from one that has left")
     void commitsInTransactions() throws Exception {
         var member = member(Map.of());
@@ -189,6 +194,7 @@ class NextGenerationGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("and its offsets can be deleted only when its members have left")
     void isDeleted() throws Exception {
         var admin = clients.admin();
@@ -208,6 +214,7 @@ class NextGenerationGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("answers the oldest version of its requests, in which the broker chooses the member's id")
     void answersVersion0(Cluster cluster) throws Exception {
         awaitShares(List.of(member(Map.of())), 6);

@@ -40,7 +40,6 @@ import org.junit.jupiter.api.TestInfo;
     "group.share.min.heartbeat.interval.ms=100", "group.share.min.record.lock.duration.ms=1000",
     "share.coordinator.state.topic.num.partitions=1", "share.coordinator.state.topic.replication.factor=1",
     "share.coordinator.state.topic.min.isr=1", "transaction.state.log.num.partitions=1"})
-@Tag("long")
 @DisplayName("A share group of Kafka's own consumers")
 class ShareGroupCheck {
     private Queue queue;
@@ -78,6 +77,7 @@ class ShareGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("gets a released record again until its limit, the last time alone, and a rejected one never")
     void countsDeliveries() throws Exception {
         queue.set("share.delivery.count.limit", "3");
@@ -93,6 +93,7 @@ class ShareGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("gives a record to another worker when its lock has expired, and refuses the late acknowledgement")
     void locksExpire() throws Exception {
         queue.set("share.record.lock.duration.ms", "1000");
@@ -105,6 +106,7 @@ class ShareGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("lets a worker renew its lock, and gets the records of one that closes")
     void renewsAndCloses() {
         queue.add("a");
@@ -117,6 +119,7 @@ class ShareGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("with read_committed skips aborted transactions, and waits for open ones")
     void readsCommitted(Clients clients) throws Exception {
         queue.set("share.isolation.level", "read_committed");
@@ -140,6 +143,7 @@ class ShareGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("continues after records that were deleted")
     void followsTheLogStart() throws Exception {
         queue.add("a", "b", "c");
@@ -152,6 +156,7 @@ class ShareGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("is listed and described, and can be reset and deleted only without members")
     void isAdministered() throws Exception {
         queue.add("a", "b");
@@ -185,6 +190,7 @@ class ShareGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("keeps consumers of both other protocols out")
     void keepsItsId(Clients clients) throws Exception {
         admin.alterShareGroupOffsets(queue.name, Map.of(queue.partition, 0L)).all().get();
@@ -197,6 +203,7 @@ class ShareGroupCheck {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("remembers what was accepted and released when its broker restarts")
     void survivesARestart(Cluster cluster) {
         queue.add("a", "b", "c");

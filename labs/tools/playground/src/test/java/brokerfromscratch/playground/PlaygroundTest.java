@@ -12,7 +12,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The playground")
-@Tag("long")
 class PlaygroundTest {
     private static final String FREE = "challenge=free&moves=";
 
@@ -32,6 +31,7 @@ class PlaygroundTest {
     }
 
     @ParameterizedTest(name = "{0}")
+    @Tag("long")
     @MethodSource("winnable")
     @DisplayName("is won by each solution, with several seeds, and not by the same moves after the one setting has changed")
     void solutions(String name) {
@@ -49,6 +49,7 @@ class PlaygroundTest {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("gives the same answer to a game that grew move by move as to its address")
     void oneAnswer() {
         var kept = new Playground();
@@ -71,6 +72,7 @@ class PlaygroundTest {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("leaves out moves that the challenge or the state does not allow")
     void impossibleMoves() {
         assertThat(played("challenge=one-kill&moves=start-1,power-1,kill-2,kill-3,start-2,kill-2").address().toString())
@@ -80,6 +82,7 @@ class PlaygroundTest {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("shows the timer that ends the wait for a paused leader, and what the leader learns when it continues")
     void pausedLeader() {
         assertThat(played(FREE + "pause-1,step").now().scene().facts()).contains("The controller gives up on broker 1 in 2 s");
@@ -98,6 +101,7 @@ class PlaygroundTest {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("says what a cluster without a controller or a leader waits for")
     void obstacles() {
         assertThat(played(FREE + "kill-1,wait").scene().obstacle()).isEmpty();
@@ -107,6 +111,7 @@ class PlaygroundTest {
     }
 
     @ParameterizedTest(name = "{0}")
+    @Tag("long")
     @ValueSource(strings = {"record", "copy", "response"})
     @DisplayName("loses one message, and an idempotent producer's record is stored once nevertheless")
     void oneLoss(String message) {
@@ -126,6 +131,7 @@ class PlaygroundTest {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("ends a game at its limits, and says so")
     void limits() {
         var manyMoves = played(FREE + "cut-p-3,heal-p-3,".repeat(101) + "wait");
@@ -139,6 +145,7 @@ class PlaygroundTest {
     }
 
     @ParameterizedTest(name = "{0}")
+    @Tag("long")
     @ValueSource(strings = {"<b>", "challenge=<b>", "challenge=free&seed=<b>", "challenge=free&acks=<b>", FREE + "<b>",
         FREE + "step<b>", FREE + "kill-4", FREE + "step1000", "challenge=free&seed=99999999999999999999"})
     @DisplayName("answers a wrong address with an error that repeats nothing of it")

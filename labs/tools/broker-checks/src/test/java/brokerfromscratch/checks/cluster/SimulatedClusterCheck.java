@@ -1,15 +1,16 @@
 package brokerfromscratch.checks.cluster;
 
-import minibroker.simulator.SeededRuns.Run;
 import minibroker.simulator.SeededRuns;
+import minibroker.simulator.SeededRuns.Run;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** Three brokers under load while machines, disks, clocks and lines fail at random. A seed that fails prints how to repeat it. */
 @DisplayName("A cluster of three brokers in virtual time")
-@Tag("long")
 class SimulatedClusterCheck {
+    private static final int FEW_SEEDS = 4;
     private static final int SEEDS = 20;
     private static final int SEEDS_WITH_MOVES = 8;
     private static final int FAULTS = 12;
@@ -18,13 +19,26 @@ class SimulatedClusterCheck {
     @Test
     @DisplayName("loses no acknowledged record, and recovers by itself when the faults end")
     void keepsItsPromises() {
-        SeededRuns.of("labs/tools/broker-checks", SimulatedClusterCheck.class).check(SEEDS, run -> {
+        check(FEW_SEEDS);
+    }
+
+    @Test
+    @Tag("long")
+    @DisabledIfSystemProperty(named = "seeds", matches = ".+", disabledReason = "the test above runs these seeds")
+    @DisplayName("does the same with more seeds")
+    void moreSeeds() {
+        check(SEEDS);
+    }
+
+    private static void check(int seeds) {
+        SeededRuns.of("labs/tools/broker-checks", SimulatedClusterCheck.class).check(seeds, run -> {
             var cluster = new SimulatedCluster(run.simulation(), run.random());
             survivesFaults(run, cluster, new ClusterFaults(run, cluster), () -> {});
         });
     }
 
     @Test
+    @Tag("long")
     @DisplayName("does the same while its replicas are moved, and completes each move")
     void whileReplicasMove() {
         SeededRuns.of("labs/tools/broker-checks", SimulatedClusterCheck.class).check(SEEDS_WITH_MOVES, run -> {

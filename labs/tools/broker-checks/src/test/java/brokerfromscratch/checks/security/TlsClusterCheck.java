@@ -19,12 +19,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("Three nodes that know each other by their certificates")
-@Tag("long")
 class TlsClusterCheck {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
