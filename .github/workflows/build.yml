@@ -23,15 +23,24 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: ${{ matrix.jdk }}
+          cache: maven
       # The image's Chromium is only unpacked, so AppArmor denies it a sandbox. Without it, the tests use Google Chrome.
       - run: sudo rm -f /usr/bin/chromium /usr/bin/chromium-browser
       - run: ./lab demo
       - run: mvn -B -ntp ${{ matrix.goals }}
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: reports-${{ github.job }}-${{ strategy.job-index }}
+          path: |
+            **/target/*-reports
+            **/target/stories
+            target/lab/*.log
 
   macos-and-windows:
     strategy:
@@ -42,14 +51,23 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: ${{ matrix.jdk }}
+          cache: maven
       # On Windows, the default shell is PowerShell 7.
       - run: ./lab demo
       - run: mvn -B -ntp verify
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: reports-${{ github.job }}-${{ strategy.job-index }}
+          path: |
+            **/target/*-reports
+            **/target/stories
+            target/lab/*.log
 
   site:
     if: github.ref == 'refs/heads/main'
@@ -65,17 +83,18 @@ jobs:
       name: github-pages
       url: ${{ steps.pages.outputs.page_url }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
+          cache: maven
       - run: mvn -B -ntp -Pplayground -Dlab.jars -pl book -am package
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: book/target/site
       - id: pages
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
 
   jars:
     if: github.ref_type == 'tag'
@@ -85,11 +104,12 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
+          cache: maven
       - name: Remove SNAPSHOT from the version, which must be that of the tag
         shell: bash
         run: |
