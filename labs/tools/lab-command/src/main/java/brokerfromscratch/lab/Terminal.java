@@ -2,8 +2,6 @@ package brokerfromscratch.lab;
 
 import java.io.BufferedReader;
 import java.io.Console;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -37,7 +35,7 @@ public final class Terminal {
 
     public static Terminal ofThisProcess() {
         var charset = charset();
-        return new Terminal(new PrintStream(new FileOutputStream(FileDescriptor.out), true, charset), charset);
+        return new Terminal(new PrintStream(System.out, true, charset), charset);
     }
 
     /** Prints to {@code out}. Questions cannot be asked. */

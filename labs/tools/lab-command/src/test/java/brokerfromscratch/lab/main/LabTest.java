@@ -127,6 +127,8 @@ class LabTest {
     void formerCommands() {
         var exitCode = Lab.execute("list", "--all");
         assertThat(exitCode).as(text(err)).isZero();
+        assertThat(text(out)).contains("02 segments");
+        out.reset();
         assertThat(Lab.execute("completion")).isZero();
         assertThat(text(out)).startsWith("#!/usr/bin/env bash").contains("complete -F _complete_lab", "watch");
 
