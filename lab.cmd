@@ -12,19 +12,30 @@ set "root=%root:~0,-1%"
 set "command=%root%\labs\tools\lab-command"
 set "java=java"
 if defined JAVA_HOME set "java=%JAVA_HOME%\bin\java"
-set flags=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote "-Dlab.root=%root%"
+set flags=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC "-Dlab.root=%root%"
 
-"%java%" %flags% -cp "%command%\target\lab-command.jar" brokerfromscratch.lab.UpToDate %* 2>nul
+"%java%" %flags% -cp "%command%\target\lab-command.jar" brokerfromscratch.lab.UpToDate 2>nul
 if not errorlevel 1 goto start
 "%java%" -m jdk.compiler/com.sun.tools.javac.Main --release 17 -version >nul 2>nul
 if errorlevel 1 goto no_jdk
-"%java%" %flags% "%command%\src\main\java\brokerfromscratch\lab\Build.java" %*
-if %errorlevel%==100 exit /b 0
+if not "%root:;=%"=="%root%" goto semicolon
+set "classes=%root%\target\lab\build-%random%"
+set "sources=%command%\src\main\java"
+"%java%" %flags% -m jdk.compiler/com.sun.tools.javac.Main -d "%classes%" -cp "%sources%;%root%\mini-broker\cluster\src\main\java" "%sources%\brokerfromscratch\lab\Build.java"
 if errorlevel 1 exit /b 1
+"%java%" %flags% -cp "%classes%" brokerfromscratch.lab.Build %*
+set status=%errorlevel%
+rmdir /s /q "%classes%"
+if %status%==100 exit /b 0
+if not %status%==0 exit /b 1
 
 :start
 "%java%" %flags% -jar "%command%\target\lab-command.jar" %*
 exit /b %errorlevel%
+
+:semicolon
+echo lab: Java cannot work in a folder with a semicolon in its path. Rename or move it: "%root%" 1>&2
+exit /b 1
 
 :no_jdk
 echo lab: a JDK 17 or newer is needed, with a compiler. The answer of "%java%" -version is: 1>&2

@@ -78,21 +78,24 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- reproducible builds: the same sources give the same jars -->
+    <project.build.outputTimestamp>2026-12-01T00:00:00Z</project.build.outputTimestamp>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- the checks of labs that labs/tools/broker-checks runs; each layer runs the other ones of its lab (solutions/pom.xml) -->
     <checks.of.higher.layers>**/MomentCheck.java,minibroker/segment/RecoverCheck.java,minibroker/replication/InSyncReplicasCheck.java,minibroker/replication/LogCopyCheck.java,minibroker/replication/AcksAllCheck.java,kubernetes/*Check.java</checks.of.higher.layers>
-    <!-- the tags of tests that run (empty: all), and that do not; see the profile `long`.
-         Random calls and the moments are left to `lab author verify`, which runs them with the finished classes and other answers -->
+    <!-- The tags of tests that run (empty: all), and that do not. `lab author verify` runs the labs' checks with
+         random calls, and their end-to-end tests ("moments"). Tests with `by-name` run only with -Dtest. -->
     <groups/>
-    <excludedGroups>long,random-calls,moment</excludedGroups>
-    <!-- Build.java downloads these plugins side by side -->
-    <resources.plugin.version>3.3.1</resources.plugin.version>
+    <excludedGroups>long,by-name,random-calls,moment</excludedGroups>
+    <!-- without language and region, because tests compare texts with numbers in them -->
+    <test.jvm.options>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -Duser.language= -Duser.region=</test.jvm.options>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <surefire.version>3.6.1</surefire.version>
+    <!-- the published project of a learner gets these two versions, too -->
     <compiler.plugin.version>3.14.1</compiler.plugin.version>
-    <jar.plugin.version>3.4.2</jar.plugin.version>
     <shade.plugin.version>3.6.2</shade.plugin.version>
-    <exec.plugin.version>3.6.2</exec.plugin.version>
     <kafka.version>4.4.0</kafka.version>
-    <slf4j.version>1.7.36</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <junit.version>6.1.3</junit.version>
     <awaitility.version>4.3.0</awaitility.version>
     <assertj.version>3.27.6</assertj.version>
@@ -100,7 +103,6 @@
     <archunit.version>1.5.0</archunit.version>
     <pcollections.version>4.0.2</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
-    <jmx.exporter.version>1.0.1</jmx.exporter.version>
     <jline.version>4.6.0</jline.version>
     <asciidoctorj.version>3.0.1</asciidoctorj.version>
     <asciidoctorj.diagram.version>3.2.1</asciidoctorj.diagram.version>
@@ -108,7 +110,7 @@
     <asciidoctorj.revealjs.version>5.1.0</asciidoctorj.revealjs.version>
     <asciidoctorj.pdf.version>2.3.23</asciidoctorj.pdf.version>
     <asciidoctorj.epub3.version>2.2.0</asciidoctorj.epub3.version>
-    <jackson.version>2.20.1</jackson.version>
+    <jackson.version>2.22.1</jackson.version>
   </properties>
 
   <dependencyManagement>
@@ -117,6 +119,13 @@
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
         <version>${junit.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -468,26 +477,10 @@
         <version>2.0.8</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.dataformat</groupId>
-        <artifactId>jackson-dataformat-csv</artifactId>
-        <version>${jackson.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.fasterxml.jackson.dataformat</groupId>
-        <artifactId>jackson-dataformat-yaml</artifactId>
-        <version>${jackson.version}</version>
-      </dependency>
-      <dependency>
         <!-- the version that Jackson uses -->
         <groupId>org.yaml</groupId>
         <artifactId>snakeyaml</artifactId>
-        <version>2.4</version>
-      </dependency>
-      <dependency>
-        <!-- Kafka Streams asks for a newer one, which would be a second download of 2 MB -->
-        <groupId>com.fasterxml.jackson.core</groupId>
-        <artifactId>jackson-databind</artifactId>
-        <version>${jackson.version}</version>
+        <version>2.5</version>
       </dependency>
       <dependency>
         <groupId>org.asciidoctor</groupId>
@@ -505,7 +498,7 @@
         <version>${asciidoctorj.plantuml.version}</version>
       </dependency>
       <dependency>
-        <!-- diagram-plantuml asks for a 1.19 that was never published -->
+        <!-- diagram-plantuml asks for a 1.19 that cannot be downloaded; the Ruby gem inside it accepts 1.17 -->
         <groupId>org.asciidoctor</groupId>
         <artifactId>asciidoctorj-diagram-batik</artifactId>
         <version>1.17</version>
@@ -547,7 +540,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>${resources.plugin.version}</version>
+          <version>3.3.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
@@ -555,20 +548,17 @@
           <configuration>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-try</arg>
+              <!-- not `all`, because each new JDK adds to it -->
+              <arg>-Xlint:cast,deprecation,divzero,empty,fallthrough,finally,overloads,overrides,rawtypes,static,unchecked,varargs</arg>
             </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>${surefire.version}</version>
           <configuration>
-            <trimStackTrace>false</trimStackTrace>
-            <!-- without language and region: tests compare texts with numbers in them, and IDEs take this line, too.
-                 Without the verifier, because it loads many classes that a short test never uses -->
-            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Duser.language= -Duser.region=</argLine>
-            <!-- they could choose a second collector, and then neither the tests nor their brokers would start.
-                 Maven itself accepts one: NeverActAsServerClassMachine in .mvn/jvm.config only makes the serial one the default -->
+            <argLine>${test.jvm.options}</argLine>
+            <!-- they could choose a second collector, and then neither the tests nor their brokers would start -->
             <excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</excludedEnvironmentVariables>
             <systemPropertyVariables>
               <!-- tests provoke what a broker complains about -->
@@ -576,21 +566,104 @@
             </systemPropertyVariables>
           </configuration>
         </plugin>
+        <!-- for the modules whose tests start our jars -->
+        <plugin>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>${surefire.version}</version>
+          <configuration>
+            <includes>
+              <include>**/*Test.java</include>
+              <include>**/*Check.java</include>
+            </includes>
+            <argLine>${test.jvm.options}</argLine>
+            <excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</excludedEnvironmentVariables>
+            <systemPropertyVariables>
+              <org.slf4j.simpleLogger.defaultLogLevel>off</org.slf4j.simpleLogger.defaultLogLevel>
+            </systemPropertyVariables>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>integration-test</goal>
+                <goal>verify</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>${jar.plugin.version}</version>
-          <dependencies>
-            <!-- the version that kafka-clients brings, so that it is downloaded once, not twice (7 MB) -->
-            <dependency>
-              <groupId>com.github.luben</groupId>
-              <artifactId>zstd-jni</artifactId>
-              <version>1.5.7-17</version>
-            </dependency>
-          </dependencies>
+          <version>3.4.2</version>
         </plugin>
+        <plugin>
+          <artifactId>maven-dependency-plugin</artifactId>
+          <version>3.11.0</version>
+        </plugin>
+        <!-- One jar with a module, its libraries, and their licences and notices. The module sets main.class and outputFile. -->
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
           <version>${shade.plugin.version}</version>
+          <configuration>
+            <createDependencyReducedPom>false</createDependencyReducedPom>
+            <transformers>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                <mainClass>${main.class}</mainClass>
+                <manifestEntries>
+                  <!-- the codecs of kafka-clients load native code -->
+                  <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                  <Class-Path>${manifest.class.path}</Class-Path>
+                </manifestEntries>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>LICENSE</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/LICENSE</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/LICENSE.md</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/LICENSE.txt</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>NOTICE</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/NOTICE</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/NOTICE.md</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                <resource>META-INF/NOTICE.txt</resource>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                <resource>META-INF/broker-from-scratch/LICENSE</resource>
+                <file>${maven.multiModuleProjectDirectory}/LICENSE</file>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                <resource>META-INF/broker-from-scratch/THIRD-PARTY.txt</resource>
+                <file>${maven.multiModuleProjectDirectory}/mini-broker/src/main/licenses/THIRD-PARTY.txt</file>
+              </transformer>
+            </transformers>
+            <filters>
+              <filter>
+                <artifact>*:*</artifact>
+                <excludes>
+                  <exclude>**/module-info.class</exclude>
+                  <exclude>META-INF/MANIFEST.MF</exclude>
+                </excludes>
+              </filter>
+            </filters>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>shade</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
@@ -603,7 +676,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>${exec.plugin.version}</version>
+          <version>3.6.2</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -612,9 +685,39 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.6.2</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>17</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.8</version>
+                </requireMavenVersion>
+                <requireUpperBoundDeps>
+                  <excludes>
+                    <!-- see its entry in dependencyManagement -->
+                    <exclude>org.asciidoctor:asciidoctorj-diagram-batik</exclude>
+                  </excludes>
+                </requireUpperBoundDeps>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>
+    <!-- every build, except those of the script `lab` -->
     <profile>
       <id>tests</id>
       <activation>
@@ -622,6 +725,9 @@
           <name>!lab.jars</name>
         </property>
       </activation>
+      <properties>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+      </properties>
       <dependencies>
         <dependency>
           <groupId>org.junit.jupiter</groupId>
@@ -640,7 +746,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- mvn verify -Plong: the tests with the tag `long`, which `mvn verify` has no time for, and no others -->
+    <!-- -Plong: only the tests with the tag `long` -->
     <profile>
       <id>long</id>
       <modules>
@@ -649,12 +755,61 @@
         <module>labs/tools/playground-compiler</module>
       </modules>
       <properties>
-        <!-- all classes, so that only the tags decide, and neither a name nor the includes of a module -->
-        <test>*,!*$*</test>
         <groups>long</groups>
-        <excludedGroups/>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <excludedGroups>by-name,random-calls,moment</excludedGroups>
       </properties>
+    </profile>
+    <!-- -Plong -Pall: the other tests, too -->
+    <profile>
+      <id>all</id>
+      <properties>
+        <groups/>
+      </properties>
+    </profile>
+    <!-- -Pcoverage: the tests of all modules add to one file, which `jacoco:report` reads -->
+    <profile>
+      <id>coverage</id>
+      <properties>
+        <jacoco.destFile>${maven.multiModuleProjectDirectory}/target/jacoco.exec</jacoco.destFile>
+        <jacoco.dataFile>${jacoco.destFile}</jacoco.dataFile>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <argLine>@{argLine} ${test.jvm.options}</argLine>
+              </configuration>
+            </plugin>
+            <plugin>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <configuration>
+                <argLine>@{argLine} ${test.jvm.options}</argLine>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>minibroker.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- -Pplayground: the book's site gets the playground's brokers, compiled to JavaScript -->
     <profile>
@@ -670,8 +825,7 @@
         <module>labs/tools/kafka-tests</module>
       </modules>
     </profile>
-    <!-- -Dtest=NAME runs this test, whether it is long or not. Most modules do not have it, so Surefire cannot insist on it;
-         the script fails the build if it was executed nowhere -->
+    <!-- -Dtest=NAME runs this test, even if it is long. With `-pl MODULE -am`, only MODULE fails if it runs no test. -->
     <profile>
       <id>named-tests</id>
       <activation>
@@ -680,9 +834,12 @@
         </property>
       </activation>
       <properties>
+        <it.test>${test}</it.test>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <groups/>
         <excludedGroups/>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <surefire.failIfNoSpecifiedTests>${failIfNoTests}</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>${failIfNoTests}</failsafe.failIfNoSpecifiedTests>
       </properties>
       <build>
         <plugins>
@@ -691,13 +848,17 @@
             <artifactId>build-helper-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>named-tests</id>
-                <phase>validate</phase>
+                <id>is-selected</id>
                 <goals>
-                  <goal>bsh-property</goal>
+                  <goal>regex-property</goal>
                 </goals>
                 <configuration>
-                  <source>source(session.getRequest().getMultiModuleProjectDirectory() + "/.mvn/named-tests.bsh");</source>
+                  <!-- true if -pl names no module, or this one -->
+                  <name>failIfNoTests</name>
+                  <value>-pl ${session.request.selectedProjects}</value>
+                  <regex>-pl \[(|(.*[/\\])?\Q${project.file.parentFile.name}\E[/\\]?|.*:${project.artifactId})]</regex>
+                  <replacement>true</replacement>
+                  <failIfNoMatch>false</failIfNoMatch>
                 </configuration>
               </execution>
             </executions>
@@ -705,7 +866,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- `lab` builds with -Dlab.jars: no tests, and nothing downloaded that only our own tests need -->
+    <!-- `lab` builds with -Dlab.jars: no tests, no library that only our own tests need, and sources for the learner's IDE -->
     <profile>
       <id>lab-jars</id>
       <activation>
@@ -715,15 +876,38 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <fixtures.folder>none</fixtures.folder>
       </properties>
       <build>
         <plugins>
+          <!-- not the source plugin, which cannot leave out the files that contain the answer to a step -->
           <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>3.2.0</version>
             <executions>
               <execution>
-                <id>default-test</id>
-                <phase>none</phase>
+                <id>sources</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <property name="sources" value="${project.build.directory}/${project.build.finalName}-sources.jar"/>
+                    <jar destfile="${sources}">
+                      <fileset dir="${project.build.sourceDirectory}" erroronmissingdir="false">
+                        <not>
+                          <containsregexp expression="[/#] lesson"/>
+                        </not>
+                      </fileset>
+                      <mappedresources>
+                        <fileset dir="${fixtures.folder}" includes="*/src/test/java/brokerfromscratch/testkit/**" erroronmissingdir="false"/>
+                        <cutdirsmapper dirs="4"/>
+                      </mappedresources>
+                    </jar>
+                    <attachartifact file="${sources}" classifier="sources"/>
+                  </target>
+                </configuration>
               </execution>
             </executions>
           </plugin>

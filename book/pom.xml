@@ -44,6 +44,11 @@
       <groupId>org.asciidoctor</groupId>
       <artifactId>asciidoctorj-revealjs</artifactId>
     </dependency>
+    <dependency>
+      <!-- decides whether the site must be made again -->
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>brokers</artifactId>
+    </dependency>
     <!-- what the recordings run -->
     <dependency>
       <groupId>brokerfromscratch</groupId>
@@ -135,8 +140,12 @@
             <configuration>
               <compileSourceRoots>
                 <root>${project.build.testSourceDirectory}</root>
-                <root>${project.basedir}/../labs/tools/web-console/src/test/java/brokerfromscratch/browser</root>
+                <root>${project.basedir}/../labs/tools/web-console/src/test/java</root>
               </compileSourceRoots>
+              <testIncludes>
+                <include>brokerfromscratch/book/**/*.java</include>
+                <include>brokerfromscratch/browser/*.java</include>
+              </testIncludes>
             </configuration>
           </execution>
         </executions>
@@ -169,15 +178,15 @@
           </execution>
         </executions>
       </plugin>
+      <!-- the tests need our jars, so Failsafe runs them -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <!-- after package: pages call the lab command, which is a jar -->
-          <execution>
-            <id>default-test</id>
-            <phase>integration-test</phase>
-          </execution>
-        </executions>
+        <configuration>
+          <skip>true</skip>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
             <book.root>${project.basedir}/..</book.root>
@@ -341,7 +350,7 @@
         </dependency>
       </dependencies>
       <properties>
-        <test>PrintedTest</test>
+        <it.test>PrintedTest</it.test>
         <excludedGroups/>
       </properties>
     </profile>

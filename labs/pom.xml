@@ -10,7 +10,7 @@
   <artifactId>labs</artifactId>
   <packaging>pom</packaging>
   <name>labs</name>
-  <description>Your project: open this folder in your IDE. The finished layers are jars here, put into place by `lab start`</description>
+  <description>Your project: open this folder in your IDE. The finished layers are jars here, which the first call of `lab` installs</description>
 
   <modules>
     <module>00-event-loop</module>
@@ -51,8 +51,8 @@
   <properties>
     <!-- here, the random calls have your classes to compare -->
     <excludedGroups/>
-    <!-- the root project, which would notice a misspelled -Dtest, is not built with the labs -->
-    <surefire.failIfNoSpecifiedTests>true</surefire.failIfNoSpecifiedTests>
+    <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+    <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
   </properties>
 
   <dependencies>

@@ -12,9 +12,7 @@
   <description>Composes the layers: configuration, request table, main</description>
 
   <properties>
-    <!-- true in the first build of `lab`, whose remaining modules take longer than the class archive -->
-    <class.archive.in.background>false</class.archive.in.background>
-    <jmx.exporter.folder>${settings.localRepository}/io/prometheus/jmx/jmx_prometheus_javaagent</jmx.exporter.folder>
+    <main.class>minibroker.BrokerMain</main.class>
   </properties>
 
   <dependencies>
@@ -69,19 +67,6 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- no class of ours uses it: the build puts it next to the broker's jar, for java -javaagent -->
-      <groupId>io.prometheus.jmx</groupId>
-      <artifactId>jmx_prometheus_javaagent</artifactId>
-      <version>${jmx.exporter.version}</version>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>simulator</artifactId>
       <scope>test</scope>
@@ -102,25 +87,18 @@
       </resource>
     </resources>
     <plugins>
+      <!-- Prometheus' exporter, for java -javaagent -->
       <plugin>
-        <artifactId>maven-resources-plugin</artifactId>
+        <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
             <id>jmx-exporter</id>
-            <phase>process-resources</phase>
             <goals>
-              <goal>copy-resources</goal>
+              <goal>copy</goal>
             </goals>
             <configuration>
+              <artifact>io.prometheus.jmx:jmx_prometheus_javaagent:1.0.1</artifact>
               <outputDirectory>${project.build.directory}</outputDirectory>
-              <resources>
-                <resource>
-                  <directory>${jmx.exporter.folder}/${jmx.exporter.version}</directory>
-                  <includes>
-                    <include>jmx_prometheus_javaagent-${jmx.exporter.version}.jar</include>
-                  </includes>
-                </resource>
-              </resources>
             </configuration>
           </execution>
         </executions>
@@ -128,43 +106,18 @@
       <!-- one jar that runs: java -jar mini-broker.jar server.properties -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
-        <executions>
-          <execution>
-            <phase>package</phase>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <configuration>
-              <outputFile>${project.build.directory}/mini-broker.jar</outputFile>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>minibroker.BrokerMain</mainClass>
-                  <manifestEntries>
-                    <!-- the codecs of kafka-clients load native code; JDK 24 and later warn of it otherwise -->
-                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                  </manifestEntries>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-              </transformers>
-              <filters>
-                <filter>
-                  <artifact>*:*</artifact>
-                  <excludes>
-                    <exclude>META-INF/*.SF</exclude>
-                    <exclude>META-INF/*.DSA</exclude>
-                    <exclude>META-INF/*.RSA</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>module-info.class</exclude>
-                    <!-- the exercises of lab 28, which share a module with the broker's last layer -->
-                    <exclude>workbook/**</exclude>
-                    <exclude>META-INF/versions/*/module-info.class</exclude>
-                  </excludes>
-                </filter>
-              </filters>
-            </configuration>
-          </execution>
-        </executions>
+        <configuration>
+          <outputFile>${project.build.directory}/mini-broker.jar</outputFile>
+          <filters combine.children="append">
+            <filter>
+              <!-- the exercises of lab 28, which share a module with the broker's last layer -->
+              <artifact>brokerfromscratch:*</artifact>
+              <excludes>
+                <exclude>workbook/**</exclude>
+              </excludes>
+            </filter>
+          </filters>
+        </configuration>
       </plugin>
       <!-- a start costs a second of class loading; an archive of the loaded classes saves most of it -->
       <plugin>
@@ -180,8 +133,6 @@
             <configuration>
               <executable>${java.home}/bin/java</executable>
               <workingDirectory>${project.build.directory}</workingDirectory>
-              <async>${class.archive.in.background}</async>
-              <asyncDestroyOnShutdown>false</asyncDestroyOnShutdown>
               <!-- without an archive the broker only starts more slowly -->
               <successCodes>
                 <successCode>0</successCode>

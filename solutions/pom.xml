@@ -18,7 +18,7 @@
     <checks.kit>assertions</checks.kit>
     <!-- files beside the checks that need a broker or a higher layer, as patterns with commas between them -->
     <checks.helpers.left.out>none</checks.helpers.left.out>
-    <!-- an earlier lab whose fixtures the checks use -->
+    <!-- an earlier lab whose fixtures the checks use; leave out its own checks above -->
     <checks.fixtures.of>none</checks.fixtures.of>
   </properties>
 
@@ -49,7 +49,7 @@
                   <compileSourceRoots>
                     <root>${project.build.testSourceDirectory}</root>
                     <root>${labs}/${project.file.parentFile.name}/src/test/java</root>
-                    <root>${labs}/${checks.fixtures.of}/src/test/java/brokerfromscratch</root>
+                    <root>${labs}/${checks.fixtures.of}/src/test/java</root>
                   </compileSourceRoots>
                   <testExcludes>${checks.of.higher.layers},**/ItBreaks.java,**/Puzzle.java,${checks.helpers.left.out}</testExcludes>
                 </configuration>

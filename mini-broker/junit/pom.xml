@@ -67,6 +67,21 @@
       <resource>
         <directory>src/main/resources</directory>
       </resource>
+      <resource>
+        <directory>src/main/resources-filtered</directory>
+        <filtering>true</filtering>
+      </resource>
+      <resource>
+        <directory>../..</directory>
+        <targetPath>META-INF</targetPath>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+      </resource>
+      <resource>
+        <directory>../src/main/licenses</directory>
+        <targetPath>META-INF</targetPath>
+      </resource>
       <!-- the interfaces that a test shares with the brokers; JShell has them, too -->
       <resource>
         <directory>../cluster/target/classes</directory>
@@ -105,6 +120,16 @@
       </resource>
     </resources>
     <plugins>
+      <!-- the tests need our jars, so Failsafe runs them -->
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <skip>true</skip>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>

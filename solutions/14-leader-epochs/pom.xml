@@ -13,7 +13,7 @@
 
   <properties>
     <checks.kit>stories</checks.kit>
-    <checks.helpers.left.out>**/shell/*</checks.helpers.left.out>
+    <checks.helpers.left.out>**/shell/*,minibroker/replication/*</checks.helpers.left.out>
     <checks.fixtures.of>13-replication</checks.fixtures.of>
   </properties>
 

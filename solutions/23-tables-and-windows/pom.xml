@@ -13,6 +13,7 @@
 
   <properties>
     <checks.kit>stream-testkit</checks.kit>
+    <checks.helpers.left.out>wordcount/*</checks.helpers.left.out>
     <checks.fixtures.of>12-word-count</checks.fixtures.of>
   </properties>
 

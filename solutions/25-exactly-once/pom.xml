@@ -13,7 +13,7 @@
 
   <properties>
     <checks.kit>stream-testkit</checks.kit>
-    <checks.helpers.left.out>**/Meters.java</checks.helpers.left.out>
+    <checks.helpers.left.out>**/Meters.java,ministreams/*.java</checks.helpers.left.out>
     <checks.fixtures.of>24-stream-engine</checks.fixtures.of>
   </properties>
 

@@ -13,6 +13,8 @@
   <description>Checks of the whole broker: stock clients, SIGKILL, the wire, simulations, and the rules of the house</description>
 
   <properties>
+    <!-- it has only tests -->
+    <maven.install.skip>true</maven.install.skip>
     <!-- the profiles overrule these four -->
     <checks.forks>2</checks.forks>
     <checks.cluster/>
@@ -58,6 +60,33 @@
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <skipIfEmpty>true</skipIfEmpty>
+        </configuration>
+      </plugin>
+      <!-- programs that otherwise only the Dockerfile compiles; Maven needs them in the folder of their package -->
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>image-sources</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/image-sources/deploy</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>../../../mini-broker/deploy/image</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- the checks of all labs are compiled here; those that their layer cannot run, run here. A new lab adds its line -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -104,22 +133,21 @@
                 <source>../../40-schemas/src/test/java</source>
                 <source>../../30-next-generation-groups/src/test/java</source>
                 <source>../../39-queues/src/test/java</source>
-                <!-- programs that otherwise only the Dockerfile compiles -->
-                <source>../../../mini-broker/deploy/image</source>
+                <source>${project.build.directory}/image-sources</source>
               </sources>
             </configuration>
           </execution>
         </executions>
       </plugin>
+      <!-- the tests need our jars, so Failsafe runs them -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <!-- after package: the checks start mini-broker's jar, and with `mvn test` it would be missing, or an old one -->
-          <execution>
-            <id>default-test</id>
-            <phase>integration-test</phase>
-          </execution>
-        </executions>
+        <configuration>
+          <skip>true</skip>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- the clients wait more than they compute -->
           <forkCount>${checks.forks}</forkCount>
@@ -162,7 +190,7 @@
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
+            <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <environmentVariables>
                 <!-- else Testcontainers fetches an image of its own, only to tidy up after a JVM that was killed -->

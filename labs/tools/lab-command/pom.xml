@@ -12,6 +12,12 @@
   <name>labs/tools/lab-command</name>
   <description>The lab command. It knows the broker only as a jar to start and a protocol to speak: no layer is on its class path</description>
 
+  <properties>
+    <main.class>brokerfromscratch.lab.main.Lab</main.class>
+    <!-- the commands for authors -->
+    <manifest.class.path>../../lab-author/target/author-${project.version}.jar</manifest.class.path>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>brokerfromscratch</groupId>
@@ -53,81 +59,29 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>src/main/resources-filtered</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
     <plugins>
-      <!-- Kafka's jars are beside ours, and not in it, because compressing them again would be most of the time of shading -->
-      <plugin>
-        <artifactId>maven-resources-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>kafka-jars</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>copy-resources</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}</outputDirectory>
-              <resources>
-                <resource>
-                  <directory>${settings.localRepository}/org/apache/kafka/kafka-clients/${kafka.version}</directory>
-                  <includes>kafka-clients-${kafka.version}.jar</includes>
-                </resource>
-                <resource>
-                  <directory>${settings.localRepository}/org/apache/kafka/kafka-streams/${kafka.version}</directory>
-                  <includes>kafka-streams-${kafka.version}.jar</includes>
-                </resource>
-              </resources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
-        <executions>
-          <execution>
-            <phase>package</phase>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <configuration>
-              <outputFile>${project.build.directory}/lab-command.jar</outputFile>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <artifactSet>
-                <excludes>
-                  <exclude>org.apache.kafka:kafka-clients</exclude>
-                  <exclude>org.apache.kafka:kafka-streams</exclude>
-                  <!-- codecs: the demo compresses nothing -->
-                  <exclude>com.github.luben:zstd-jni</exclude>
-                  <exclude>at.yawk.lz4:lz4-java</exclude>
-                  <exclude>org.xerial.snappy:snappy-java</exclude>
-                </excludes>
-              </artifactSet>
-              <filters>
-                <filter>
-                  <artifact>*:*</artifact>
-                  <excludes>
-                    <exclude>module-info.class</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/versions/*/module-info.class</exclude>
-                  </excludes>
-                </filter>
-              </filters>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>brokerfromscratch.lab.main.Lab</mainClass>
-                  <manifestEntries>
-                    <!-- the codecs of kafka-clients load native code; JDK 24 and later warn of it otherwise -->
-                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                    <!-- with the commands for authors, if they are built -->
-                    <Class-Path>kafka-clients-${kafka.version}.jar kafka-streams-${kafka.version}.jar ../../lab-author/target/author-${project.version}.jar</Class-Path>
-                  </manifestEntries>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer"/>
-              </transformers>
-            </configuration>
-          </execution>
-        </executions>
+        <configuration>
+          <outputFile>${project.build.directory}/lab-command.jar</outputFile>
+          <artifactSet>
+            <excludes>
+              <!-- codecs: the demo compresses nothing -->
+              <exclude>com.github.luben:zstd-jni</exclude>
+              <exclude>at.yawk.lz4:lz4-java</exclude>
+              <exclude>org.xerial.snappy:snappy-java</exclude>
+            </excludes>
+          </artifactSet>
+        </configuration>
       </plugin>
     </plugins>
   </build>

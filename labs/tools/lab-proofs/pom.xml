@@ -12,6 +12,11 @@
   <name>labs/tools/lab-proofs</name>
   <description>Proves that each lab fits its finished layer, and that what a release has promised is still there</description>
 
+  <properties>
+    <!-- it has only tests -->
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <!-- only so that the jars are built before: the tests start the lab command, and it reads the list of jars in the testkit -->
@@ -50,24 +55,38 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>console-and-registry</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <!-- after package, as in labs/tools/broker-checks -->
-          <execution>
-            <id>default-test</id>
-            <phase>integration-test</phase>
-          </execution>
-        </executions>
+        <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <includes>
-            <include>**/*Check.java</include>
-          </includes>
+          <skipIfEmpty>true</skipIfEmpty>
         </configuration>
+      </plugin>
+      <!-- the tests need our jars, so Failsafe runs them -->
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <skip>true</skip>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

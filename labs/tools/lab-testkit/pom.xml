@@ -12,6 +12,11 @@
   <name>labs/tools/lab-testkit</name>
   <description>All that the checks of a lab can use, and what `lab jshell`, `lab compare` and `lab diagnose` run with a learner's classes</description>
 
+  <properties>
+    <!-- for the jar with the sources -->
+    <fixtures.folder>${project.basedir}/../..</fixtures.folder>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>brokerfromscratch</groupId>
@@ -149,30 +154,35 @@
           </execution>
         </executions>
       </plugin>
+      <!-- the class path of the checks, for `lab`; inside the repository, so that a built folder can be moved -->
       <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <configuration>
+          <includeScope>runtime</includeScope>
+        </configuration>
         <executions>
-          <!-- a jar without content: `lab` reads its class path from the manifest, and no plugin must be downloaded for that -->
           <execution>
-            <id>class-path</id>
+            <id>libraries</id>
+            <phase>package</phase>
             <goals>
-              <goal>jar</goal>
+              <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <classifier>class-path</classifier>
-              <excludes>
-                <exclude>**</exclude>
-              </excludes>
-              <archive>
-                <manifest>
-                  <addClasspath>true</addClasspath>
-                  <classpathLayoutType>repository</classpathLayoutType>
-                  <useUniqueVersions>false</useUniqueVersions>
-                </manifest>
-                <manifestEntries>
-                  <Local-Repository>${settings.localRepository}</Local-Repository>
-                </manifestEntries>
-              </archive>
+              <excludeGroupIds>brokerfromscratch</excludeGroupIds>
+              <outputDirectory>${project.build.directory}/libs</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>class-path</id>
+            <phase>package</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <outputFile>${project.build.directory}/class-path.txt</outputFile>
+              <prefix>libs</prefix>
+              <fileSeparator>/</fileSeparator>
+              <pathSeparator>:</pathSeparator>
             </configuration>
           </execution>
         </executions>

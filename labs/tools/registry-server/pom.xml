@@ -13,8 +13,7 @@
   <description>The REST interface of the schema registry of lab 40, for `lab run --registry`</description>
 
   <properties>
-    <!-- Jetty needs version 2 -->
-    <slf4j.version>2.0.17</slf4j.version>
+    <main.class>brokerfromscratch.registry.RegistryMain</main.class>
   </properties>
 
   <dependencies>
@@ -41,41 +40,18 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-shade-plugin</artifactId>
+        <configuration>
+          <outputFile>${project.build.directory}/registry.jar</outputFile>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
-    <!-- only the `lab` command needs one jar with all libraries -->
-    <profile>
-      <id>registry-jar</id>
-      <activation>
-        <property>
-          <name>lab.jars</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-shade-plugin</artifactId>
-            <executions>
-              <execution>
-                <phase>package</phase>
-                <goals>
-                  <goal>shade</goal>
-                </goals>
-                <configuration>
-                  <outputFile>${project.build.directory}/registry.jar</outputFile>
-                  <createDependencyReducedPom>false</createDependencyReducedPom>
-                  <transformers>
-                    <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                    <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                      <mainClass>brokerfromscratch.registry.RegistryMain</mainClass>
-                    </transformer>
-                  </transformers>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <profile>
       <id>tests-with-a-broker</id>
       <activation>

@@ -9,28 +9,57 @@
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>style</artifactId>
+  <packaging>pom</packaging>
   <name>labs/tools/style-rules</name>
   <description>The house rules that Checkstyle can check, once for all sources of the repository</description>
-
-  <dependencies>
-    <dependency>
-      <!-- as a library, because its Maven plugin brings a site generator in 200 more downloads -->
-      <groupId>com.puppycrawl.tools</groupId>
-      <artifactId>checkstyle</artifactId>
-      <!-- the last one with the old parser, which reads Java 17 four times as fast as that of 10 to 12 -->
-      <version>8.45.1</version>
-      <scope>test</scope>
-    </dependency>
-  </dependencies>
 
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- without stack traces, because the parser backtracks by throwing exceptions -->
-          <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-StackTraceInThrowable -Duser.language= -Duser.region=</argLine>
-        </configuration>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>properties-maven-plugin</artifactId>
+        <version>1.2.1</version>
+        <executions>
+          <execution>
+            <phase>initialize</phase>
+            <goals>
+              <goal>read-project-properties</goal>
+            </goals>
+            <configuration>
+              <files>
+                <file>older-files.properties</file>
+              </files>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-checkstyle-plugin</artifactId>
+        <version>3.6.0</version>
+        <dependencies>
+          <dependency>
+            <groupId>com.puppycrawl.tools</groupId>
+            <artifactId>checkstyle</artifactId>
+            <!-- version 13 needs Java 21 -->
+            <version>12.3.1</version>
+          </dependency>
+        </dependencies>
+        <executions>
+          <execution>
+            <goals>
+              <goal>check</goal>
+            </goals>
+            <configuration>
+              <configLocation>${project.basedir}/checkstyle.xml</configLocation>
+              <sourceDirectories>
+                <sourceDirectory>${maven.multiModuleProjectDirectory}</sourceDirectory>
+              </sourceDirectories>
+              <includes>book/**/*.java,labs/**/*.java,mini-broker/**/*.java,solutions/**/*.java</includes>
+              <!-- starters are generated, and then they are a learner's -->
+              <excludes>**/target/**,**/node_modules/**,labs/??-*/src/main/**,${older.files}</excludes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -13,8 +13,7 @@
   <description>The page of `lab console`. It knows brokers only as processes and by Kafka's protocol</description>
 
   <properties>
-    <!-- Jetty needs version 2 -->
-    <slf4j.version>2.0.17</slf4j.version>
+    <main.class>brokerfromscratch.console.ConsoleMain</main.class>
   </properties>
 
   <dependencies>
@@ -37,38 +36,18 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-shade-plugin</artifactId>
+        <configuration>
+          <outputFile>${project.build.directory}/lab-console.jar</outputFile>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
-    <!-- only the `lab` command needs one jar with all libraries -->
-    <profile>
-      <id>console-jar</id>
-      <activation>
-        <property>
-          <name>lab.jars</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-shade-plugin</artifactId>
-            <executions>
-              <execution>
-                <phase>package</phase>
-                <goals>
-                  <goal>shade</goal>
-                </goals>
-                <configuration>
-                  <outputFile>${project.build.directory}/lab-console.jar</outputFile>
-                  <createDependencyReducedPom>false</createDependencyReducedPom>
-                  <transformers>
-                    <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                  </transformers>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <profile>
       <id>tests-in-a-browser</id>
       <activation>
@@ -112,15 +91,15 @@
       </dependencies>
       <build>
         <plugins>
+          <!-- the tests need our jars, so Failsafe runs them -->
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <!-- after package, because the tests start the broker's jar -->
-              <execution>
-                <id>default-test</id>
-                <phase>integration-test</phase>
-              </execution>
-            </executions>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <systemPropertyVariables>
                 <mini-broker.jar>${project.basedir}/../../../mini-broker/target/mini-broker.jar</mini-broker.jar>

@@ -10,7 +10,11 @@
   </parent>
   <artifactId>zookeeper-server</artifactId>
   <name>labs/tools/zookeeper-server</name>
-  <description>Apache ZooKeeper's server and shell as one jar. It is on no class path, and `lab` builds it at its first use</description>
+  <description>Apache ZooKeeper's server and shell as one jar. It is on no class path</description>
+
+  <properties>
+    <main.class>org.apache.zookeeper.server.quorum.QuorumPeerMain</main.class>
+  </properties>
 
   <dependencies>
     <dependency>
@@ -68,33 +72,28 @@
       </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
+        <configuration>
+          <outputFile>${project.build.directory}/zookeeper.jar</outputFile>
+          <filters combine.children="append">
+            <filter>
+              <artifact>io.netty:*</artifact>
+              <excludes>
+                <exclude>META-INF/INDEX.LIST</exclude>
+                <exclude>META-INF/io.netty.versions.properties</exclude>
+              </excludes>
+            </filter>
+            <filter>
+              <!-- snapshots are not compressed -->
+              <artifact>org.xerial.snappy:*</artifact>
+              <excludes>
+                <exclude>org/xerial/snappy/native/**</exclude>
+              </excludes>
+            </filter>
+          </filters>
+        </configuration>
         <executions>
           <execution>
             <phase>process-classes</phase>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <configuration>
-              <outputFile>${project.build.directory}/zookeeper.jar</outputFile>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>org.apache.zookeeper.server.quorum.QuorumPeerMain</mainClass>
-                </transformer>
-              </transformers>
-              <filters>
-                <filter>
-                  <artifact>*:*</artifact>
-                  <excludes>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/INDEX.LIST</exclude>
-                    <exclude>META-INF/versions/*/module-info.class</exclude>
-                    <!-- snapshots are not compressed -->
-                    <exclude>org/xerial/snappy/native/**</exclude>
-                  </excludes>
-                </filter>
-              </filters>
-            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -1,6 +1,5 @@
 package brokerfromscratch.book;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,10 +22,5 @@ final class PlaygroundEngine {
                 Files.copy(compiled, folder.resolve(BROKERS), StandardCopyOption.REPLACE_EXISTING);
             }
         }
-    }
-
-    /** Writes the class path with which {@code lab book} runs the playground, one entry in each line. */
-    static void writeClassPath(Path target) throws IOException {
-        Files.write(target.resolve("class-path.txt"), List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
     }
 }

@@ -1,5 +1,6 @@
 package brokerfromscratch.book;
 
+import brokerfromscratch.brokers.machine.Stamp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,13 +21,12 @@ final class Site {
     public static void main(String[] arguments) throws IOException {
         var root = Path.of(arguments[0]).toRealPath();
         var target = Path.of(arguments[1]);
-        var stamp = new Stamp(root, target.resolve("site"));
+        var stamp = Stamp.ofPages(root, "book");
         if (!stamp.isCurrent()) {
             new Site(root, target).make();
-            stamp.save();
+            stamp.save(List.of(target.resolve("site/index.html").toRealPath()));
         }
         PlaygroundEngine.copyTo(target.resolve("site/theme"), root);         // depends on Maven's profile, not on a source
-        PlaygroundEngine.writeClassPath(target);
     }
 
     private void make() throws IOException {

@@ -2,20 +2,26 @@ package brokerfromscratch.brokers;
 
 import brokerfromscratch.brokers.machine.CleanStop;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Builds the command line that starts mini-broker as a {@link Broker}. */
 public final class BrokerJar {
+    private static final Map<Path, List<String>> ARCHIVE_FLAGS = new ConcurrentHashMap<>();
+
     private BrokerJar() {}
 
     /** Returns the command line of the finished broker for a given server.properties. */
     public static Function<Path, List<String>> of(Path jar) {
-        return properties -> command(jvmFlags(jar), List.of("-jar", jar.toString(), properties.toString()));
+        return properties -> command(ARCHIVE_FLAGS.computeIfAbsent(jar, BrokerJar::archiveFlags),
+            List.of("-jar", jar.toString(), properties.toString()));
     }
 
     /**
@@ -55,12 +61,21 @@ public final class BrokerJar {
     }
 
     /** The archive contains loaded classes, so that the start is faster. A JDK that did not create the archive ignores it. */
-    private static List<String> jvmFlags(Path jar) {
-        var flags = new ArrayList<String>();
+    private static List<String> archiveFlags(Path jar) {
         var archive = jar.resolveSibling("mini-broker.jsa");
-        if (Files.isRegularFile(archive)) {
-            flags.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Xshare:auto", "-Xlog:cds=off", "-Xlog:cds+dynamic=off"));
+        return Files.isRegularFile(archive) && isSound(archive, jar)
+            ? List.of("-XX:SharedArchiveFile=" + archive, "-Xshare:auto", "-Xlog:cds=off", "-Xlog:cds+dynamic=off") : List.of();
+    }
+
+    /** A damaged archive crashes the JVM, so one that does nothing else verifies its checksums first. */
+    private static boolean isSound(Path archive, Path jar) {
+        var trial = command(List.of("-XX:SharedArchiveFile=" + archive, "-Xshare:on", "-XX:+VerifySharedSpaces",
+            "-XX:+SuppressFatalErrorMessage", "-XX:-CreateCoredumpOnCrash"), List.of("-cp", jar.toString(), "-version"));
+        try {
+            return new ProcessBuilder(trial).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start()
+                .onExit().join().exitValue() == 0;
+        } catch (IOException e) {
+            return false;
         }
-        return flags;
     }
 }

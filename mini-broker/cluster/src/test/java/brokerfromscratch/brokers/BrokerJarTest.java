@@ -2,8 +2,6 @@ package brokerfromscratch.brokers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -26,14 +24,5 @@ class BrokerJarTest {
             .filteredOn(word -> !word.equals("-Dminibroker.stop.on.input=true"))        // only on Windows
             .containsExactly("-Xmx256m", "-XX:+UseSerialGC", "-XX:MaxNewSize=16m", "-XX:TieredStopAtLevel=1",
                 "-jar", jar.toString(), root.resolve("server.properties").toString());
-    }
-
-    @Test
-    @DisplayName("with the class archive, silently, if there is one beside the jar")
-    void archive() throws IOException {
-        var archive = Files.createFile(root.resolve("mini-broker.jsa"));
-
-        assertThat(BrokerJar.of(root.resolve("mini-broker.jar")).apply(root.resolve("server.properties"))).containsSubsequence(
-            "-XX:SharedArchiveFile=" + archive, "-Xshare:auto", "-Xlog:cds=off", "-Xlog:cds+dynamic=off", "-jar");
     }
 }

@@ -7,9 +7,11 @@ import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLConnection;
 import java.net.URLStreamHandler;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Scanner;
 import java.util.zip.ZipFile;
 
 /**
@@ -21,9 +23,7 @@ import java.util.zip.ZipFile;
  * messages. There is one instance, because loading the classes takes longer than starting a broker.
  */
 final class BrokerLoader extends ClassLoader {
-    private static final String VERSION = "6-SNAPSHOT";
-    private static final List<String> JARS = List.of("mini-broker.jar", "brokers-" + VERSION + ".jar",
-        "containers-" + VERSION + ".jar", "wire-testkit-" + VERSION + ".jar");
+    private static final String FOLDER = "/META-INF/mini-broker/";
     /** Each of these makes the JVM load hundreds of others. The broker and every client of Java need them all. */
     private static final List<String> SLOW_CLASSES = List.of("common.protocol.Errors", "common.protocol.ApiKeys",
         "common.requests.AbstractRequest", "common.requests.AbstractResponse");
@@ -39,10 +39,12 @@ final class BrokerLoader extends ClassLoader {
     private BrokerLoader() throws IOException {
         super("mini-broker", BrokerLoader.class.getClassLoader());
         var projectHasSlf4j = getParent().getResource("org/slf4j/Logger.class") != null;
-        hidden = List.of("minibroker/testing/", projectHasSlf4j ? "org/slf4j/" : "org/slf4j/impl/");
+        hidden = List.of("minibroker/testing/", projectHasSlf4j ? "org/slf4j/" : "org/slf4j/simple/");
         loadAhead(getParent());
-        for (var name : JARS) {
-            jars.add(open(name));
+        try (var names = new Scanner(BrokerLoader.class.getResourceAsStream(FOLDER + "jars.txt"), StandardCharsets.UTF_8)) {
+            while (names.hasNext()) {
+                jars.add(open(names.next()));
+            }
         }
         loadAhead(this);
     }
@@ -92,7 +94,7 @@ final class BrokerLoader extends ClassLoader {
 
     /** A jar can be read out of order only from a file. The system deletes that one, also if this JVM is killed. */
     private static ZipFile open(String name) throws IOException {
-        try (var jar = BrokerLoader.class.getResourceAsStream("/META-INF/mini-broker/" + name)) {
+        try (var jar = BrokerLoader.class.getResourceAsStream(FOLDER + name)) {
             if (jar == null) {
                 throw new IllegalStateException("mini-broker-junit was built without " + name
                     + ". Build it with: mvn \"-Dlab.jars\" -pl mini-broker/junit -am install");

@@ -50,6 +50,6 @@ public final class TemporaryZooKeeper {
         return Stream.of(Path.of(URI.create(classes.toString())), Path.of("").toAbsolutePath())
                 .flatMap(start -> Stream.iterate(start, Objects::nonNull, Path::getParent))
                 .map(folder -> folder.resolve(JAR)).filter(Files::exists).findFirst()
-                .orElseThrow(() -> new IllegalStateException("ZooKeeper is not downloaded yet. To download it: ./lab start 16"));
+                .orElseThrow(() -> new IllegalStateException("ZooKeeper is not built yet. To build it: ./lab start 16"));
     }
 }

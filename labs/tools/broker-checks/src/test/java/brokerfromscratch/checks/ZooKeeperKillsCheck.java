@@ -34,12 +34,14 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Six processes, and each kind of failure once in each round, in random order. The pauses need the command {@code kill}. */
+@Tag("by-name")
 @EnabledIfSystemProperty(named = "zookeeper.rounds", matches = "\\d+")
 @DisplayName("Three brokers and three ZooKeeper servers")
 class ZooKeeperKillsCheck {

@@ -16,12 +16,14 @@ import ministreams.Connection;
 import ministreams.eos.FaultyConnection.Point;
 import org.apache.kafka.common.KafkaException;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @PublicProtocol
 @ClusterTest(settings = "group.initial.rebalance.delay.ms=0")
+@Tag("by-name")
 @EnabledIfSystemProperty(named = "kills", matches = "\\d+")
 @DisplayName("The totals of lab 25")
 class KilledInstancesCheck {

@@ -34,11 +34,6 @@ public final class ChildProcess {
         return words;
     }
 
-    /** The command that starts Maven. On Windows, it is a script, so it needs a shell. */
-    public static List<String> maven() {
-        return File.separatorChar == '\\' ? List.of("cmd", "/c", "mvn") : List.of("mvn");
-    }
-
     public static String joined(List<Path> classPath) {
         return classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }

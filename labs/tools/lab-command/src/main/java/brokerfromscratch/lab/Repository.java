@@ -3,6 +3,7 @@ package brokerfromscratch.lab;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.ResourceBundle;
 import java.util.stream.Stream;
 
 /**
@@ -27,12 +28,22 @@ public record Repository(Path root) {
         return new Repository(Path.of(root));
     }
 
+    /** Returns the project's version, which Maven has written into this command's jar. */
+    public static String version() {
+        return ResourceBundle.getBundle("brokerfromscratch.lab.build").getString("version");
+    }
+
+    /** Returns a module's own jar, which has no third-party classes. */
+    public Path jarOf(String module, String artifact) {
+        return root.resolve(module).resolve("target/" + artifact + "-" + version() + ".jar");
+    }
+
     public Path brokerJar() {
         return root.resolve("mini-broker/target/mini-broker.jar");
     }
 
     public Path clusterJar() {
-        return root.resolve("mini-broker/cluster/target/brokers-6-SNAPSHOT.jar");
+        return jarOf("mini-broker/cluster", "brokers");
     }
 
     public Path commandJar() {
@@ -44,21 +55,6 @@ public record Repository(Path root) {
         return root.resolve(".lab");
     }
 
-    /** Its time is the beginning of the last successful build. */
-    public Path buildStamp() {
-        return root.resolve("target/lab/built");
-    }
-
-    /** The same for the last build that included the commands for authors. */
-    public Path authorsStamp() {
-        return root.resolve("target/lab/built-for-authors");
-    }
-
-    /** The same for the last build that included the console. */
-    public Path consoleStamp() {
-        return root.resolve("target/lab/built-for-console");
-    }
-
     public Path consoleJar() {
         return root.resolve("labs/tools/web-console/target/lab-console.jar");
     }
@@ -67,22 +63,27 @@ public record Repository(Path root) {
         return root.resolve("labs/tools/registry-server/target/registry.jar");
     }
 
+    /** Apache ZooKeeper's server and shell. */
+    public Path zooKeeperJar() {
+        return root.resolve("labs/tools/zookeeper-server/target/zookeeper.jar");
+    }
+
     public Path incidentsJar() {
         return root.resolve("labs/tools/incidents/target/lab-incidents.jar");
     }
 
     public Path testkitJar() {
-        return root.resolve("labs/tools/lab-testkit/target/testkit-6-SNAPSHOT.jar");
+        return jarOf("labs/tools/lab-testkit", "testkit");
     }
 
-    /** An empty jar. Its manifest lists all jars that the testkit needs. */
+    /** Lists the jars that the testkit needs, with colons between them. The third-party jars are in {@code libs} beside it. */
     public Path listOfJars() {
-        return root.resolve("labs/tools/lab-testkit/target/testkit-6-SNAPSHOT-class-path.jar");
+        return root.resolve("labs/tools/lab-testkit/target/class-path.txt");
     }
 
     /** The classes of this command without third-party classes. */
     public Path plainCommandJar() {
-        return root.resolve("labs/tools/lab-command/target/lab-command-6-SNAPSHOT.jar");
+        return jarOf("labs/tools/lab-command", "lab-command");
     }
 
     /** Contains a folder for each demo. */

@@ -25,45 +25,30 @@ class BuildTest {
     private Path folder;
 
     @Test
-    @DisplayName("shows the reason of a failure, and blames the network for nothing else")
+    @DisplayName("shows the reason of a failure, and what to do")
     void failedBuild() throws Exception {
         assertThat(build("Could not create local repository at /home/me/.m2/repository -> [Help 1]"))
             .contains("[ERROR] Could not create local repository at /home/me/.m2/repository\n", "cannot write to a folder");
-        assertThat(build("Could not transfer artifact x from central: No space left on device -> [Help 1]"))
-            .contains("The disk is full").doesNotContain("Check your network");
-        assertThat(build("\tCould not transfer artifact x from central: Unknown host"))
-            .contains("[ERROR] \tCould not transfer", "Check your network");
     }
 
     @Test
     @DisplayName("prints a line for each module, and no other of Maven's lines")
     void progress() throws Exception {
-        assertThat(build("x\n[INFO] Building labs/tools/lab-command 6-SNAPSHOT   [23/23]\n[INFO] Building jar: /a 1/b.jar\n"))
+        assertThat(build("x\n[INFO] Building labs/tools/lab-command 1.0   [23/23]\n[INFO] Building jar: /a 1/b.jar\n"))
             .contains("\n  [23/23] labs/tools/lab-command\n").doesNotContain("b.jar");
     }
 
     @Test
-    @DisplayName("is one for the demo and the labs, and is repeated plainly if downloading side by side fails")
-    void oneBuild() throws Exception {
-        build("");
-
-        assertThat(Files.readAllLines(folder.resolve("calls.txt"))).allMatch(call -> call.contains(":testkit,:lab-command"))
-            .map(call -> call.contains(":download-0")).containsExactly(true, false);
-    }
-
-    @Test
-    @DisplayName("first deletes the jars that cannot be opened, and makes the other commands build again")
+    @DisplayName("first deletes the jars that cannot be opened")
     void brokenJars() throws Exception {
         var empty = Files.write(file("solutions/01-records/target/records.jar", 1), new byte[0]);
         var complete = empty.resolveSibling("complete.jar");
         new JarOutputStream(Files.newOutputStream(complete), new Manifest()).close();
         var half = Files.write(file("mini-broker/target/broker.jar", 1), Arrays.copyOf(Files.readAllBytes(complete), 60));
-        var stamp = file("target/lab/built-for-console", 1);
 
-        build("");
+        new Build(folder).deleteUnfinishedFiles();
 
         assertThat(List.of(empty, half, complete)).filteredOn(Files::exists).containsExactly(complete);
-        assertThat(Files.getLastModifiedTime(stamp).toMillis()).isZero();
     }
 
     @Test
@@ -76,34 +61,18 @@ class BuildTest {
         Files.setLastModifiedTime(empty, Files.getLastModifiedTime(older));
         var learners = file("labs/02-segments/target/classes/a/Mine.class", 3);
 
-        build("");
+        new Build(folder).deleteUnfinishedFiles();
 
         assertThat(List.of(older, newer, empty, learners)).filteredOn(Files::exists).containsExactly(older, learners);
     }
 
     @Test
-    @DisplayName("refuses a path that Java cannot have in a class path")
-    void separatorInPath() throws Exception {
-        assertThat(build(folder.resolve("a" + File.pathSeparator + "b").toString(), ""))
-            .startsWith("lab: Java cannot work in a folder with a ");
-    }
-
-    @Test
-    @DisplayName("includes the console only for the command that shows it")
-    void console() {
-        assertThat(Build.needsConsole("console", "--no-serve")).isTrue();
-        assertThat(Build.needsConsole("run", "--port", "0", "--registry")).isTrue();
-        assertThat(Build.needsConsole("run", "--port", "0")).isFalse();
-        assertThat(Build.needsConsole("demo")).isFalse();
-    }
-
-    @Test
     @DisplayName("is not needed for the list of the incidents, which comes from their page")
     void incidents() throws IOException {
-        assertThat(Build.asksForIncidents("incident")).isTrue();
-        assertThat(Build.asksForIncidents("incident", "--seed", "7", "list")).isTrue();
-        assertThat(Build.asksForIncidents("incident", "random")).isFalse();
-        assertThat(Build.incidentsOf(Files.readAllLines(Path.of("../incidents/README.md"))))
+        assertThat(HelpPages.asksForIncidents("incident")).isTrue();
+        assertThat(HelpPages.asksForIncidents("incident", "--seed", "7", "list")).isTrue();
+        assertThat(HelpPages.asksForIncidents("incident", "random")).isFalse();
+        assertThat(HelpPages.incidentsOf(Files.readAllLines(Path.of("../incidents/README.md"))))
             .contains("  rotterdam    easy     One machine is busy, and two are bored");
     }
 
@@ -120,8 +89,8 @@ class BuildTest {
         """)
     @DisplayName("is replaced by the help of the command, if that is asked for")
     void help(String typed, String usage) throws Exception {
-        assertThat(Build.asksForHelp(typed.split(" "))).isTrue();
-        assertThat(Build.helpOf(Files.readAllLines(Path.of("COMMANDS.md")), typed.split(" "))).first().asString()
+        assertThat(HelpPages.asksForHelp(typed.split(" "))).isTrue();
+        assertThat(HelpPages.helpOf(Files.readAllLines(Path.of("COMMANDS.md")), typed.split(" "))).first().asString()
             .startsWith(usage);
     }
 
@@ -130,8 +99,8 @@ class BuildTest {
     void allCommands() throws Exception {
         var page = Files.readAllLines(Path.of("COMMANDS.md"));
 
-        assertThat(Build.helpOf(page, "--help")).doesNotContain("For authors:");
-        assertThat(Build.helpOf(page, "--help", "--all")).contains("For authors:");
+        assertThat(HelpPages.helpOf(page, "--help")).doesNotContain("For authors:");
+        assertThat(HelpPages.helpOf(page, "--help", "--all")).contains("For authors:");
     }
 
     private Path file(String name, int day) throws IOException {
@@ -146,13 +115,11 @@ class BuildTest {
     private String build(String root, String output) throws Exception {
         var answer = Files.writeString(folder.resolve("answer.txt"), output);
         var isWindows = File.separatorChar == '\\';
-        var maven = Files.writeString(folder.resolve(isWindows ? "mvn.cmd" : "mvn"), (isWindows
-            ? "@if \"%%1\"==\"-version\" (echo Apache Maven 3.9.0) else (echo %%*>>calls.txt& type \"%s\" & exit /b 1)%n"
-            : "#!/bin/sh%n[ $1 = -version ] && echo Apache Maven 3.9.0 || { echo \"$*\" >>calls.txt; cat '%s'; exit 1; }%n")
-            .formatted(answer));
+        var maven = Files.writeString(folder.resolve(isWindows ? "mvn.cmd" : "mvn"),
+            (isWindows ? "@type \"%s\" & exit /b 1%n" : "#!/bin/sh%ncat '%s'; exit 1%n").formatted(answer));
         assertThat(maven.toFile().setExecutable(true)).isTrue();
         var builder = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Dlab.root=" + root,
-            "-cp", "target/classes", Build.class.getName(), "list").redirectErrorStream(true);
+            "-cp", System.getProperty("java.class.path"), Build.class.getName(), "list").redirectErrorStream(true);
         builder.environment().merge("PATH", folder + File.pathSeparator, (path, first) -> first + path);
         var process = builder.start();
         var said = new String(process.getInputStream().readAllBytes()).replace("\r\n", "\n");

@@ -50,9 +50,9 @@ class LabScriptTest {
 
     @Test
     @Tag("long")
-    @DisplayName("builds with a program that needs no other class")
+    @DisplayName("builds with a program that needs no library")
     void build() throws Exception {
-        assertThat(said(freshClone() + " list; echo $?")).startsWith("lab: Maven 3.6.3 was found; 3.8 or newer").endsWith("\n1\n");
+        assertThat(said(freshClone() + " list; echo $?")).contains("Install Maven 3.8 or newer").endsWith("\n1\n");
     }
 
     @Test
@@ -61,6 +61,13 @@ class LabScriptTest {
     void help() throws Exception {
         assertThat(said(freshClone() + " run --help; echo $?")).startsWith("Usage: lab run ").endsWith("\n0\n")
             .doesNotContain("Maven", "```");
+    }
+
+    @Test
+    @DisplayName("refuses a path that Java cannot have in a class path")
+    void colonInPath() throws Exception {
+        assertThat(said(Files.move(project(), folder.resolve("a:b")).resolve("lab") + " list"))
+            .startsWith("lab: Java cannot work in a folder with a colon");
     }
 
     @ParameterizedTest
@@ -87,11 +94,11 @@ class LabScriptTest {
 
     /** Returns the script of a project in which nothing is built. Its Maven is too old for a build. */
     private Path freshClone() throws IOException {
-        write(folder.resolve("bin/mvn"), "echo 'Apache Maven 3.6.3'");
-        var module = project().resolve("labs/tools/lab-command");
-        for (var file : List.of("src/main/java/brokerfromscratch/lab/Build.java", "COMMANDS.md")) {
-            Files.createDirectories(module.resolve(file).getParent());
-            Files.copy(Path.of(file), module.resolve(file));
+        write(folder.resolve("bin/mvn"), "echo '[ERROR] Detected Maven Version: 3.6.3'; exit 1");
+        for (var part : List.of("labs/tools/lab-command/src", "labs/tools/lab-command/COMMANDS.md", "mini-broker/cluster/src")) {
+            var link = project().resolve(part);
+            Files.createDirectories(link.getParent());
+            Files.createSymbolicLink(link, Path.of("../../..", part).toRealPath());
         }
         return folder.resolve("project/lab");
     }

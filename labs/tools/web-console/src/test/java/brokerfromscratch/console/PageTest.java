@@ -83,6 +83,7 @@ class PageTest {
     }
 
     @Test
+    @Tag("by-name")
     @EnabledIfSystemProperty(named = "console.all", matches = "true", disabledReason = "runs with -Dconsole.all")
     @DisplayName("a topic is created, changed and deleted, and a wrong setting gets the broker's error")
     void topics() {
@@ -101,6 +102,7 @@ class PageTest {
     }
 
     @Test
+    @Tag("by-name")
     @EnabledIfSystemProperty(named = "console.all", matches = "true", disabledReason = "runs with -Dconsole.all")
     @DisplayName("a consumer that is added gets the partitions and commits, and gives them up when it is stopped")
     void groups() {
@@ -115,6 +117,7 @@ class PageTest {
     }
 
     @Test
+    @Tag("by-name")
     @EnabledIfSystemProperty(named = "console.all", matches = "true", disabledReason = "runs with -Dconsole.all")
     @DisplayName("a share group shows which records are acquired, acknowledged and archived")
     void shareGroup() throws Exception {
@@ -143,6 +146,7 @@ class PageTest {
     }
 
     @Test
+    @Tag("by-name")
     @EnabledIfSystemProperty(named = "console.all", matches = "true", disabledReason = "runs with -Dconsole.all")
     @DisplayName("a consumer with the new protocol shows its epoch, and is removed some time after it was killed")
     void nextGenerationGroups() {
@@ -158,6 +162,7 @@ class PageTest {
 
     @Test
     @Order(Integer.MAX_VALUE - 1)
+    @Tag("by-name")
     @EnabledIfSystemProperty(named = "console.all", matches = "true", disabledReason = "runs with -Dconsole.all")
     @DisplayName("readings that only a killed leader had are shown as lost, and the page names the learner's classes")
     void loss() {

@@ -2,6 +2,7 @@ package brokerfromscratch.brokers.connect;
 
 import brokerfromscratch.brokers.machine.BrokerFailure;
 import brokerfromscratch.brokers.machine.Checkout;
+import brokerfromscratch.brokers.machine.Maven;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 public final class ConnectJars {
     private static final String VERSION = "4.3.1";
     private static final String POM = "mini-broker/deploy/connect-pom.xml";
-    private static final int MEGABYTES = 50;                // 34 MB of jars, and the Maven plugin that copies them
 
     private ConnectJars() {}
 
@@ -29,7 +29,7 @@ public final class ConnectJars {
      */
     public static synchronized String require() throws IOException {
         if (!areDownloaded()) {
-            System.err.println("First use of Kafka Connect and MirrorMaker: Maven downloads up to " + MEGABYTES + " MB, once.");
+            System.err.println("First use of Kafka Connect and MirrorMaker: Maven downloads them, once.");
             download();
         }
         return folder() + File.separator + "*";
@@ -43,7 +43,7 @@ public final class ConnectJars {
     private static void download() throws IOException {
         var incomplete = Files.createTempDirectory(Files.createDirectories(folder().getParent()), "connect-download-");
         try {
-            Checkout.maven("download Kafka Connect", "-f", POM, "-DoutputDirectory=" + incomplete);
+            new Maven(Checkout.root(), "connect").run("download Kafka Connect", "-f", POM, "-DoutputDirectory=" + incomplete);
         } catch (BrokerFailure e) {
             incomplete.toFile().delete();
             throw e;

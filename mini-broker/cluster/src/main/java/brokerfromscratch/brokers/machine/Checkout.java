@@ -1,13 +1,9 @@
 package brokerfromscratch.brokers.machine;
 
-import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 
-/** The repository's folder and its Maven, for programs that download or build something at its first use. */
+/** Finds the repository's folder, for programs that use its jars and files. */
 public final class Checkout {
     private static final String LANDMARK = "mini-broker/deploy/connect-pom.xml";
 
@@ -22,30 +18,5 @@ public final class Checkout {
             }
         }
         throw new BrokerFailure(start + " is not in the repository; name the repository's folder with -Dlab.root=FOLDER");
-    }
-
-    /**
-     * Runs Maven in that folder. It does not get this terminal's input, which may be a script for JShell.
-     *
-     * @param purpose completes the sentence "Maven could not ..."
-     * @throws BrokerFailure if Maven fails, after its output was printed
-     */
-    public static void maven(String purpose, String... arguments) {
-        var command = new ArrayList<>(File.separatorChar == '\\' ? List.of("cmd", "/c", "mvn") : List.of("mvn"));
-        command.addAll(List.of("-q", "-B"));
-        command.addAll(List.of(arguments));
-        var builder = new ProcessBuilder(command).directory(root().toFile()).redirectErrorStream(true);
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        try {
-            var maven = builder.start();
-            var output = maven.inputReader().lines().toList();
-            if (maven.onExit().join().exitValue() != 0) {
-                output.forEach(System.err::println);
-                throw new BrokerFailure("Maven could not " + purpose + "; see its output above. Is there a network connection? "
-                    + "Does Maven know your proxy (~/.m2/settings.xml)?");
-            }
-        } catch (IOException e) {
-            throw new BrokerFailure("Maven is needed to " + purpose + ", and cannot be started: " + e.getMessage());
-        }
     }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.impl.SimpleLogger;
+import org.slf4j.simple.SimpleLogger;
 import org.slf4j.spi.LocationAwareLogger;
 
 /** Collects what simulated brokers log about partitions and lost records, until it is closed. Tests have logging switched off. */

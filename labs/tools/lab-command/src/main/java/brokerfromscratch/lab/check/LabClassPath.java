@@ -11,13 +11,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The jars that the learner's code is compiled and run with. The last build has written the list into the manifest of an empty
- * jar.
+ * The jars that the learner's code is compiled and run with. All are inside the repository, so it can be moved or copied.
  *
  * @param thirdParty JUnit, kafka-clients and other third-party jars
  * @param ours       testkit, mini-broker and the finished layers, the highest first
@@ -34,24 +32,21 @@ record LabClassPath(List<Path> thirdParty, List<Path> ours) {
     static LabClassPath of(Repository repository) {
         var thirdParty = new ArrayList<Path>();
         var ours = new ArrayList<>(List.of(repository.testkitJar()));
-        var mavenRepository = localRepository(repository);
-        for (var entry : listed(repository, "Class-Path").split(" ")) {
-            if (entry.startsWith(GROUP + "/")) {
-                ours.add(jarOf(repository, entry.split("/")[1]));
+        var ourEnding = "-" + Repository.version() + ".jar";
+        for (var entry : listed(repository)) {
+            var jar = repository.listOfJars().resolveSibling(entry);
+            if (entry.endsWith(ourEnding)) {
+                ours.add(jarOf(repository, jar.getFileName().toString().replace(ourEnding, "")));
             } else {
-                thirdParty.add(mavenRepository.resolve(entry));
+                thirdParty.add(jar);
             }
         }
         return new LabClassPath(thirdParty, ours).requireAll();
     }
 
-    static Path localRepository(Repository repository) {
-        return Path.of(listed(repository, "Local-Repository"));
-    }
-
-    private static String listed(Repository repository, String name) {
-        try (var jar = new JarFile(repository.listOfJars().toFile())) {
-            return jar.getManifest().getMainAttributes().getValue(name);
+    private static String[] listed(Repository repository) {
+        try {
+            return Files.readString(repository.listOfJars()).strip().split(":");
         } catch (IOException e) {
             throw new LabException("the checks are not built: there is no list of jars in " + repository.listOfJars(), e);
         }
@@ -63,7 +58,7 @@ record LabClassPath(List<Path> thirdParty, List<Path> ours) {
     private static Path jarOf(Repository repository, String artifact) {
         var module = artifact.startsWith("solution-") ? "solutions/" + artifact.substring("solution-".length())
             : BROKER_FOLDERS.getOrDefault(artifact, "labs/tools/" + artifact);
-        return repository.root().resolve(module).resolve("target").resolve(artifact + "-6-SNAPSHOT.jar");
+        return repository.jarOf(module, artifact);
     }
 
     private LabClassPath requireAll() {

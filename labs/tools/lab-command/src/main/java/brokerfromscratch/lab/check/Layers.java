@@ -31,11 +31,6 @@ public final class Layers {
         return all;
     }
 
-    /** Maven's local repository. */
-    public static Path localRepository(Repository repository) {
-        return LabClassPath.localRepository(repository);
-    }
-
     /** The class path without a learner's layer. */
     public static List<Path> classPath(Repository repository) {
         return LabClassPath.of(repository).all();

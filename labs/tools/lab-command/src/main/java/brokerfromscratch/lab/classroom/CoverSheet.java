@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.classroom;
 
+import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.LabProgress;
 import brokerfromscratch.lab.steps.LabFile;
 import java.time.Instant;
@@ -23,7 +24,7 @@ record CoverSheet(int schema, String name, String lab, int edition, String versi
     }
 
     static CoverSheet of(String name, LabFile lab, LabProgress progress) {
-        return new CoverSheet(1, name, lab.lab(), lab.edition(), "6-SNAPSHOT",
+        return new CoverSheet(1, name, lab.lab(), lab.edition(), Repository.version(),
             Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(), progress.givenSteps());
     }
 }

@@ -4,7 +4,6 @@ import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
-import brokerfromscratch.lab.ZooKeeperJar;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.Judge;
 import brokerfromscratch.lab.check.LabReport;
@@ -106,7 +105,6 @@ public abstract sealed class CourseLab permits LayerLab, OwnBrokerLab {
     /** Returns a job for all checks. */
     CheckJob job(Path signaturesOrNull, Judge judge) {
         var file = file();
-        requireDownloads();
         return new CheckJob(file, sourceRoot(), finishedRoot(), programs(), signaturesOrNull, home().resolve("target/lab"),
             Set.of(), Set.of(), CheckJob.When.AFTER_GREEN_CORE, false, null, judge);
     }
@@ -246,13 +244,6 @@ public abstract sealed class CourseLab permits LayerLab, OwnBrokerLab {
                 Course.of(repository).existing()));
         }
         return LabFile.read(yaml());
-    }
-
-    /** Downloads what only the checks and programs of this lab need, unless it is there. */
-    public void requireDownloads() {
-        if (name().equals("zookeeper")) {
-            ZooKeeperJar.require(repository);
-        }
     }
 
     abstract Path yaml();

@@ -147,7 +147,6 @@ public final class LayerLab extends CourseLab {
 
     /** Runs a program of the lab on the finished layer, with a mistake in it. Returns the exit code. */
     public int run(String main, CataloguedMistake mistakeOrNull) throws IOException, InterruptedException {
-        requireDownloads();
         return withMistake(mistakeOrNull, "break-" + lab()).run(main, PROGRAM_SECONDS);
     }
 

@@ -8,7 +8,6 @@ import java.util.function.Function;
 record Opening(CourseLab lab, LearnerContext context) {
     void begin() {
         context.progress().started(lab.lab());
-        lab.requireDownloads();
     }
 
     /**

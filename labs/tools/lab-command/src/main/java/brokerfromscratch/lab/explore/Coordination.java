@@ -6,7 +6,6 @@ import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
-import brokerfromscratch.lab.ZooKeeperJar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,9 +21,9 @@ final class Coordination {
     private enum Kind { raft, zookeeper }
 
     @Option(names = "--coordination", paramLabel = "KIND",
-        description = "raft (default), or zookeeper for three brokers whose metadata is in Apache ZooKeeper. It is downloaded at "
-            + "its first use, and listens at port 2181, or at any free one if you choose another --port. The default for --data "
-            + "is then target/cluster-zookeeper.")
+        description = "raft (default), or zookeeper for three brokers whose metadata is in Apache ZooKeeper. It listens at "
+            + "port 2181, or at any free one if you choose another --port. The default for --data is then "
+            + "target/cluster-zookeeper.")
     private Kind kind = Kind.raft;
 
     @Option(names = "--zookeepers", paramLabel = "N",
@@ -74,7 +73,7 @@ final class Coordination {
             return new ClusterRun(repository, BrokerCluster.withZooKeeper(folder, port, command, connect), terminal).run();
         }
         var size = sizeFor(folder);
-        var jar = ZooKeeperJar.require(repository);
+        var jar = repository.zooKeeperJar();
         var ensemble = ZooKeeperEnsemble.in(folder, size, port == USUAL_BROKER_PORT ? ZooKeeperEnsemble.USUAL_PORT : 0, jar);
         var cluster = BrokerCluster.withZooKeeper(folder, port, command, ensemble.connect());
         return new ZooKeeperRun(new ClusterRun(repository, cluster, terminal), ensemble, jar).run();

@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.explore;
 
-import brokerfromscratch.lab.ChildProcess;
+import brokerfromscratch.brokers.machine.BrokerFailure;
+import brokerfromscratch.brokers.machine.Maven;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
@@ -10,12 +11,10 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import picocli.CommandLine.Command;
@@ -26,8 +25,6 @@ import picocli.CommandLine.Command;
 public final class DoctorCommand implements Callable<Integer> {
     private static final int OLDEST_JAVA = 17;
     private static final int NEWEST_TESTED_JAVA = 25;
-    private static final Pattern MAVEN = Pattern.compile("Apache Maven (\\d+)\\.(\\d+)[^\\s(]*");
-    private static final Pattern JAVA_OF_MAVEN = Pattern.compile("Java version: (\\d+)");
 
     /** WARN: there may be a problem later. FAIL: the labs cannot work. */
     enum Level { OK, WARN, FAIL }
@@ -36,9 +33,10 @@ public final class DoctorCommand implements Callable<Integer> {
     record Finding(Level level, String about, String found, String help) {}
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
-        var freeMb = Repository.ofThisCommand().root().toFile().getUsableSpace() >> 20;
-        var findings = List.of(java(Runtime.version().feature()), maven(mavenVersion()), disk(freeMb), port(9092),
+    public Integer call() throws IOException {
+        var repository = Repository.ofThisCommand();
+        var freeMb = repository.root().toFile().getUsableSpace() >> 20;
+        var findings = List.of(java(Runtime.version().feature()), maven(repository), disk(freeMb), port(9092),
             proxy(System.getenv()));
         return show(findings, Terminal.ofThisProcess());
     }
@@ -67,36 +65,20 @@ public final class DoctorCommand implements Callable<Integer> {
                 "Versions 17 to 25 are tested. If something does not work, try one of them.");
     }
 
-    private static String mavenVersion() throws InterruptedException {
-        var command = new ArrayList<>(ChildProcess.maven());
-        command.add("-version");
+    /** Tries what an IDE does when it opens {@code labs}. The lab command itself needs no Maven after its build. */
+    private static Finding maven(Repository repository) throws IOException {
+        var maven = new Maven(repository.root(), "doctor");
         try {
-            var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-            process.getOutputStream().close();
-            var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            process.waitFor();
-            return output.replaceAll("\u001b\\[[0-9;]*m", "");
-        } catch (IOException e) {
-            return "there is no mvn on the PATH";
+            maven.run("open labs", "--offline", "-f", "labs", "-N", "validate", "compiler:testCompile");
+            return new Finding(Level.OK, "Maven", "finds the jars that your IDE needs", "");
+        } catch (BrokerFailure e) {
+            return new Finding(Level.WARN, "Maven", "is missing, or lacks the jars that your IDE needs",
+                "The lab command works without them. For the IDE, run: mvn \"-Dlab.jars\" -pl :testkit -am install");
         }
-    }
-
-    /** @param output of {@code mvn -version} */
-    static Finding maven(String output) {
-        var version = MAVEN.matcher(output);
-        var java = JAVA_OF_MAVEN.matcher(output);
-        if (!version.find() || !java.find()) {
-            return new Finding(Level.FAIL, "Maven", output.lines().findFirst().orElse(""), "Install Maven 3.8 or newer.");
-        }
-        var isNewEnough = Integer.parseInt(version.group(1)) * 100 + Integer.parseInt(version.group(2)) >= 308;
-        var found = version.group() + " on Java " + java.group(1);
-        return isNewEnough && Integer.parseInt(java.group(1)) >= OLDEST_JAVA ? new Finding(Level.OK, "Maven", found, "")
-            : new Finding(Level.FAIL, "Maven", found,
-                "Maven 3.8 or newer is needed, on Java 17 or newer. Set JAVA_HOME to a newer JDK.");
     }
 
     static Finding disk(long freeMb) {
-        return freeMb < 200 ? new Finding(Level.FAIL, "disk", freeMb + " MB free", "The build needs 200 MB. Free some space.")
+        return freeMb < 200 ? new Finding(Level.FAIL, "disk", freeMb + " MB free", "The labs need 200 MB. Free some space.")
             : new Finding(freeMb < 1_000 ? Level.WARN : Level.OK, "disk", freeMb + " MB free",
                 freeMb < 1_000 ? "This is enough to begin. Kafka's tools and some demos need 1 GB." : "");
     }

@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.explore;
 
 import brokerfromscratch.lab.ChildProcess;
+import brokerfromscratch.lab.HelpPages;
 import brokerfromscratch.lab.Repository;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -42,6 +43,10 @@ public final class IncidentCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         var repository = Repository.ofThisCommand();
+        if (words.isEmpty() || words.equals(List.of("list"))) {
+            HelpPages.answer(repository.root(), "incident");
+            return 0;
+        }
         repository.requireBrokerJar();
         var options = new ArrayList<>(List.of("--enable-native-access=ALL-UNNAMED", "-Dlab.root=" + repository.root()));
         if (seed != null) {

@@ -85,7 +85,6 @@ public final class JShellCommand implements Callable<Integer> {
     private static List<Path> startup(Repository repository, LayerLab lab, Path work) throws IOException {
         var startup = new ArrayList<>(List.of(repository.root().resolve("labs/tools/lab-testkit/src/main/jshell/verbs.jsh")));
         if (lab != null) {
-            lab.requireDownloads();
             Files.createDirectories(work);
             startup.add(Files.writeString(work.resolve("lab.jsh"),
                 "import " + lab.packageName() + ".*\nimport brokerfromscratch.testkit.random.RandomCalls\n"));

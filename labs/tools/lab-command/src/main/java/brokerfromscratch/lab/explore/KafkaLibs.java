@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.explore;
 
-import brokerfromscratch.lab.ChildProcess;
+import brokerfromscratch.brokers.machine.BrokerFailure;
+import brokerfromscratch.brokers.machine.Maven;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
@@ -9,7 +10,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -72,13 +72,12 @@ public record KafkaLibs(Repository repository, Path folder) {
         // So the folder never has only some of the jars, even if another terminal downloads them at the same time.
         var fresh = folder.resolveSibling(folder.getFileName() + ".new-" + ProcessHandle.current().pid());
         Folders.delete(fresh);
-        var command = new ArrayList<>(ChildProcess.maven());
-        command.addAll(List.of("-q", "-B", "-ntp", "-f", repository.root().resolve("mini-broker/bench/kafka-pom.xml").toString(),
-            "dependency:copy-dependencies", "-DincludeScope=runtime", "-DoutputDirectory=" + fresh));
-        if (ChildProcess.run(command) != 0) {
+        try {
+            new Maven(repository.root(), "kafka").run("download them", "-f", "mini-broker/bench/kafka-pom.xml",
+                "dependency:copy-dependencies", "-DincludeScope=runtime", "-DoutputDirectory=" + fresh);
+        } catch (BrokerFailure e) {
             Folders.deleteIfPossible(fresh);
-            throw new LabException("Maven could not download them; see its output above. Is there a network connection? "
-                + "Does Maven know your proxy (~/.m2/settings.xml)?");
+            throw e;
         }
         if (exist()) {
             Folders.deleteIfPossible(fresh);

@@ -3,7 +3,6 @@ package brokerfromscratch.lab.explore;
 import brokerfromscratch.brokers.zookeeper.ZooKeeperEnsemble;
 import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.Repository;
-import brokerfromscratch.lab.ZooKeeperJar;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +25,7 @@ public final class ZooKeeperCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        var jar = ZooKeeperJar.require(Repository.ofThisCommand());
+        var jar = Repository.ofThisCommand().zooKeeperJar();
         var arguments = new ArrayList<>(List.of("-server", server, "-timeout", "10000", "-waitforconnection"));
         arguments.addAll(words);
         return ChildProcess.runInteractive(ChildProcess.java(jar.toString(),

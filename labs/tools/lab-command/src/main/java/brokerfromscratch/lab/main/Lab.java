@@ -8,7 +8,6 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.classroom.GradeCommand;
 import brokerfromscratch.lab.classroom.HandInCommand;
-import brokerfromscratch.lab.course.InstalledJars;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.explore.BreakCommand;
 import brokerfromscratch.lab.explore.CompareCommand;
@@ -42,7 +41,6 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 import java.util.ServiceLoader;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -93,9 +91,6 @@ final class Lab implements Callable<Integer> {
     private static final Pattern MISSING = Pattern.compile("^Missing required parameter: '([^']+)'$");
     private static final Pattern NOT_A_NUMBER = Pattern.compile(
         "^Invalid value for (?:positional parameter at index \\S+ \\(|option ')([^')]+).*: ('[^']*') is not an? (?:int|long)$");
-
-    /** After these commands, an IDE or Maven may look for the finished layers. */
-    private static final Set<String> BESIDE_AN_IDE = Set.of("start", "check", "watch", "jshell");
 
     /** Commands that earlier versions had, and what to use instead. */
     private static final Map<String, String> REPLACED = Map.of(
@@ -159,19 +154,7 @@ final class Lab implements Callable<Integer> {
                 throw new CommandLine.ExecutionException(parsed.commandSpec().commandLine(), e.getMessage(), e);
             }
         }
-        if (parsed.hasSubcommand() && BESIDE_AN_IDE.contains(parsed.subcommand().commandSpec().name())) {
-            installJars();
-        }
         return new CommandLine.RunLast().execute(parsed);
-    }
-
-    /** The checks use the jars where they were built, so a failure does not end the command. */
-    private static void installJars() {
-        try {
-            InstalledJars.update(Repository.ofThisCommand());
-        } catch (IOException | LabException e) {
-            System.err.println("lab: your IDE may miss some classes, because they cannot be copied to Maven's folder: " + e);
-        }
     }
 
     /** The command is not listed. With any arguments, it fails with one line. */

@@ -16,10 +16,10 @@ public final class BookCommand extends ReadCommand implements Callable<Integer> 
     private String typed;
 
     @Option(names = "--all",
-        description = "Build the PDF, too, and show where it is (downloads 6 MB more, once; some minutes).")
+        description = "Build the PDF, too, and show where it is (some minutes).")
     private boolean all;
 
-    @Option(names = "--epub", description = "Build the EPUB, too, and show where it is (downloads 14 MB more, once).")
+    @Option(names = "--epub", description = "Build the EPUB, too, and show where it is.")
     private boolean epub;
 
     @Option(names = "--mine", description = "In the playground's brokers, use your code of all steps that are green.")

@@ -3,6 +3,7 @@ package brokerfromscratch.lab.pages;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.check.Layers;
 import brokerfromscratch.lab.course.LearnerCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +43,8 @@ abstract class ReadCommand {
         if (noServe) {
             terminal.say("Open in a browser: %s", repository.show(reading.folder(repository).resolve(page)));
         } else {
-            var classPath = new ArrayList<>(Publication.classPath(repository));
+            var classPath = new ArrayList<>(Layers.classPath(repository));
+            classPath.add(repository.jarOf("labs/tools/playground", "playground"));
             classPath.add(repository.plainCommandJar());
             try (var playground = new PlaygroundProcess(readersFolders, classPath)) {
                 serve(reading.folder(repository), page, new PlaygroundHandler(playground), terminal);

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.publish;
 
+import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.Status;
@@ -45,9 +46,9 @@ final class Readme {
         }
         sections.forEach(this::section);
         paragraph("## About these results");
-        paragraph("`lab hand-in` ran the course's checks on exactly these sources on %s, with version 6-SNAPSHOT of the course "
+        paragraph("`lab hand-in` ran the course's checks on exactly these sources on %s, with version %s of the course "
             + "and Java %d. To repeat that, copy a lab's sources into the course, and run `./lab check` with its number.",
-            LocalDate.now(ZoneOffset.UTC), Runtime.version().feature());
+            LocalDate.now(ZoneOffset.UTC), Repository.version(), Runtime.version().feature());
         if (!sections.stream().allMatch(section -> section.work().isOwnBroker())) {
             paragraph("The files in `labs` began as the course's starters, and need the course to compile. Its finished code is "
                 + "the rest of the broker, and can stand in for an unfinished step while another one is checked.");

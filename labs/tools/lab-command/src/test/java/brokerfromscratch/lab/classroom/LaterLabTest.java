@@ -16,8 +16,6 @@ import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -69,11 +67,6 @@ class LaterLabTest {
         Files.move(small.lab().home(), clone.root().resolve("labs/90-shares"));
         Files.move(small.lab().solution(), clone.root().resolve("solutions/90-shares"));
         small.write("clone/labs/90-shares/lab.yaml", SmallClass.YAML.replace("02", "90").replace("segments", "shares"));
-        var listOfJars = new Manifest();
-        listOfJars.getMainAttributes().putValue("Manifest-Version", "1.0");
-        listOfJars.getMainAttributes().putValue("Local-Repository", folder.toString());
-        Files.createDirectories(clone.listOfJars().getParent());
-        new JarOutputStream(Files.newOutputStream(clone.listOfJars()), listOfJars).close();
         return clone;
     }
 

@@ -26,23 +26,6 @@ class DoctorTest {
     }
 
     @Test
-    @DisplayName("needs Maven 3.8 on Java 17")
-    void maven() {
-        assertThat(maven("3.8.7", "17.0.15")).isEqualTo(Level.OK);
-        assertThat(maven("4.0.0-rc-4", "25")).isEqualTo(Level.OK);
-        assertThat(maven("3.6.3", "17.0.15")).isEqualTo(Level.FAIL);
-        assertThat(maven("3.9.9", "11.0.2")).isEqualTo(Level.FAIL);
-        assertThat(DoctorCommand.maven("The JAVA_HOME environment variable is not defined correctly").level()).isEqualTo(Level.FAIL);
-    }
-
-    private static Level maven(String maven, String java) {
-        return DoctorCommand.maven("""
-            Apache Maven %s (0123abcd)
-            Java version: %s, vendor: somebody, runtime: somewhere
-            """.formatted(maven, java)).level();
-    }
-
-    @Test
     @DisplayName("finds a port that is in use, and a disk that is nearly full")
     void portAndDisk() throws IOException {
         try (var taken = new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {

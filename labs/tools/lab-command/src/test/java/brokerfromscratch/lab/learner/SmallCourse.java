@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import minibroker.runtime.TodoError;
@@ -148,25 +147,16 @@ final class SmallCourse {
         return out.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n");
     }
 
-    Path localRepository() {
-        return repository.root().resolve("m2");
-    }
-
     /** The list of jars that a build writes: here it has only the classes of layer 00, which contain {@code todo}. */
     private void listJars() throws IOException {
-        var layer = Files.createDirectories(localRepository()).resolve("layer-00");
+        var layer = repository.listOfJars().resolveSibling("libs/layer-00");
         var todo = "minibroker/runtime/TodoError.class";
         Files.createDirectories(layer.resolve(todo).getParent());
         try (var bytes = TodoError.class.getResourceAsStream("/" + todo)) {
             Files.copy(bytes, layer.resolve(todo));
         }
-        var manifest = new Manifest();
-        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, layer.getFileName().toString());
-        manifest.getMainAttributes().putValue("Local-Repository", localRepository().toString());
-        Files.createDirectories(repository.listOfJars().getParent());
-        new JarOutputStream(Files.newOutputStream(repository.listOfJars()), manifest).close();
-        new JarOutputStream(Files.newOutputStream(repository.testkitJar()), manifest).close();
+        Files.writeString(repository.listOfJars(), "libs/layer-00");
+        new JarOutputStream(Files.newOutputStream(repository.testkitJar()), new Manifest()).close();
     }
 
     /** What a command prints when a person sits there who types {@code answers}, a line each. */

@@ -6,15 +6,11 @@ import java.awt.Desktop;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /** The command of JShell that shows the session's cluster in a browser. The console has its own libraries, so it is a process. */
 public final class ConsoleCommands {
-    private static final String MODULE = "labs/tools/web-console";
-    private static final List<String> SOURCES =
-        List.of("pom.xml", MODULE + "/pom.xml", MODULE + "/src/main", "mini-broker/cluster/src/main");
+    private static final String JAR = "labs/tools/web-console/target/lab-console.jar";
     private static final String READY = "Open in a browser: ";
 
     private static Process process;                       // null if there is no console
@@ -26,7 +22,7 @@ public final class ConsoleCommands {
     public static void console() throws IOException {
         var bootstrapServers = ShellCommands.cluster().bootstrapServers();
         if (process == null || !process.isAlive()) {
-            start(builtJar(), bootstrapServers);
+            start(Checkout.root().resolve(JAR), bootstrapServers);
         }
         ShellCommands.out().println("the console of this cluster is at " + page);
         try {
@@ -73,27 +69,5 @@ public final class ConsoleCommands {
         }, "output of the console");
         reader.setDaemon(true);
         reader.start();
-    }
-
-    /** Builds only the console, because this JVM uses the jars of the other modules. {@code lab jshell} has installed them. */
-    private static Path builtJar() throws IOException {
-        var jar = Checkout.root().resolve(MODULE).resolve("target/lab-console.jar");
-        if (!isUpToDate(jar)) {
-            ShellCommands.out().println("Maven builds the console, and downloads up to 9 MB the first time");
-            Checkout.maven("build the console", "-Dlab.jars", "-pl", MODULE, "package");
-        }
-        return jar;
-    }
-
-    private static boolean isUpToDate(Path jar) throws IOException {
-        var builtMs = jar.toFile().lastModified();                    // 0 if it does not exist
-        for (var source : SOURCES) {
-            try (var files = Files.walk(Checkout.root().resolve(source))) {
-                if (files.anyMatch(file -> file.toFile().lastModified() > builtMs)) {
-                    return false;
-                }
-            }
-        }
-        return builtMs > 0;
     }
 }

@@ -13,11 +13,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 @DisplayName("The console of lab jshell")
+@Tag("by-name")
 @EnabledIfSystemProperty(named = "console.all", matches = ".*", disabledReason = "it needs the console's jar")
 class ConsoleCommandsTest {
     @AfterEach

@@ -1,0 +1,115 @@
+package brokerfromscratch.brokers.machine;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Runs Maven, and explains why it has failed. The script {@code lab} compiles this class before the first build, so it uses only
+ * the JDK.
+ *
+ * @param root the repository's folder
+ * @param job  names the file in {@code target/lab} that gets Maven's output
+ */
+public record Maven(Path root, String job) {
+    private static final boolean WINDOWS = File.separatorChar == '\\';
+    private static final int SHOWN_LINES = 12;
+    private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m");
+    private static final Pattern ERROR = Pattern.compile("\\[(ERROR|FATAL)]\\s+\\S.*");
+    private static final Pattern MANUAL = Pattern.compile("] \\[Help \\d|[Rr]e-run Maven|please read|resume the build| -rf :");
+    private static final Pattern DAMAGED = Pattern.compile("(?:Non-parseable POM|error reading) (.+?\\.(?:pom|jar))[:;]");
+    private static final String HOW_TO_GET_MAVEN = """
+        Install Maven 3.8 or newer: with your system's packages (Debian, Ubuntu, Fedora, Homebrew: maven), or from
+        maven.apache.org; then add its bin folder to the PATH. After that, open a new terminal.""";
+
+    public Path log() {
+        return root.resolve("target/lab/" + job + ".log");
+    }
+
+    /** The same without a listener. */
+    public void run(String purpose, String... arguments) throws IOException {
+        run(purpose, line -> {}, arguments);
+    }
+
+    /**
+     * Runs Maven in the repository's folder, and waits for its end.
+     *
+     * @param purpose  completes the sentence "Maven could not ..."
+     * @param listener receives each line that Maven prints
+     * @throws BrokerFailure if Maven is missing or fails
+     */
+    public void run(String purpose, Consumer<String> listener, String... arguments) throws IOException {
+        Files.createDirectories(log().getParent());
+        try (var copy = new PrintWriter(Files.newBufferedWriter(log()), true)) {
+            var maven = start(arguments);
+            maven.inputReader().lines().map(line -> COLOUR.matcher(line).replaceAll("")).forEach(listener.andThen(copy::println));
+            if (maven.onExit().join().exitValue() != 0) {
+                throw new BrokerFailure("Maven could not %s:%n%s%nThe complete output: %s"
+                    .formatted(purpose, explanationOf(Files.readString(log())), log()));
+            }
+        }
+    }
+
+    /** Without {@code -U}, Maven would remember for a day that a mirror once did not have a file. */
+    private Process start(String... arguments) {
+        var command = new ArrayList<>(WINDOWS ? List.of("cmd", "/c", "mvn", "-B", "-U") : List.of("mvn", "-B", "-U"));
+        command.addAll(List.of(arguments));
+        var builder = new ProcessBuilder(command).directory(root.toFile()).redirectErrorStream(true);
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        if (WINDOWS && System.console() != null) {          // there, Ctrl-C reaches only processes that share the terminal
+            builder.redirectInput(ProcessBuilder.Redirect.INHERIT);
+        }
+        try {
+            var maven = builder.start();
+            maven.getOutputStream().close();
+            return maven;
+        } catch (IOException e) {
+            throw new BrokerFailure("No Maven was found: there is no mvn on the PATH.\n" + HOW_TO_GET_MAVEN);
+        }
+    }
+
+    /** Returns the first errors in Maven's output, and what to do about them. */
+    static String explanationOf(String output) {
+        var errors = output.lines().filter(ERROR.asMatchPredicate()).filter(MANUAL.asPredicate().negate())
+            .map(line -> line.replaceFirst(" -> \\[Help \\d+]$", "")).filter(ERROR.asMatchPredicate()).toList();
+        var shown = (errors.isEmpty() ? output.lines() : errors.stream()).limit(SHOWN_LINES);
+        return String.join(System.lineSeparator(), Stream.concat(shown, adviceFor(output).lines()).toList());
+    }
+
+    private static String adviceFor(String output) {
+        var damaged = DAMAGED.matcher(output);
+        if (hasAny(output, "No space left", "not enough space")) {
+            return "The disk is full. Free some space, and repeat the command.";
+        } else if (hasAny(output, "Could not create local repository", "Permission denied", "Access is denied",
+            "Read-only file system")) {
+            return """
+                Maven cannot write to a folder. If it is the one for its downloads, you can choose another:
+                set the environment variable MAVEN_OPTS to -Dmaven.repo.local=FOLDER""";
+        } else if (damaged.find()) {
+            return "An earlier download is damaged. Delete this file, and repeat the command: " + damaged.group(1);
+        } else if (hasAny(output, "'modelVersion' is missing", "is invalid, transitive dependencies")) {
+            return """
+                An earlier download is damaged, perhaps by a proxy's login page. Delete the artifact that Maven names from
+                its local repository (usually ~/.m2/repository), or delete that folder. Then repeat the command.""";
+        } else if (output.contains("no checksums available")) {
+            return "Your mirror sends no checksums. If you trust it, remove --strict-checksums from .mvn/maven.config.";
+        } else if (hasAny(output, "Could not transfer", "Could not find artifact", "Unknown host", "Checksum validation")) {
+            return """
+                A download failed. Check your network, log in if it asks for that, and check the proxy or mirror in
+                ~/.m2/settings.xml. Then repeat the command.""";
+        }
+        return !hasAny(output, "[INFO]", "[ERROR]") || hasAny(output, "Detected Maven Version", "requires Maven version")
+            ? HOW_TO_GET_MAVEN : "";
+    }
+
+    private static boolean hasAny(String output, String... parts) {
+        return Stream.of(parts).anyMatch(output::contains);
+    }
+}
