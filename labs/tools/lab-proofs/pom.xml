@@ -41,6 +41,19 @@
     </dependency>
     <dependency>
       <groupId>brokerfromscratch</groupId>
+      <artifactId>console-and-registry</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
       <artifactId>zookeeper-server</artifactId>
       <type>pom</type>
     </dependency>
