@@ -1,5 +1,6 @@
 package brokerfromscratch.book;
 
+import brokerfromscratch.brokers.machine.Processes;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -86,9 +87,8 @@ final class SandboxRepository {
 
     /** Runs one {@code lab} command as the script does, and returns what it printed. */
     Ended lab(List<String> arguments) throws IOException, InterruptedException {
-        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8",
-            "-Dlab.root=" + root, "-jar", root.resolve("labs/tools/lab-command/target/lab-command.jar").toString()));
+        var command = Processes.java("-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8",
+            "-Dlab.root=" + root, "-jar", root.resolve("labs/tools/lab-command/target/lab-command.jar").toString());
         command.addAll(arguments);
         var output = Files.createTempFile("lab", ".txt");
         var builder = new ProcessBuilder(command).directory(root.toFile())
@@ -97,7 +97,7 @@ final class SandboxRepository {
         var process = builder.start();
         process.getOutputStream().close();
         if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
-            process.destroyForcibly();
+            Processes.kill(process);
             throw new IllegalStateException("lab " + String.join(" ", arguments) + " has not ended after " + SECONDS + " s");
         }
         var ended = new Ended(process.exitValue(), Files.readAllLines(output));

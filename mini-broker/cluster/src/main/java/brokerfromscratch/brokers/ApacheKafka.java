@@ -1,11 +1,11 @@
 package brokerfromscratch.brokers;
 
 import brokerfromscratch.brokers.machine.BrokerFailure;
+import brokerfromscratch.brokers.machine.Processes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -56,20 +56,17 @@ public final class ApacheKafka {
     }
 
     private static void format(String classPath, Path properties) throws IOException {
-        var log = properties.resolveSibling("format.log");
-        var command = java(classPath, properties, "kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c",
-            properties.toString());
-        var tool = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-        if (tool.onExit().join().exitValue() != 0) {
-            throw new BrokerFailure("Kafka's data folder could not be formatted:\n" + Files.readString(log));
+        var tool = Processes.run(java(classPath, properties, "kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c",
+            properties.toString()));
+        if (tool.exitCode() != 0) {
+            throw new BrokerFailure("Kafka's data folder could not be formatted:\n" + tool.output());
         }
     }
 
     private static List<String> java(String classPath, Path properties, String... mainAndArguments) {
-        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+        var command = Processes.java("-Xmx512m",
             "-Duser.language=", "-Duser.region=",           // it names its files with the digits of the user's language
-            "-Dlog4j2.configurationFile=" + properties.resolveSibling(LOGGING), "-cp", classPath));
+            "-Dlog4j2.configurationFile=" + properties.resolveSibling(LOGGING), "-cp", classPath);
         command.addAll(List.of(mainAndArguments));
         return command;
     }

@@ -2,6 +2,7 @@ package brokerfromscratch.brokers;
 
 import brokerfromscratch.brokers.machine.BrokerFailure;
 import brokerfromscratch.brokers.machine.CleanStop;
+import brokerfromscratch.brokers.machine.Processes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -93,7 +94,7 @@ public final class Broker implements Node {
             .redirectError(ProcessBuilder.Redirect.appendTo(log().toFile()))
             .start();
         if (stoppedForGood) {
-            process.destroyForcibly();
+            Processes.kill(process);
         }
     }
 
@@ -110,7 +111,7 @@ public final class Broker implements Node {
                 throw failed("it ended with exit code " + process.exitValue());
             }
             if (millisSince(beganNanos) > START_TIMEOUT_MS) {
-                process.destroyForcibly();
+                Processes.kill(process);
                 throw failed("it did not accept connections within " + START_TIMEOUT_MS / 1000 + " s");
             }
             sleepBriefly();
@@ -178,11 +179,8 @@ public final class Broker implements Node {
     public void stopForGood() throws InterruptedException {
         requestStopForGood();
         var running = process;
-        if (running == null) {
-            return;
-        }
-        if (!running.waitFor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-            running.destroyForcibly().waitFor();
+        if (running != null) {
+            Processes.awaitOrKill(running, STOP_TIMEOUT_SECONDS);
         }
     }
 

@@ -1,8 +1,8 @@
 package brokerfromscratch.brokers;
 
 import brokerfromscratch.brokers.machine.OwnerOnly;
+import brokerfromscratch.brokers.machine.Processes;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -109,14 +109,13 @@ public final class Certificates {
     }
 
     private void keytool(String alias, String subject, String... options) throws IOException {
-        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+        var command = new ArrayList<>(List.of(Processes.jdk("keytool"),
             "-J-XX:TieredStopAtLevel=1", "-genkeypair", "-keyalg", "EC", "-groupname", "secp256r1", "-alias", alias,
             "-dname", subject, "-keystore", store().getFileName().toString(), "-storepass", STORE_PASSWORD));
         command.addAll(List.of(options));
-        var process = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
-        var output = new String(process.getInputStream().readAllBytes(), Charset.defaultCharset());
-        if (process.onExit().join().exitValue() != 0) {
-            throw new IOException("keytool cannot make the certificate of " + alias + ": " + output.strip());
+        var keytool = Processes.run(new ProcessBuilder(command).directory(folder.toFile()));
+        if (keytool.exitCode() != 0) {
+            throw new IOException("keytool cannot make the certificate of " + alias + ": " + keytool.output().strip());
         }
     }
 

@@ -2,10 +2,9 @@ package brokerfromscratch.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.brokers.machine.Processes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -45,11 +44,9 @@ class DeterminismCheck {
     }
 
     private static Process start(List<String> options, String... arguments) throws IOException {
-        var command = new ArrayList<String>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        var command = Processes.java("-cp", System.getProperty("java.class.path"));
         command.addAll(options);
-        command.addAll(Arrays.asList("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
-                OneSeed.class.getName()));
+        command.add(OneSeed.class.getName());
         command.addAll(Arrays.asList(arguments));
         return new ProcessBuilder(command).redirectErrorStream(true).start();
     }

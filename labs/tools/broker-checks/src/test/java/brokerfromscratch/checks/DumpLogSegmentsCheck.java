@@ -3,13 +3,13 @@ package brokerfromscratch.checks;
 import static brokerfromscratch.testkit.ClusterKind.PROCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.testkit.ApacheCluster;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterTest;
 import brokerfromscratch.testkit.MiniBrokerOnly;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -139,13 +139,11 @@ class DumpLogSegmentsCheck {
     }
 
     private static List<String> dump(Path file, String... options) throws Exception {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var command = new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-cp", ApacheCluster.classPath(),
-                "org.apache.kafka.tools.DumpLogSegments", "--files", file.toString()));
+        var command = Processes.java("-cp", ApacheCluster.classPath(),
+                "org.apache.kafka.tools.DumpLogSegments", "--files", file.toString());
         command.addAll(List.of(options));
-        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as("exit code; it said: %s", output).isZero();
-        return output.lines().toList();
+        var tool = Processes.run(command);
+        assertThat(tool.exitCode()).as("exit code; it said: %s", tool.output()).isZero();
+        return tool.output().lines().toList();
     }
 }

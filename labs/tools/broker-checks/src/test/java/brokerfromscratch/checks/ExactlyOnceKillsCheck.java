@@ -2,6 +2,7 @@ package brokerfromscratch.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.testkit.ApacheCluster;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
@@ -83,9 +84,7 @@ class ExactlyOnceKillsCheck {
     }
 
     private ProcessBuilder java(String classPath, String words) {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var command = new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Djava.io.tmpdir=" + folder,
-                "-cp", classPath));
+        var command = Processes.java("-Djava.io.tmpdir=" + folder, "-cp", classPath);
         command.addAll(List.of(words.split(" ")));
         return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(folder.resolve("output").toFile());
     }

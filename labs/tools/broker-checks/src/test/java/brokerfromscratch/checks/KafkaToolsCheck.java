@@ -4,6 +4,7 @@ import static brokerfromscratch.testkit.ClusterKind.PROCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterTest;
@@ -15,8 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -195,7 +194,8 @@ class KafkaToolsCheck {
     void kafkaStreams() throws Exception {
         kafka("topics --create --topic streams-plaintext-input");
         kafka("topics --create --topic streams-wordcount-output --config cleanup.policy=compact");
-        var command = java("-Djava.io.tmpdir=" + folder, "-cp", LAB.toString(), "wordcount.WordCountApplication", broker);
+        var command = Processes.java("-Djava.io.tmpdir=" + folder, "-cp", LAB.toString(), "wordcount.WordCountApplication",
+                broker);
         var application = new ProcessBuilder(command).redirectOutput(Redirect.DISCARD).redirectError(Redirect.INHERIT).start();
         try {
             type("all streams lead to kafka\n", "console-producer --topic streams-plaintext-input");
@@ -284,20 +284,13 @@ class KafkaToolsCheck {
 
     private List<String> type(String text, String words) throws Exception {
         var libs = System.getProperty("apache.kafka.libs");
-        var command = java("-Dlab.root=" + ROOT, "-jar", LAB.toString(), "kafka", "--libs", libs);
+        var command = Processes.java("-Dlab.root=" + ROOT, "-jar", LAB.toString(), "kafka", "--libs", libs);
         command.addAll(List.of(words.split(" ")));
         var tool = words.split(" ")[0];
         var beforeSubcommand = List.of("transactions", "features", "metadata-quorum").contains(tool);
         command.addAll(beforeSubcommand ? command.indexOf(tool) + 1 : command.size(),
                 List.of("--bootstrap-server", broker));
         return run(text, command);
-    }
-
-    static List<String> java(String... words) {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var command = new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto"));
-        command.addAll(Arrays.asList(words));
-        return command;
     }
 
     /** Returns the lines without the spaces that align columns. */

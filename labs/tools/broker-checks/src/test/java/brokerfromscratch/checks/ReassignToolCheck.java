@@ -3,6 +3,7 @@ package brokerfromscratch.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterKind;
@@ -61,7 +62,7 @@ class ReassignToolCheck {
     }
 
     private List<String> tool(String... options) throws Exception {
-        var command = KafkaToolsCheck.java("-cp", System.getProperty("apache.kafka.libs") + File.separator + "*",
+        var command = Processes.java("-cp", System.getProperty("apache.kafka.libs") + File.separator + "*",
                 "org.apache.kafka.tools.reassign.ReassignPartitionsCommand", "--bootstrap-server", brokers);
         command.addAll(List.of(options));
         return KafkaToolsCheck.run("", command);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import brokerfromscratch.brokers.Site;
 import brokerfromscratch.brokers.TwoSites;
 import brokerfromscratch.brokers.machine.Checkout;
+import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.testkit.Clients;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -153,7 +154,7 @@ final class SiteOperator implements AutoCloseable {
     private Tool start(List<String> words) throws IOException {
         var site = siteOf(words);
         var libs = System.getProperty("apache.kafka.libs", "");
-        var command = KafkaToolsCheck.java("-Dlab.root=" + ROOT, "-jar",
+        var command = Processes.java("-Dlab.root=" + ROOT, "-jar",
                 ROOT.resolve("labs/tools/lab-command/target/lab-command.jar").toString(), "kafka",
                 libs.isEmpty() ? "--yes" : "--libs=" + libs);
         command.addAll(words.subList(2, words.size()));

@@ -1,6 +1,7 @@
 package brokerfromscratch.checks;
 
 import brokerfromscratch.brokers.NodeSettings;
+import brokerfromscratch.brokers.machine.Processes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,13 +30,10 @@ final class SmallBroker implements AutoCloseable {
         var more = Stream.of(settings).map(setting -> setting.split("=", 2))
                 .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
         var file = NodeSettings.alone(0).data(data).with(more).write(folder.resolve("server.properties"));
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var jar = Path.of(System.getProperty("mini-broker.jar")).toAbsolutePath().normalize().toString();
-        var broker = new SmallBroker(new ProcessBuilder(java, "-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-                "-jar", jar, file.toString()).redirectErrorStream(true).start());
-        var reader = new Thread(broker::read, "output of a small broker");
-        reader.setDaemon(true);
-        reader.start();
+        var command = Processes.java("-Xmx64m", "-jar", jar, file.toString());
+        var broker = new SmallBroker(new ProcessBuilder(command).redirectErrorStream(true).start());
+        Processes.readInBackground(broker::read);
         return broker;
     }
 

@@ -4,6 +4,7 @@ import static brokerfromscratch.testkit.ClusterKind.PROCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterTest;
 import brokerfromscratch.testkit.MiniBrokerOnly;
@@ -81,7 +82,7 @@ class ThreeTerminalsCheck {
     /** Runs a line of the page with the address of the cluster. */
     private Process start(String line, String terminal) throws IOException {
         var words = List.of(line.replace("127.0.0.1:9092", address).split(" "));
-        var command = KafkaToolsCheck.java();
+        var command = Processes.java();
         if (words.get(0).equals("java")) {
             command.addAll(words.subList(1, words.size()));
         } else {

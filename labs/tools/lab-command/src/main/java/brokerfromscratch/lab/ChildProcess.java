@@ -1,10 +1,10 @@
 package brokerfromscratch.lab;
 
+import brokerfromscratch.brokers.machine.Processes;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +18,7 @@ public final class ChildProcess {
 
     /** Returns the path of a program in the JDK that runs this command. */
     public static String jdk(String program) {
-        return Path.of(System.getProperty("java.home"), "bin", program).toString();
+        return Processes.jdk(program);
     }
 
     /**
@@ -26,8 +26,7 @@ public final class ChildProcess {
      * have the same digits in each locale: Kafka, for example, uses them in the names of files.
      */
     public static List<String> java(String classPath, List<String> options, String main, List<String> arguments) {
-        var words = new ArrayList<>(List.of(jdk("java"), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto",
-            "-Xmx512m", "-Duser.language=", "-Duser.region="));
+        var words = Processes.java("-Xmx512m", "-Duser.language=", "-Duser.region=");
         words.addAll(options);
         words.addAll(List.of("-cp", classPath, main));
         words.addAll(arguments);
@@ -60,7 +59,7 @@ public final class ChildProcess {
         var hook = new Thread(() -> end(child), "ending");
         Runtime.getRuntime().addShutdownHook(hook);
         if (!child.waitFor(seconds, TimeUnit.SECONDS)) {
-            child.destroyForcibly().waitFor();
+            Processes.kill(child);
             throw new LabException(late);
         }
         try {
@@ -76,12 +75,7 @@ public final class ChildProcess {
         if (File.separatorChar == '/') {
             child.destroy();
         }
-        try {
-            child.waitFor(END_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        child.destroyForcibly();
+        Processes.awaitOrKill(child, END_SECONDS);
     }
 
     /** Runs an interactive program. Only that program reacts to Ctrl-C. */

@@ -2,11 +2,10 @@ package brokerfromscratch.proofs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.brokers.machine.Processes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
@@ -53,7 +52,7 @@ class LabsHoldTogetherCheck {
     void ownBroker() throws IOException, InterruptedException {
         lab("author", "stages", "35", "38", "--only", "moment", "--command",
             "\"%s\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar solutions/31-38-own-broker/target/own-broker.jar"
-                .formatted(Path.of(System.getProperty("java.home"), "bin", "java")));
+                .formatted(Processes.jdk("java")));
     }
 
     @Test
@@ -84,16 +83,13 @@ class LabsHoldTogetherCheck {
     }
 
     private static void lab(String... words) throws IOException, InterruptedException {
-        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dlab.root=" + ROOT,
-                "-jar", ROOT.resolve("labs/tools/lab-command/target/lab-command.jar").toString()));
+        var command = Processes.java("-Dlab.root=" + ROOT,
+                "-jar", ROOT.resolve("labs/tools/lab-command/target/lab-command.jar").toString());
         command.addAll(List.of(words));
-        var builder = new ProcessBuilder(command).directory(ROOT.toFile()).redirectErrorStream(true);
+        var builder = new ProcessBuilder(command).directory(ROOT.toFile());
         builder.environment().put("JAVA_TOOL_OPTIONS", "-Duser.language=fa -Duser.region=IR");  // Persian digits must not matter
-        var process = builder.start();
-        process.getOutputStream().close();
-        var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as("lab %s says:%n%s", String.join(" ", words), withoutWhatHolds(said)).isZero();
+        var lab = Processes.run(builder);
+        assertThat(lab.exitCode()).as("lab %s says:%n%s", String.join(" ", words), withoutWhatHolds(lab.output())).isZero();
     }
 
     /** Drops the proofs that passed, so that a failure is easy to find. */

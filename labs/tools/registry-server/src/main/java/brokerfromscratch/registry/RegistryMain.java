@@ -1,5 +1,6 @@
 package brokerfromscratch.registry;
 
+import brokerfromscratch.brokers.BrokerCleanup;
 import io.javalin.util.JavalinBindException;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -22,7 +23,7 @@ public final class RegistryMain {
             .forEach((name, level) -> System.getProperties().putIfAbsent("org.slf4j.simpleLogger." + name, level));
         var isWithBrokers = Boolean.getBoolean("registry.ends.with.parent");
         if (isWithBrokers) {
-            ProcessHandle.current().parent().ifPresent(parent -> parent.onExit().thenRun(() -> System.exit(1)));
+            BrokerCleanup.exitWithParent();
         }
         try {
             while (isWithBrokers && !doBrokersAnswer(arguments[0])) {       // the parent ends if they cannot start

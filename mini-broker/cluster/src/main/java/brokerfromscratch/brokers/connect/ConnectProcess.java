@@ -1,11 +1,11 @@
 package brokerfromscratch.brokers.connect;
 
 import brokerfromscratch.brokers.machine.BrokerFailure;
+import brokerfromscratch.brokers.machine.Processes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -19,8 +19,8 @@ public final class ConnectProcess implements AutoCloseable {
     private static final int STOP_TIMEOUT_SECONDS = 10;
     private static final int POLL_MS = 200;
     private static final int LINES_SHOWN = 12;
-    private static final List<String> OPTIONS = List.of("-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-        "-Duser.language=", "-Duser.region=", "-Dfile.encoding=UTF-8", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
+    private static final List<String> OPTIONS = List.of("-Xmx384m", "-Duser.language=", "-Duser.region=",
+        "-Dfile.encoding=UTF-8", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
         "-Dorg.slf4j.simpleLogger.showDateTime=true", "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS");
 
     private final String name;
@@ -48,12 +48,10 @@ public final class ConnectProcess implements AutoCloseable {
             throw new BrokerFailure(name + " was stopped while it was starting");
         }
         if (!isRunning()) {
-            var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+            var command = Processes.java("-cp", classPath);
             command.addAll(OPTIONS);
-            command.addAll(List.of("-cp", classPath));
             command.addAll(mainAndArguments);
-            process = new ProcessBuilder(command).redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
+            process = Processes.start(command, log);
         }
     }
 
@@ -72,9 +70,7 @@ public final class ConnectProcess implements AutoCloseable {
 
     /** Kills the process as SIGKILL does, and waits until it has ended. */
     public synchronized void kill() {
-        if (process != null) {
-            process.destroyForcibly().onExit().join();
-        }
+        Processes.kill(process);
     }
 
     /** Kills the process. It cannot be started again. */
@@ -88,9 +84,8 @@ public final class ConnectProcess implements AutoCloseable {
     public synchronized void stop() {
         if (process != null) {
             process.destroy();
-            process.onExit().completeOnTimeout(process, STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
+            Processes.awaitOrKill(process, STOP_TIMEOUT_SECONDS);
         }
-        kill();
     }
 
     public boolean isRunning() {

@@ -1,2 +1,2 @@
-/** What the other packages need from this machine: ports, private files, Maven, and a clean stop of a process. */
+/** What the other packages need from this machine: ports, private files, Maven, and processes. */
 package brokerfromscratch.brokers.machine;

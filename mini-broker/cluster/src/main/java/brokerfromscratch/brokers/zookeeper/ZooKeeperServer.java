@@ -2,6 +2,7 @@ package brokerfromscratch.brokers.zookeeper;
 
 import brokerfromscratch.brokers.machine.BrokerFailure;
 import brokerfromscratch.brokers.machine.Ports;
+import brokerfromscratch.brokers.machine.Processes;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -69,9 +70,7 @@ public final class ZooKeeperServer {
 
     /** Starts the process only. Call {@link #awaitReady} before using it. */
     public void launch() throws IOException {
-        process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx1g", "-Xms16m",
-                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-jar", jar.toString(), config().toString())
-                .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile())).start();
+        process = Processes.start(Processes.java("-Xmx1g", "-Xms16m", "-jar", jar.toString(), config().toString()), log());
     }
 
     /** Returns when the server accepts sessions. In an ensemble, a majority must run for that. */
@@ -98,9 +97,7 @@ public final class ZooKeeperServer {
 
     /** Kills the process, and waits for its end. ZooKeeper needs no clean stop, because it forces each transaction to disk. */
     public void kill() {
-        if (process != null) {
-            process.destroyForcibly().onExit().join();
-        }
+        Processes.kill(process);
     }
 
     public Process process() {

@@ -1,5 +1,6 @@
 package brokerfromscratch.checks.clients;
 
+import brokerfromscratch.brokers.machine.Processes;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,8 +22,8 @@ record ClientProgram(String name, List<List<String>> fetch, List<List<String>> b
 
     static final List<ClientProgram> ALL = List.of(
         new ClientProgram("kafka-clients", List.of(),
-            List.of(List.of(jdk("javac"), "-cp", BROKER_JAR, "Scenarios.java", "Login.java")),
-            folder -> List.of(jdk("java"), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+            List.of(List.of(Processes.jdk("javac"), "-cp", BROKER_JAR, "Scenarios.java", "Login.java")),
+            folder -> List.of(Processes.jdk("java"), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=off", "-cp", "." + File.pathSeparator + BROKER_JAR, "Scenarios")),
         new ClientProgram("kcat", List.of(List.of("kcat", "-V")), List.of(), folder -> List.of("bash", "scenarios.sh")),
         inPython("confluent-kafka"),
@@ -78,10 +79,6 @@ record ClientProgram(String name, List<List<String>> fetch, List<List<String>> b
             "GOPATH", workshop.resolve("go").toString(), "GOCACHE", workshop.resolve("go-build").toString(),
             "GOFLAGS", "-modcacherw -mod=readonly", "GOTOOLCHAIN", "local",
             "KAFKAJS_NO_PARTITIONER_WARNING", "1");
-    }
-
-    private static String jdk(String program) {
-        return Path.of(System.getProperty("java.home"), "bin", program).toString();
     }
 
     private static String python() {

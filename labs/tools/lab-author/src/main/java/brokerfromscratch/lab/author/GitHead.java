@@ -1,9 +1,9 @@
 package brokerfromscratch.lab.author;
 
+import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,18 +27,14 @@ record GitHead(Repository repository) {
         var command = new ArrayList<>(List.of("git", "-c", "core.quotePath=false"));
         command.addAll(List.of(arguments));
         try {
-            var process = new ProcessBuilder(command).directory(repository.root().toFile()).redirectErrorStream(true).start();
-            process.getOutputStream().close();
-            var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (process.waitFor() != 0) {
+            var git = Processes.run(new ProcessBuilder(command).directory(repository.root().toFile()));
+            if (git.exitCode() != 0) {
                 throw new LabException("%s failed in %s: %s"
-                    .formatted(String.join(" ", command), repository.root(), said.strip()));
+                    .formatted(String.join(" ", command), repository.root(), git.output().strip()));
             }
-            return said;
+            return git.output();
         } catch (IOException e) {
             throw new LabException("git is needed to compare with HEAD, and it cannot be started: " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            throw new LabException("interrupted while git ran", e);
         }
     }
 }

@@ -1,6 +1,6 @@
 package brokerfromscratch.lab.author;
 
-import brokerfromscratch.lab.ChildProcess;
+import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
@@ -85,7 +85,7 @@ public final class StagesCommand implements AuthorTool {
         var classPath = apache.toAbsolutePath() + File.separator + "*" + File.pathSeparator
             + Repository.ofThisCommand().clusterJar();
         return "\"%s\" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp \"%s\" %s"
-            .formatted(ChildProcess.jdk("java"), classPath, KafkaAsProgram.class.getName());
+            .formatted(Processes.jdk("java"), classPath, KafkaAsProgram.class.getName());
     }
 
     private void tell(Proof proof) {

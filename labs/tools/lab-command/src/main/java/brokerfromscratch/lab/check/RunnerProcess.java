@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.check;
 
+import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.NotJudged;
 import java.io.BufferedInputStream;
@@ -32,16 +33,7 @@ final class RunnerProcess implements AutoCloseable {
     private record Output(CapturedOutput kept, Thread reader) {
         static Output of(Process process) {
             var kept = new CapturedOutput();
-            var reader = new Thread(() -> {
-                try (var printed = process.getInputStream()) {
-                    printed.transferTo(kept);
-                } catch (IOException e) {
-                    // the process was ended
-                }
-            }, "output");
-            reader.setDaemon(true);
-            reader.start();
-            return new Output(kept, reader);
+            return new Output(kept, Processes.readInBackground(() -> process.getInputStream().transferTo(kept)));
         }
 
         /** Returns the lines of a process that has ended. */
@@ -87,9 +79,8 @@ final class RunnerProcess implements AutoCloseable {
     private static List<String> command(LabClassPath classPath, Path commandJar, Path temporary, int debugPort) {
         var entries = new ArrayList<>(classPath.thirdParty());
         entries.add(commandJar);
-        var command = new ArrayList<>(List.of(ChildProcess.jdk("java"), "-Xmx256m",
-            "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto", "-XX:-OmitStackTraceInFastThrow",
-            "-Dfile.encoding=UTF-8", "-Djava.io.tmpdir=" + temporary, "-Dorg.slf4j.simpleLogger.defaultLogLevel=off"));
+        var command = Processes.java("-Xmx256m", "-XX:-OmitStackTraceInFastThrow",
+            "-Dfile.encoding=UTF-8", "-Djava.io.tmpdir=" + temporary, "-Dorg.slf4j.simpleLogger.defaultLogLevel=off");
         if (debugPort != 0) {
             command.add("-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address=127.0.0.1:" + debugPort);
         }
@@ -117,7 +108,7 @@ final class RunnerProcess implements AutoCloseable {
             }
         }
         if (process.isAlive()) {
-            process.destroyForcibly();
+            Processes.kill(process);
             throw NotJudged.busy("the process for it did not start", START_TIMEOUT_MS);
         }
         throw new NotJudged("the process for your code did not start. Its output: " + String.join("\n", output.lines()).strip());
@@ -159,15 +150,11 @@ final class RunnerProcess implements AutoCloseable {
 
     @Override
     public void close() {
+        Processes.kill(process);
         try {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
             socket.close();
-            process.waitFor(5, TimeUnit.SECONDS);
         } catch (IOException e) {
             throw new NotJudged("the process for your code cannot be stopped: " + e, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 }

@@ -1,9 +1,9 @@
 package brokerfromscratch.lab.learner;
 
+import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.course.CourseLab;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
@@ -31,22 +31,12 @@ final class MomentProcess implements AutoCloseable {
             List.of("-Dlab.root=" + repository.root(), "-Dstdout.encoding=UTF-8"), "brokerfromscratch.lab.main.Lab",
             List.of("moment", lab.lab()))).redirectErrorStream(true).start();
         var output = process.inputReader(StandardCharsets.UTF_8);
-        new Thread(() -> {
-            try {
-                output.lines().forEach(printed);
-            } catch (UncheckedIOException e) {
-                // it was ended
-            }
-        }, "moment").start();
+        Processes.readInBackground(() -> output.lines().forEach(printed));
         return true;
     }
 
     @Override
     public void close() {
-        if (process != null) {
-            var started = process.descendants().toList();
-            process.destroyForcibly();
-            started.forEach(ProcessHandle::destroyForcibly);
-        }
+        Processes.kill(process);
     }
 }

@@ -3,6 +3,7 @@ package brokerfromscratch.lab.pages;
 import static brokerfromscratch.lab.pages.PlaygroundRunner.ANSWER;
 import static brokerfromscratch.lab.pages.PlaygroundRunner.FAILURE;
 
+import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.LabException;
 import java.io.IOException;
@@ -55,7 +56,7 @@ final class PlaygroundProcess implements AutoCloseable {
 
     /** Returns an empty line if the process ends without a reply. Skips other lines, such as warnings of the JVM. */
     private String exchange(Process runner, String line) throws IOException {
-        var kill = CompletableFuture.runAsync(runner::destroyForcibly,
+        var kill = CompletableFuture.runAsync(() -> Processes.kill(runner),
             CompletableFuture.delayedExecutor(limitSeconds + GRACE_SECONDS, TimeUnit.SECONDS));
         try {
             runner.outputWriter().append(line).append('\n').flush();
@@ -68,8 +69,6 @@ final class PlaygroundProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        if (process != null) {
-            process.destroyForcibly().onExit().join();
-        }
+        Processes.kill(process);
     }
 }

@@ -2,11 +2,10 @@ package brokerfromscratch.lab.main;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.brokers.machine.Processes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -42,14 +41,10 @@ class LabProcessTest {
     }
 
     private String said(int exitCode, String... words) throws Exception {
-        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dlab.root=" + root, "-cp", System.getProperty("java.class.path"),
-            Lab.class.getName()));
+        var command = Processes.java("-Dlab.root=" + root, "-cp", System.getProperty("java.class.path"), Lab.class.getName());
         command.addAll(List.of(words));
-        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        process.getOutputStream().close();
-        var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(said).isEqualTo(exitCode);
-        return said;
+        var lab = Processes.run(command);
+        assertThat(lab.exitCode()).as(lab.output()).isEqualTo(exitCode);
+        return lab.output();
     }
 }

@@ -1,8 +1,8 @@
 package brokerfromscratch.testkit.compare;
 
+import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.testkit.ApacheCluster;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -34,16 +34,13 @@ final class SegmentDump {
     }
 
     /** Returns the batches and records of a log. Each has a few fields that begin with its offset: {@code batch 0: crc}. */
-    static Map<String, String> read(Path log) throws IOException, InterruptedException {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var process = new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dlog4j2.level=OFF", "-cp",
-            ApacheCluster.classPath(), "org.apache.kafka.tools.DumpLogSegments", "--print-data-log", "--files", log.toString())
-            .redirectErrorStream(true).start();
-        var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IllegalStateException("DumpLogSegments failed on " + log + ". Its output:\n" + said);
+    static Map<String, String> read(Path log) throws IOException {
+        var tool = Processes.run(Processes.java("-Dlog4j2.level=OFF", "-cp", ApacheCluster.classPath(),
+            "org.apache.kafka.tools.DumpLogSegments", "--print-data-log", "--files", log.toString()));
+        if (tool.exitCode() != 0) {
+            throw new IllegalStateException("DumpLogSegments failed on " + log + ". Its output:\n" + tool.output());
         }
-        return fields(said.lines().toList());
+        return fields(tool.output().lines().toList());
     }
 
     /**

@@ -1,6 +1,7 @@
 package brokerfromscratch.testkit.shell;
 
 import brokerfromscratch.brokers.machine.Checkout;
+import brokerfromscratch.brokers.machine.Processes;
 import java.awt.AWTError;
 import java.awt.Desktop;
 import java.io.IOException;
@@ -13,7 +14,7 @@ public final class ConsoleCommands {
     private static final String JAR = "labs/tools/web-console/target/lab-console.jar";
     private static final String READY = "Open in a browser: ";
 
-    private static Process process;                       // null if there is no console
+    private static Process process;                       // null before the first console
     private static URI page;
 
     private ConsoleCommands() {}
@@ -33,41 +34,24 @@ public final class ConsoleCommands {
     }
 
     static void closeConsole() {
-        if (process != null) {
-            process.destroyForcibly().onExit().join();
-            process = null;
-        }
+        Processes.kill(process);
     }
 
     private static void start(Path jar, String bootstrapServers) throws IOException {
-        process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx512m", "-Duser.language=", "-Duser.region=",
+        process = new ProcessBuilder(Processes.java("-Xmx512m", "-Duser.language=", "-Duser.region=",
             "--enable-native-access=ALL-UNNAMED", "-cp", jar.toString(), "brokerfromscratch.console.ConsoleMain",
-            "default", "connect", bootstrapServers).redirectErrorStream(true).start();
+            "default", "connect", bootstrapServers)).redirectErrorStream(true).start();
         var output = process.inputReader();
         var before = new StringBuilder();
         for (var line = output.readLine(); line != null; line = output.readLine()) {
             if (line.startsWith(READY)) {
                 page = URI.create(line.substring(READY.length()));
-                discardOutput(process);
+                Processes.readInBackground(() -> output.transferTo(Writer.nullWriter()));
                 return;
             }
             before.append('\n').append(line);
         }
         closeConsole();
         throw new IllegalStateException("the console did not start:" + before);
-    }
-
-    /** A process stops when the pipe of its output is full. */
-    private static void discardOutput(Process console) {
-        var reader = new Thread(() -> {
-            try {
-                console.inputReader().transferTo(Writer.nullWriter());
-            } catch (IOException e) {
-                // the console has ended
-            }
-        }, "output of the console");
-        reader.setDaemon(true);
-        reader.start();
     }
 }

@@ -3,6 +3,7 @@ package brokerfromscratch.testkit.outside;
 import brokerfromscratch.brokers.Node;
 import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.brokers.Pause;
+import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.testkit.Patience;
 import java.io.File;
 import java.io.IOException;
@@ -57,9 +58,7 @@ final class Program implements Node {
             var started = builder.directory(new File(System.getProperty("own.directory", "."))).start();
             printedBytes = 0;
             process = started;
-            reader = new Thread(() -> read(started), "output");
-            reader.setDaemon(true);
-            reader.start();
+            reader = Processes.readInBackground(() -> read(started));
         } catch (IOException e) {
             throw new AssertionError("The command cannot be started: " + e.getMessage());
         }
@@ -71,13 +70,12 @@ final class Program implements Node {
             words.add(settings.toString());
             return words;
         }
-        return Pause.allowedIn(file -> List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
-            "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
+        return Pause.allowedIn(file -> Processes.java("-Xmx256m", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
             "-cp", System.getProperty("own.classpath", System.getProperty("java.class.path")), "ownbroker.Main",
             file.toString())).apply(settings);
     }
 
-    private void read(Process from) {
+    private void read(Process from) throws IOException {
         try (var printed = from.getInputStream()) {
             var buffer = new byte[CHUNK_BYTES];
             for (int count = printed.read(buffer); count >= 0; count = printed.read(buffer)) {
@@ -86,8 +84,6 @@ final class Program implements Node {
                     output.add(Arrays.copyOf(buffer, count));
                 }
             }
-        } catch (IOException killed) {
-            // the rest of its output is lost with it
         }
     }
 
@@ -182,11 +178,9 @@ final class Program implements Node {
         var running = process;
         process = null;
         if (running != null) {
-            var descendants = running.descendants().toList();
-            running.toHandle().destroyForcibly();           // this way, its last output can still be read
-            descendants.forEach(ProcessHandle::destroyForcibly);
-            running.onExit().join();
-            Patience.atMost(Duration.ofSeconds(2), () -> !reader.isAlive() && !(descendants.size() > 0 && isListening()));
+            var hadChildren = running.children().findAny().isPresent();
+            Processes.kill(running);
+            Patience.atMost(Duration.ofSeconds(2), () -> !reader.isAlive() && !(hadChildren && isListening()));
         }
         if (pause != null) {
             pause.kill();
