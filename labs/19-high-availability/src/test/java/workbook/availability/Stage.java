@@ -117,7 +117,7 @@ record Stage(BrokerCluster cluster, Clients clients, List<Integer> replicas, Lis
         tell("all brokers lose power, and whatever was not forced to disk");
         cluster.start();
         tell("all brokers are started again");
-        writers.forEach(Writer::goOn);
+        writers.forEach(Writer::start);
     }
 
     /** The checkpoint file is a little later than the disk. */

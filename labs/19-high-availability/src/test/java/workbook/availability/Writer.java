@@ -1,26 +1,23 @@
 package workbook.availability;
 
+import brokerfromscratch.brokers.NumberedWriter;
 import brokerfromscratch.brokers.WholeTopic;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.IntegerDeserializer;
 import org.apache.kafka.common.serialization.IntegerSerializer;
 
-/**
- * A stock producer that writes a number every 50 ms to a topic with one partition, and remembers which were acknowledged. A
- * thread sends them; everything that threads share is guarded by this object.
- */
+/** A stock producer that writes a number every 50 ms to a topic with one partition, and remembers which were acknowledged. */
 final class Writer {
-    private static final int INTERVAL_MS = 50;
+    private static final Duration INTERVAL = Duration.ofMillis(50);
     private static final int PATIENCE_SECONDS = 60;
     /** Kafka's default is 30 s: so long would a producer wait for the response of a broker that is silent. */
     private static final Map<String, Object> SETTINGS = Map.of("request.timeout.ms", 1_000, "linger.ms", 0);
@@ -29,16 +26,8 @@ final class Writer {
     private final Setting setting;
     private final TopicPartition partition;
     private final KafkaProducer<Void, Integer> producer;
-    private final Thread thread = new Thread(this::send, "writer");
-
-    private final TreeSet<Integer> acknowledged = new TreeSet<>();
-    private int sent;
-    private int givenUp;
-    private long lastNanos;                 // of the last acknowledgement; 0 before the first
-    private long longestPauseNanos;
-    private long endOffset;                 // after the last acknowledged record
-    private boolean resting;
-    private boolean ending;
+    private final NumberedWriter numbers = new NumberedWriter(this::send);
+    private volatile long endOffset;        // after the last acknowledged record
 
     Writer(String bootstrapServers, Setting setting, String topic, Map<String, String> settings) {
         this.bootstrapServers = bootstrapServers;
@@ -48,11 +37,10 @@ final class Writer {
         all.put("bootstrap.servers", bootstrapServers);
         all.putAll(settings);
         this.producer = new KafkaProducer<>(all, (topicName, nothing) -> null, new IntegerSerializer());
-        thread.setDaemon(true);
     }
 
     void start() {
-        thread.start();
+        numbers.start(INTERVAL);
     }
 
     String topic() {
@@ -63,44 +51,20 @@ final class Writer {
         return setting;
     }
 
-    private void send() {
-        for (int number = next(); number >= 0; number = next()) {
-            int sending = number;
-            producer.send(new ProducerRecord<>(partition.topic(), 0, null, number), (stored, e) -> completed(sending, stored, e));
-        }
-    }
-
-    /** Waits, and returns the next number; -1 at the end. */
-    private synchronized int next() {
-        try {
-            do {
-                wait(INTERVAL_MS);
-            } while (resting && !ending);
-        } catch (InterruptedException e) {
-            return -1;
-        }
-        return ending ? -1 : sent++;
-    }
-
-    private synchronized void completed(int number, RecordMetadata stored, Exception e) {
-        if (e != null) {
-            givenUp++;
-            return;
-        }
-        acknowledged.add(number);
-        endOffset = stored.offset() + 1;
-        var now = System.nanoTime();
-        if (lastNanos != 0) {
-            longestPauseNanos = Math.max(longestPauseNanos, now - lastNanos);
-        }
-        lastNanos = now;
+    private void send(int number, Callback callback) {
+        producer.send(new ProducerRecord<>(partition.topic(), 0, null, number), (stored, e) -> {
+            if (e == null) {
+                endOffset = stored.offset() + 1;
+            }
+            callback.onCompletion(stored, e);
+        });
     }
 
     /** Returns when this many more records are acknowledged that were not sent before this call. */
     void awaitMore(int count) throws InterruptedException {
-        int from = sentSoFar();
+        int from = numbers.sent();
         var deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-        while (acknowledgedFrom(from) < count) {
+        while (numbers.acknowledgedFrom(from).size() < count) {
             if (System.nanoTime() > deadline) {
                 throw new IllegalStateException("with " + setting + ", nothing could be written for " + PATIENCE_SECONDS + " s");
             }
@@ -116,42 +80,22 @@ final class Writer {
         }
     }
 
-    /** Stops writing until {@link #goOn}. Returns the offset after the last record, when all have a response. */
-    long rest() {
-        synchronized (this) {
-            resting = true;
-        }
+    /** Stops writing until {@link #start}. Returns the offset after the last record, when all have a response. */
+    long rest() throws InterruptedException {
+        numbers.stopAndWait();
         producer.flush();
-        synchronized (this) {
-            return endOffset;
-        }
-    }
-
-    synchronized void goOn() {
-        resting = false;
-    }
-
-    private synchronized int sentSoFar() {
-        return sent;
-    }
-
-    private synchronized int acknowledgedFrom(int number) {
-        return acknowledged.tailSet(number).size();
+        return endOffset;
     }
 
     /** Stops writing, reads the topic, and compares. */
     Observation end() throws InterruptedException {
-        synchronized (this) {
-            ending = true;
-        }
-        thread.join();
+        numbers.stopAndWait();
         producer.close();                       // waits for all responses
         var copies = copiesByNumber();
-        synchronized (this) {
-            var missing = acknowledged.stream().filter(number -> !copies.containsKey(number)).count();
-            var twice = copies.values().stream().filter(count -> count > 1).count();
-            return new Observation(setting, acknowledged.size(), givenUp, (int) missing, (int) twice, longestPauseNanos / 1e9);
-        }
+        var acknowledged = numbers.acknowledgedFrom(0).size();
+        var twice = copies.values().stream().filter(count -> count > 1).count();
+        return new Observation(setting, acknowledged, numbers.answered() - acknowledged, numbers.lost(copies::containsKey),
+                (int) twice, numbers.longestPause().toNanos() / 1e9);
     }
 
     private Map<Integer, Integer> copiesByNumber() {

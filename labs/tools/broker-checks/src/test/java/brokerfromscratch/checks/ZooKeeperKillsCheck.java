@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.BrokerJar;
+import brokerfromscratch.brokers.NumberedWriter;
 import brokerfromscratch.brokers.WholeTopic;
 import brokerfromscratch.brokers.zookeeper.ZooKeeperEnsemble;
 import brokerfromscratch.brokers.zookeeper.ZooKeeperServer;
@@ -20,13 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import minibroker.zookeeper.Nodes;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -51,9 +46,7 @@ class ZooKeeperKillsCheck {
 
     private enum Failure { BROKER, CONTROLLER, PAUSED_CONTROLLER, SERVER, PAUSED_SERVER, MAJORITY_AND_CONTROLLER, EVERYTHING }
 
-    private final Set<Integer> acknowledged = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger sent = new AtomicInteger();
-    private final ScheduledExecutorService sender = Executors.newSingleThreadScheduledExecutor();
+    private NumberedWriter writer;
     private ZooKeeperEnsemble ensemble;
     private BrokerCluster cluster;
     private Clients clients;
@@ -72,9 +65,8 @@ class ZooKeeperKillsCheck {
 
     @AfterEach
     void stop() throws InterruptedException {
-        sender.shutdownNow();
         killAll();
-        clients.close();
+        clients.close();                        // this ends the writer, too
     }
 
     @Test
@@ -95,7 +87,7 @@ class ZooKeeperKillsCheck {
             System.out.println(failure);
             play(failure);
             awaitHealth();
-            var expected = Set.copyOf(acknowledged);
+            var expected = writer.acknowledgedFrom(0);
             await("the group reads on").atMost(PATIENCE).pollInSameThread().until(() -> {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> read.add(Integer.valueOf(record.value())));
                 return read.containsAll(expected);
@@ -106,14 +98,9 @@ class ZooKeeperKillsCheck {
 
     private void keepSending() {
         var producer = clients.producer(Map.of("delivery.timeout.ms", 600_000, "max.block.ms", 600_000));
-        sender.scheduleWithFixedDelay(() -> {
-            var number = sent.getAndIncrement();
-            producer.send(new ProducerRecord<>(TOPIC, number % PARTITIONS, null, "" + number), (stored, error) -> {
-                if (error == null) {
-                    acknowledged.add(number);
-                }
-            });
-        }, 0, 50, TimeUnit.MILLISECONDS);
+        writer = new NumberedWriter((number, callback) ->
+            producer.send(new ProducerRecord<>(TOPIC, number % PARTITIONS, null, "" + number), callback));
+        writer.start(Duration.ofMillis(50));
     }
 
     private void play(Failure failure) throws Exception {
@@ -167,9 +154,9 @@ class ZooKeeperKillsCheck {
 
     /** Waits until each partition has acknowledged a record that was not sent yet. */
     private void awaitProgress() {
-        var next = sent.get();
+        var next = writer.sent();
         await("acknowledgements").atMost(PATIENCE)
-            .until(() -> IntStream.range(next, next + PARTITIONS).allMatch(acknowledged::contains));
+            .until(() -> IntStream.range(next, next + PARTITIONS).allMatch(writer.acknowledgedFrom(next)::contains));
     }
 
     /** Starts what was killed, and waits until all replicas are in sync. */
@@ -191,7 +178,7 @@ class ZooKeeperKillsCheck {
     }
 
     private void assertAllStoredOnce() {
-        var expected = Set.copyOf(acknowledged);
+        var expected = writer.acknowledgedFrom(0);
         var stored = new ArrayList<Integer>();
         var partitions = IntStream.range(0, PARTITIONS).mapToObj(partition -> new TopicPartition(TOPIC, partition)).toList();
         WholeTopic.read(clients.consumer(), partitions, PATIENCE, record -> stored.add(Integer.valueOf(record.value())));

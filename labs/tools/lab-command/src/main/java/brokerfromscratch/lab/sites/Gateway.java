@@ -1,15 +1,14 @@
 package brokerfromscratch.lab.sites;
 
+import brokerfromscratch.brokers.NumberedWriter;
 import brokerfromscratch.lab.LabException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -26,15 +25,9 @@ final class Gateway implements AutoCloseable {
 
     private final String name;
     private final String topic;
-    private final String fallback;
-    private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+    private final NumberedWriter writer = new NumberedWriter(this::send);
+    private String fallback;                        // null after the change to it
     private Producer<String, String> producer;
-    private Thread writer;
-    private volatile boolean isClosed;
-    private volatile boolean hasFailed;
-    private volatile long newestAcknowledgedSentNanos = System.nanoTime();
-    private volatile long lastAcknowledgementNanos;
-    private volatile long longestPauseNanos;
 
     /** @param fallback the address of the second site, or null if there is none */
     Gateway(String name, String topic, String bootstrapServers, String fallback) {
@@ -73,41 +66,21 @@ final class Gateway implements AutoCloseable {
     }
 
     void start(int recordsPerSecond) {
-        writer = new Thread(() -> write(TimeUnit.SECONDS.toNanos(1) / recordsPerSecond), name);
-        writer.start();
+        writer.start(Duration.ofSeconds(1).dividedBy(recordsPerSecond));
     }
 
-    private void write(long intervalNanos) {
-        var began = System.nanoTime();
-        var mayChange = fallback != null;
-        for (long number = 0; !isClosed; number++) {
-            LockSupport.parkNanos(began + number * intervalNanos - System.nanoTime());
-            if (hasFailed && mayChange) {
-                mayChange = false;
-                producer.close(Duration.ZERO);
-                producer = producer(fallback, DEFAULT_TIMEOUT_MS);
-            }
-            var key = name + "-" + number;
-            var sentNanos = System.nanoTime();
-            producer.send(new ProducerRecord<>(topic, key, VALUE), (place, failure) -> note(key, sentNanos, failure));
+    private void send(int number, Callback callback) {
+        if (writer.failure() != null && fallback != null) {
+            producer.close(Duration.ZERO);
+            producer = producer(fallback, DEFAULT_TIMEOUT_MS);
+            fallback = null;
         }
-    }
-
-    private synchronized void note(String key, long sentNanos, Exception failure) {
-        if (failure != null) {
-            hasFailed = true;
-            return;
-        }
-        var now = System.nanoTime();
-        longestPauseNanos = acknowledged.isEmpty() ? 0 : Math.max(longestPauseNanos, now - lastAcknowledgementNanos);
-        lastAcknowledgementNanos = now;
-        newestAcknowledgedSentNanos = sentNanos;
-        acknowledged.add(key);
+        producer.send(new ProducerRecord<>(topic, name + "-" + number, VALUE), callback);
     }
 
     /** A gateway that has given up before the site is lost would measure nothing. */
     void requireNoFailure() {
-        if (hasFailed) {
+        if (writer.failure() != null) {
             throw tooBusy();
         }
     }
@@ -116,29 +89,27 @@ final class Gateway implements AutoCloseable {
         return new LabException("a write failed although all sites are running. Is this machine too busy to measure?");
     }
 
-    /** Returns whether a record was acknowledged that was sent after this time. */
-    boolean hasWrittenSince(long nanos) {
-        return newestAcknowledgedSentNanos - nanos > 0;
+    /** Waits until a record is acknowledged that is sent from now on. */
+    void awaitProgress(String what) throws InterruptedException {
+        var next = writer.sent();
+        Trial.await(what, () -> !writer.acknowledgedFrom(next).isEmpty());
     }
 
     /** Returns the number of acknowledged records whose keys are not among these. */
     long missingIn(List<String> keys) {
         var found = Set.copyOf(keys);
-        return acknowledged.stream().filter(key -> !found.contains(key)).count();
+        return writer.lost(number -> found.contains(name + "-" + number));
     }
 
     /** Returns the longest time between two acknowledgements. */
     double longestPauseSeconds() {
-        return longestPauseNanos / 1e9;
+        return writer.longestPause().toNanos() / 1e9;
     }
 
     /** Stops writing. Nothing is acknowledged after this call. */
     @Override
     public void close() throws InterruptedException {
-        isClosed = true;
-        if (writer != null) {
-            writer.join();
-        }
+        writer.stopAndWait();
         producer.close(Duration.ZERO);
     }
 }

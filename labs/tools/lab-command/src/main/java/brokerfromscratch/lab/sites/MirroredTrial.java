@@ -62,8 +62,8 @@ final class MirroredTrial implements Trial {
                 TimeUnit.SECONDS.sleep(SECONDS_BEFORE_THE_LOSS);
                 List.of(only, eastern).forEach(Gateway::requireNoFailure);
                 sites.east().kill();
-                var lostNanos = System.nanoTime();
-                Trial.await("writes to west", () -> only.hasWrittenSince(lostNanos) && eastern.hasWrittenSince(lostNanos));
+                only.awaitProgress("writes to west");
+                eastern.awaitProgress("writes to west");
             } finally {
                 monitor.interrupt();
             }

@@ -52,8 +52,7 @@ final class StretchedTrial implements Trial {
             gateway.start(RECORDS_PER_SECOND);
             TimeUnit.SECONDS.sleep(SECONDS_BEFORE_THE_LOSS);
             lost.kill();
-            var lostNanos = System.nanoTime();
-            Trial.await("a new leader", () -> gateway.hasWrittenSince(lostNanos));
+            gateway.awaitProgress("a new leader");
         }
         var missing = gateway.missingIn(Trial.keys(bootstrapServers, TOPIC));
         return new Cost("one cluster", writesMs, missing, gateway.longestPauseSeconds(), null);

@@ -2,6 +2,7 @@ package brokerfromscratch.testkit.outside;
 
 import static brokerfromscratch.testkit.check.Expect.expect;
 
+import brokerfromscratch.brokers.NumberedWriter;
 import brokerfromscratch.testkit.check.CheckFailure;
 import java.time.Duration;
 import java.util.HashMap;
@@ -9,19 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
 /** Writes numbered readings with a stock producer, notes where each was acknowledged, and later compares that with the topic. */
 public final class Ledger {
-    private static final long FLOW_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
+    private static final Duration FLOW_INTERVAL = Duration.ofMillis(4);
 
     private record Place(int partition, long offset) {
         @Override
@@ -35,13 +32,7 @@ public final class Ledger {
     private final int partitions;
     private final KafkaProducer<String, String> producer;
     private final Map<String, Place> acknowledged = new ConcurrentHashMap<>();
-    private final AtomicInteger sent = new AtomicInteger();
-    private final AtomicInteger answered = new AtomicInteger();
-    private final AtomicLong longestSilenceNanos = new AtomicLong();
-    private volatile long answeredAtNanos;
-    private volatile Exception failure;
-    private volatile boolean isFlowing;
-    private Thread flow;
+    private final NumberedWriter writer = new NumberedWriter(this::send);
 
     public Ledger(Brokers brokers, String topic, int partitions) {
         this(brokers, topic, partitions, Map.of());
@@ -52,7 +43,7 @@ public final class Ledger {
         this.brokers = brokers;
         this.topic = topic;
         this.partitions = partitions;
-        brokers.atTheEnd(() -> isFlowing = false);
+        brokers.atTheEnd(writer::stop);
         this.producer = new StockClients(brokers).producer(settings);
     }
 
@@ -64,40 +55,23 @@ public final class Ledger {
 
     private void send(int count) {
         new StockClients(brokers).call("the producer's search for the leaders of " + topic, () -> {
-            IntStream.range(0, count).forEach(each -> sendOne());
+            IntStream.range(0, count).forEach(each -> writer.sendOne());
             return count;
         });
     }
 
-    /** Sends about 200 readings in a second, until {@link #verify} or {@link #stopFlow}. */
+    /** Sends 250 readings in a second, until {@link #verify} or {@link #stopFlow}. */
     public void flow() {
-        isFlowing = true;
-        flow = new Thread(() -> {
-            try {
-                while (isFlowing) {
-                    sendOne();
-                    LockSupport.parkNanos(FLOW_PAUSE_NANOS);
-                }
-            } catch (KafkaException | IllegalStateException e) {
-                failure = e;
-            }
-        }, "flow");
-        flow.setDaemon(true);
-        flow.start();
+        writer.start(FLOW_INTERVAL);
     }
 
-    private void sendOne() {
-        var number = sent.getAndIncrement();
+    private void send(int number, Callback callback) {
         var value = "reading " + number;
         producer.send(new ProducerRecord<>(topic, number % partitions, "c-" + number % partitions, value), (where, error) -> {
             if (error == null) {
                 note(value, where.partition(), where.offset());
-            } else {
-                failure = error;
             }
-            var now = System.nanoTime();
-            longestSilenceNanos.accumulateAndGet(answered.getAndIncrement() == 0 ? 0 : now - answeredAtNanos, Math::max);
-            answeredAtNanos = now;
+            callback.onCompletion(where, error);
         });
     }
 
@@ -108,21 +82,21 @@ public final class Ledger {
 
     /** Waits until readings are acknowledged that are sent from now on. */
     public void awaitProgress(String why) {
-        awaitAnswers(sent.get() + 50, why);
+        awaitAnswers(writer.sent() + 50, why);
     }
 
     public void awaitAll(String why) {
-        awaitAnswers(sent.get(), why);
+        awaitAnswers(writer.sent(), why);
     }
 
     private void awaitAnswers(int count, String why) {
-        while (answered.get() < count && failure == null) {
-            var before = answered.get();
+        while (writer.answered() < count && writer.failure() == null) {
+            var before = writer.answered();
             brokers.await("the readings that were acknowledged to a stock producer", "" + count,
-                () -> answered.get() > before || failure != null, answered::get, why);
+                () -> writer.answered() > before || writer.failure() != null, writer::answered, why);
         }
-        if (failure != null) {
-            throw new AssertionError("A stock producer has given up: " + StockClients.rootOf(failure));
+        if (writer.failure() != null) {
+            throw new AssertionError("A stock producer has given up: " + StockClients.rootOf(writer.failure()));
         }
     }
 
@@ -132,7 +106,7 @@ public final class Ledger {
      */
     public void trySend(int count) {
         send(count);
-        brokers.happensWithin(Duration.ofSeconds(6), () -> answered.get() == sent.get());
+        brokers.happensWithin(Duration.ofSeconds(6), () -> writer.answered() == writer.sent());
     }
 
     public Set<String> acknowledged() {
@@ -141,12 +115,12 @@ public final class Ledger {
 
     /** Returns the longest time between two acknowledgements. */
     public Duration longestSilence() {
-        return Duration.ofNanos(longestSilenceNanos.get());
+        return writer.longestPause();
     }
 
     public void stopFlow() {
-        isFlowing = false;
-        brokers.await("the producer's search for the leaders of " + topic, "done", () -> flow == null || !flow.isAlive(),
+        writer.stop();
+        brokers.await("the producer's search for the leaders of " + topic, "done", () -> !writer.isWriting(),
             () -> "it still waits", "Metadata must name a leader for each partition.");
         awaitAll("Below, look for a request without a response, or for one that the producer repeats.");
     }
