@@ -1,5 +1,6 @@
 package brokerfromscratch.registry;
 
+import brokerfromscratch.brokers.machine.HostGuard;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import workbook.schemas.Level;
 import workbook.schemas.Refusal;
@@ -26,7 +26,7 @@ import workbook.schemas.Version;
 final class RestApi implements AutoCloseable {
     private static final String LOOPBACK = "127.0.0.1";
     private static final int MAX_REQUEST_BYTES = 1_000_000;
-    private static final Pattern OWN_HOST = Pattern.compile("(127\\.0\\.0\\.1|localhost)(:\\d+)?");
+    private static final HostGuard GUARD = HostGuard.ofEnvironment();
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Registry registry;
@@ -142,10 +142,11 @@ final class RestApi implements AutoCloseable {
         return new RawValue(SchemaText.ofStored(stored).schema());
     }
 
-    /** Refuses the pages of other sites in the user's browser. They send an Origin, or their own name as the Host. */
+    /** The registry has no page, so a request with an Origin comes from another site. */
     private static void guard(Context call) {
-        if (call.header("Origin") != null || !OWN_HOST.matcher(String.valueOf(call.header("Host"))).matches()) {
-            throw Code.FORBIDDEN.because("The registry answers only programs on this machine, at 127.0.0.1 or localhost.");
+        if (call.header("Origin") != null || !GUARD.allows(call.header("Host"), null)) {
+            throw Code.FORBIDDEN.because("The registry answers only programs on this machine, at 127.0.0.1 or localhost, "
+                + "or at a name in the environment variable LAB_ALLOWED_HOSTS.");
         }
     }
 

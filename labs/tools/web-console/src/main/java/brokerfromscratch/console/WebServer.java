@@ -1,5 +1,6 @@
 package brokerfromscratch.console;
 
+import brokerfromscratch.brokers.machine.HostGuard;
 import io.javalin.Javalin;
 import io.javalin.http.Context;
 import io.javalin.http.ForbiddenResponse;
@@ -8,13 +9,12 @@ import io.javalin.http.sse.SseClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import org.apache.kafka.common.KafkaException;
 
 /** Serves the page, its stream of changes and its actions, on the loopback interface. */
 final class WebServer implements AutoCloseable {
     static final String LOOPBACK = "127.0.0.1";
-    private static final Pattern OWN_HOST = Pattern.compile("(127\\.0\\.0\\.1|localhost)(:\\d+)?");
+    private static final HostGuard GUARD = HostGuard.ofEnvironment();
     private static final long MAX_REQUEST_BYTES = 4_000_000;
     private static final long PAUSE_MS = 100;
 
@@ -53,16 +53,11 @@ final class WebServer implements AutoCloseable {
         return "http://" + LOOPBACK + ":" + port() + "/";
     }
 
-    /**
-     * Refuses other sites that are open in the same browser. Their requests have their Origin, or their Host if they have pointed
-     * their own name at 127.0.0.1. The port in Host can be any, so that a forwarded port works.
-     */
+    /** An action must have an Origin, because only the page sends actions. */
     private static void guard(Context context) {
-        var host = context.header("Host");
         var origin = context.header("Origin");
-        var isOwnOrigin = origin == null ? !context.req().getMethod().equals("POST") : origin.equals("http://" + host);
-        if (host == null || !OWN_HOST.matcher(host).matches() || !isOwnOrigin) {
-            throw new ForbiddenResponse("The console answers only its own page, at 127.0.0.1 or localhost.");
+        if (!GUARD.allows(context.header("Host"), origin) || origin == null && context.req().getMethod().equals("POST")) {
+            throw new ForbiddenResponse(HostGuard.REFUSAL);
         }
         context.header("Content-Security-Policy", "default-src 'self'; img-src data:; frame-ancestors 'none'");
         context.header("X-Content-Type-Options", "nosniff");

@@ -1,2 +1,2 @@
-/** What the other packages need from this machine: ports, private files, Maven, and processes. */
+/** What the other packages need from this machine: ports, private files, Maven, processes, and a guard for web servers. */
 package brokerfromscratch.brokers.machine;

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.pages;
 
+import brokerfromscratch.brokers.machine.HostGuard;
 import brokerfromscratch.lab.LabException;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -18,6 +20,7 @@ import java.util.concurrent.Executors;
 final class PageServer implements AutoCloseable {
     private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8", "css", "text/css; charset=utf-8",
         "js", "text/javascript; charset=utf-8", "svg", "image/svg+xml", "txt", "text/plain; charset=utf-8", "png", "image/png");
+    private static final HostGuard GUARD = HostGuard.ofEnvironment();
 
     private final Path folder;
     private final HttpHandler playground;
@@ -66,7 +69,10 @@ final class PageServer implements AutoCloseable {
         try (exchange) {
             var asked = exchange.getRequestURI().getPath();
             var file = folder.resolve("." + (asked.endsWith("/") ? asked + "index.html" : asked)).normalize();
-            if (asked.endsWith(PlaygroundHandler.FILE)) {
+            var headers = exchange.getRequestHeaders();
+            if (!GUARD.allows(headers.getFirst("Host"), headers.getFirst("Origin"))) {
+                respond(exchange, 403, "txt", HostGuard.REFUSAL.getBytes(StandardCharsets.UTF_8));
+            } else if (asked.endsWith(PlaygroundHandler.FILE)) {
                 playground.handle(exchange);
             } else if (file.startsWith(folder) && Files.isRegularFile(file)) {
                 respond(exchange, 200, asked.endsWith("/") ? "html" : asked.substring(asked.lastIndexOf('.') + 1),

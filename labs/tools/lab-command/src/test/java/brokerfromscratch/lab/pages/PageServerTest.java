@@ -55,8 +55,16 @@ class PageServerTest {
     void nothingElse() throws Exception {
         Files.writeString(parent.resolve("secret.html"), "secret");
 
-        assertThat(raw("/../secret.html")).contains("404").doesNotContain("secret\r\n").doesNotEndWith("secret");
-        assertThat(raw("/%2e%2e/secret.html")).contains("404").doesNotEndWith("secret");
+        assertThat(raw("/../secret.html", "Host: localhost")).contains("404")
+            .doesNotContain("secret\r\n").doesNotEndWith("secret");
+        assertThat(raw("/%2e%2e/secret.html", "Host: localhost")).contains("404").doesNotEndWith("secret");
+    }
+
+    @Test
+    @DisplayName("refuses the requests of other sites")
+    void otherSites() throws Exception {
+        assertThat(raw("/", "Host: other.example")).contains(" 403 ", "LAB_ALLOWED_HOSTS").doesNotEndWith("front");
+        assertThat(raw("/theme/brokers.js", "Host: localhost", "Origin: http://other.example")).contains(" 403 ");
     }
 
     @Test
@@ -76,9 +84,10 @@ class PageServerTest {
     }
 
     /** As a browser would never ask. */
-    private String raw(String path) throws IOException {
+    private String raw(String path, String... headers) throws IOException {
         try (var socket = new Socket(InetAddress.getByName("127.0.0.1"), URI.create(server.url()).getPort())) {
-            socket.getOutputStream().write(("GET " + path + " HTTP/1.0\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+            var request = "GET " + path + " HTTP/1.0\r\n" + String.join("\r\n", headers) + "\r\n\r\n";
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
