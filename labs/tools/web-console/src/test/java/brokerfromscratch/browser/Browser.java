@@ -65,8 +65,13 @@ public final class Browser implements AutoCloseable {
         return new Browser(options);
     }
 
+    /** On a build server, a missing browser is a failure, because nobody would notice the skipped tests. */
     public static boolean isInstalled() {
-        return chromium().isPresent() && onPath("chromedriver").isPresent();
+        var isInstalled = chromium().isPresent() && onPath("chromedriver").isPresent();
+        if (!isInstalled && !System.getenv().getOrDefault("CI", "").isEmpty()) {
+            throw new IllegalStateException("the variable CI is set, but chromium or chromedriver is not on the PATH");
+        }
+        return isInstalled;
     }
 
     private static Optional<File> chromium() {
