@@ -16,7 +16,6 @@ import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import workbook.schemas.Level;
@@ -24,7 +23,6 @@ import workbook.schemas.Registry;
 import workbook.schemas.Version;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("long")
 @DisplayName("The registry")
 class RestApiTest {
     private final InJvmCluster cluster = InJvmCluster.start(Map.of());
