@@ -176,7 +176,7 @@ public final class Broker implements Node {
     }
 
     /** Asks the broker to stop, and kills it after ten seconds. It cannot be started again. */
-    public void stopForGood() throws InterruptedException {
+    public void stopForGood() {
         requestStopForGood();
         var running = process;
         if (running != null) {

@@ -45,12 +45,6 @@ public final class BrokerCleanup {
     /** Stops these brokers together. They cannot be started again. */
     static void stop(List<Broker> brokers) {
         brokers.forEach(Broker::requestStopForGood);
-        try {
-            for (var broker : brokers) {
-                broker.stopForGood();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        brokers.forEach(Broker::stopForGood);
     }
 }

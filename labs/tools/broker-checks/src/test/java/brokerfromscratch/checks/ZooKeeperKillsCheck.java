@@ -7,6 +7,7 @@ import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.NumberedWriter;
+import brokerfromscratch.brokers.Pause;
 import brokerfromscratch.brokers.WholeTopic;
 import brokerfromscratch.brokers.zookeeper.ZooKeeperEnsemble;
 import brokerfromscratch.brokers.zookeeper.ZooKeeperServer;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Six processes, and each kind of failure once in each round, in random order. The pauses need the command {@code kill}. */
+/** Six processes, and each kind of failure once in each round, in random order. The pauses need signals. */
 @Tag("by-name")
 @EnabledIfSystemProperty(named = "zookeeper.rounds", matches = "\\d+")
 @DisplayName("Three brokers and three ZooKeeper servers")
@@ -111,11 +112,17 @@ class ZooKeeperKillsCheck {
             case BROKER -> cluster.broker(id % 3 + 1).kill();
             case CONTROLLER -> controller.kill();
             case SERVER -> leader.kill();
-            case PAUSED_SERVER -> pause(leader.process().pid(), () -> await().atMost(PATIENCE).until(() ->
-                ensemble.servers().stream().anyMatch(server -> server != leader && server.mode().equals("leader"))));
+            case PAUSED_SERVER -> {
+                var pause = Pause.of(leader.process());
+                await().atMost(PATIENCE).until(() ->
+                    ensemble.servers().stream().anyMatch(server -> server != leader && server.mode().equals("leader")));
+                pause.end();
+            }
             case PAUSED_CONTROLLER -> {
                 var logged = Files.readString(controller.log()).length();
-                pause(controller.pid(), this::awaitProgress);
+                controller.pause();
+                awaitProgress();
+                controller.resume();
                 awaitLine(controller, logged, "the session with ZooKeeper has expired");
                 assertThat(controllerId()).isNotEqualTo(id);
             }
@@ -140,12 +147,6 @@ class ZooKeeperKillsCheck {
         try (var shell = new SteppedClient(ensemble.connect())) {
             return Nodes.brokerIdIn(shell.read(Nodes.CONTROLLER));
         }
-    }
-
-    private static void pause(long pid, Runnable meanwhile) throws Exception {
-        assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + pid).start().waitFor()).isZero();
-        meanwhile.run();
-        assertThat(new ProcessBuilder("sh", "-c", "kill -CONT " + pid).start().waitFor()).isZero();
     }
 
     private static void awaitLine(Broker broker, int from, String text) {

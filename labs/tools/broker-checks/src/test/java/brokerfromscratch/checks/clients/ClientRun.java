@@ -1,5 +1,6 @@
 package brokerfromscratch.checks.clients;
 
+import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.checks.clients.GroupScenarios.Protocol;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -9,7 +10,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
@@ -77,15 +78,13 @@ final class ClientRun {
     }
 
     private void playProgram(Process process) throws IOException, InterruptedException {
-        var timer = Executors.newSingleThreadScheduledExecutor();
-        timer.schedule(process::destroyForcibly, TIMEOUT_S, TimeUnit.SECONDS);
-        var hook = new Thread(process::destroyForcibly, "kill the client");
+        CompletableFuture.delayedExecutor(TIMEOUT_S, TimeUnit.SECONDS).execute(() -> Processes.kill(process));
+        var hook = new Thread(() -> Processes.kill(process), "kill the client");
         Runtime.getRuntime().addShutdownHook(hook);
         try (var lines = process.inputReader(StandardCharsets.UTF_8)) {
             listen(lines, process);
         } finally {
-            timer.shutdownNow();
-            process.destroyForcibly().waitFor();
+            Processes.kill(process);
             Runtime.getRuntime().removeShutdownHook(hook);
         }
     }

@@ -1,5 +1,6 @@
 package brokerfromscratch.checks.clients;
 
+import brokerfromscratch.brokers.machine.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +75,7 @@ record ClientWorkspace(Path repository) {
 
     private int run(ClientProgram client, List<String> command) throws IOException, InterruptedException, NotHere {
         var process = start(client, command);
-        var hook = new Thread(process::destroyForcibly, "no package manager is left over");
+        var hook = new Thread(() -> Processes.kill(process), "no package manager is left over");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             if (!process.waitFor(MINUTES, TimeUnit.MINUTES)) {
@@ -82,7 +83,7 @@ record ClientWorkspace(Path repository) {
             }
             return process.exitValue();
         } finally {
-            process.destroyForcibly();
+            Processes.kill(process);
             Runtime.getRuntime().removeShutdownHook(hook);
         }
     }

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.explore;
 
+import brokerfromscratch.brokers.Broker;
 import brokerfromscratch.brokers.zookeeper.ZooKeeperEnsemble;
 import brokerfromscratch.brokers.zookeeper.ZooKeeperServer;
 import brokerfromscratch.lab.OperatingSystem;
@@ -54,11 +55,7 @@ final class ZooKeeperRun {
     private void stop() {
         isStopping = true;
         try (ensemble) {
-            for (var broker : brokers.cluster().brokers()) {
-                broker.stopForGood();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            brokers.cluster().brokers().forEach(Broker::stopForGood);
         }
     }
 }
