@@ -1,6 +1,7 @@
 package brokerfromscratch.brokers;
 
 import brokerfromscratch.brokers.machine.CleanStop;
+import brokerfromscratch.brokers.machine.Processes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,8 +73,7 @@ public final class BrokerJar {
         var trial = command(List.of("-XX:SharedArchiveFile=" + archive, "-Xshare:on", "-XX:+VerifySharedSpaces",
             "-XX:+SuppressFatalErrorMessage", "-XX:-CreateCoredumpOnCrash"), List.of("-cp", jar.toString(), "-version"));
         try {
-            return new ProcessBuilder(trial).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start()
-                .onExit().join().exitValue() == 0;
+            return Processes.run(trial).exitCode() == 0;
         } catch (IOException e) {
             return false;
         }
