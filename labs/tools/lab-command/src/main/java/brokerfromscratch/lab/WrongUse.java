@@ -9,11 +9,4 @@ public final class WrongUse extends LabException {
     public WrongUse(String message) {
         super(message);
     }
-
-    /** Rejects a number that is no port. It is null if the option was not given. */
-    public static void requirePort(String option, Integer port) {
-        if (port != null && (port < 0 || port > 65_535)) {
-            throw new WrongUse(option + " must be between 0 and 65535, but was " + port);
-        }
-    }
 }

@@ -79,7 +79,9 @@ public final class ConnectCommand implements Callable<Integer> {
     }
 
     private int freePort() throws IOException {
-        WrongUse.requirePort("--port", port);
+        if (port < 0 || port > 65_535) {
+            throw new WrongUse("--port must be between 0 and 65535, but was " + port);
+        }
         if (port == 0) {
             return Ports.take(1).get(0);
         }

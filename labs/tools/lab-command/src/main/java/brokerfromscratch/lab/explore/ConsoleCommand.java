@@ -44,7 +44,9 @@ public final class ConsoleCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        WrongUse.requirePort("--port", port);
+        if (port != null && (port < 0 || port > 65_535)) {
+            throw new WrongUse("--port must be between 0 and 65535, but was " + port);
+        }
         if (mine && bootstrap != null) {
             throw new WrongUse("--mine starts brokers with your code, and --bootstrap starts none: choose one of them");
         }

@@ -58,7 +58,9 @@ final class RegistryOption {
 
     private int freePort() {
         var wanted = port == null ? USUAL_PORT : port;
-        WrongUse.requirePort("--registry-port", wanted);
+        if (wanted < 0 || wanted > 65_535) {
+            throw new WrongUse("--registry-port must be between 0 and 65535, but was " + wanted);
+        }
         try (var probe = new ServerSocket(wanted, 1, InetAddress.getByName("127.0.0.1"))) {
             return probe.getLocalPort();
         } catch (IOException e) {

@@ -82,7 +82,9 @@ public final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        WrongUse.requirePort("--port", port);
+        if (port < 0 || port > 65_535) {
+            throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, but was " + port);
+        }
         brokers = coordination.brokers(brokers, spec.commandLine().getParseResult().hasMatchedOption("--brokers"));
         if (brokers != 1 && brokers != BrokerCluster.THREE) {
             throw new ParameterException(spec.commandLine(), "--brokers must be 1 or 3, but was " + brokers);

@@ -11,11 +11,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** The common part of {@code lab book} and {@code lab slides}: builds the pages if necessary, and serves them. */
 abstract class ReadCommand {
     private static final int PREFERRED_PORT = 8080;
+
+    @Spec
+    private CommandSpec spec;
 
     @Option(names = "--no-serve", description = "Only build the pages, and show where they are. You can open them directly.")
     private boolean noServe;
@@ -28,7 +34,7 @@ abstract class ReadCommand {
     final void read(Publication reading, String page, boolean mine) throws IOException, InterruptedException {
         var repository = Repository.ofThisCommand();
         var terminal = Terminal.ofThisProcess();
-        WrongUse.requirePort("--port", port);
+        requirePossiblePort();
         if (mine && noServe) {
             throw new WrongUse("--mine runs your code while the book is served, so it cannot be combined with --no-serve");
         }
@@ -46,11 +52,17 @@ abstract class ReadCommand {
         }
     }
 
+    private void requirePossiblePort() {
+        if (port != null && (port < 0 || port > 65_535)) {
+            throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, but was " + port);
+        }
+    }
+
     /** Builds the PDF or the EPUB if necessary, and tells where it is. */
     final void make(Publication reading) throws IOException, InterruptedException {
         var repository = Repository.ofThisCommand();
         var terminal = Terminal.ofThisProcess();
-        WrongUse.requirePort("--port", port);
+        requirePossiblePort();
         new BookBuild(repository, terminal).print(reading);
         terminal.say("The %s: %s", reading.title(), repository.show(reading.frontPage(repository)));
     }
