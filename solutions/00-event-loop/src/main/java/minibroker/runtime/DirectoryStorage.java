@@ -29,7 +29,8 @@ import static java.nio.file.StandardOpenOption.WRITE;
 public final class DirectoryStorage implements Storage {
     private static final boolean WINDOWS = System.getProperty("os.name").startsWith("Windows");
 
-    private final Path root;
+    private final String location;
+    private final Path root;               // without symbolic links, so that all names of a directory share one lock
     private final Set<ChannelFile> openFiles = ConcurrentHashMap.newKeySet();
     private volatile boolean abandoned;
 
@@ -42,6 +43,7 @@ public final class DirectoryStorage implements Storage {
         if (create) {
             createRoot(root);
         }
+        this.location = root.toAbsolutePath().toString();
         this.root = withoutLinks(root.toAbsolutePath());
     }
 
@@ -155,7 +157,12 @@ public final class DirectoryStorage implements Storage {
 
     @Override
     public String location() {
-        return root.toString();
+        return location;
+    }
+
+    @Override
+    public boolean isAt(String path) {
+        return path.equals(location) || path.equals(root.toString());
     }
 
     private Path resolveToChange(String name) throws IOException {

@@ -60,6 +60,11 @@ public interface Storage {
     /** The bytes on the volume that are free for this process. */
     long usableBytes() throws IOException;
 
-    /** The directory's path, or the name of a simulated disk: for log messages. */
+    /** The directory's absolute path as it was configured, or the name of a simulated disk. */
     String location();
+
+    /** Returns true for {@link #location}, and for the same path with its symbolic links resolved. It reads no disk. */
+    default boolean isAt(String path) {
+        return location().equals(path);
+    }
 }

@@ -40,7 +40,7 @@ public record AlterReplicaLogDirsHandler(ClusterMetadata metadata, LogPlacement 
         ((AlterReplicaLogDirsRequest) body).partitionDirs().forEach((partition, path) ->
                 topics.computeIfAbsent(partition.topic(), name -> new AlterReplicaLogDirTopicResult().setTopicName(name))
                         .partitions().add(new AlterReplicaLogDirPartitionResult().setPartitionIndex(partition.partition())
-                                .setErrorCode(answer(partition, path).code())));
+                                .setErrorCode(answer(partition, logs.asConfigured(path)).code())));
         var response = new AlterReplicaLogDirsResponse(
                 new AlterReplicaLogDirsResponseData().setResults(List.copyOf(topics.values())));
         if (response.errorCounts().containsKey(Errors.UNSUPPORTED_VERSION)) {

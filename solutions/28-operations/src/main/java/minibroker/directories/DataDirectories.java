@@ -56,7 +56,7 @@ public final class DataDirectories {
         this.survey = survey;
         this.main = main;
         online.add(main);
-        missing.putAll(survey.known());
+        survey.known().forEach((id, path) -> missing.put(id, asConfigured(path)));
         missing.remove(main.directoryId());
     }
 
@@ -178,6 +178,10 @@ public final class DataDirectories {
 
     private List<LogDirectory> others() {
         return online().subList(1, online.size());
+    }
+
+    String asConfigured(String path) {
+        return survey.asConfigured(path);
     }
 
     /** Returns the paths of all other directories. */

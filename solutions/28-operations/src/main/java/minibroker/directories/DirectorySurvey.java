@@ -92,6 +92,11 @@ public final class DirectorySurvey {
         return list == null ? Map.of() : list.paths();
     }
 
+    /** Returns a path as {@code log.dirs} spells it. A request or a stored list may have it with its symbolic links resolved. */
+    String asConfigured(String path) {
+        return first(found -> found.storage().isAt(path)).map(found -> found.storage().location()).orElse(path);
+    }
+
     /** Returns true if an administrator has given up all of these directories. */
     boolean areLost(Collection<Uuid> ids) {
         return ids.stream().map(Uuid::toString).allMatch(lostIds::contains);

@@ -277,6 +277,10 @@ public final class LogPlacement implements Logs, PartitionListener {
         return directories.offline();
     }
 
+    String asConfigured(String path) {
+        return directories.asConfigured(path);
+    }
+
     @Override
     public void later(long delayMs, Runnable event) {
         directories.main().later(delayMs, event);

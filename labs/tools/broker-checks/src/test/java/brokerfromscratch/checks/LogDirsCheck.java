@@ -229,7 +229,7 @@ class LogDirsCheck {
 
     private Future<Void> move(TopicPartition partition, String directory) throws IOException {
         var replica = new TopicPartitionReplica(partition.topic(), partition.partition(), 1);
-        return clients.admin().alterReplicaLogDirs(Map.of(replica, folder.toRealPath().resolve(directory).toString())).all();
+        return clients.admin().alterReplicaLogDirs(Map.of(replica, folder.resolve(directory).toString())).all();
     }
 
     private String idOf(String directory) throws IOException {
