@@ -63,6 +63,7 @@ final class SocketConnection implements Connection, ReadyHandler {
 
     /** Takes over a socket that the peer opened. */
     void accepted(SocketChannel channel, Transport.Acceptor acceptor) throws IOException {
+        configure(channel);
         attach(channel, null);
         guarded(() -> handler = acceptor.accept(this));
     }
@@ -93,7 +94,7 @@ final class SocketConnection implements Connection, ReadyHandler {
                 throw new IOException("unknown host " + address.getHostString());
             }
             channel = SocketChannel.open();                // assigned first, so that close() finds it whatever fails now
-            channel.configureBlocking(false);
+            configure(channel);
             connecting = true;
             channel.connect(address);
             attach(channel, address);
@@ -112,12 +113,16 @@ final class SocketConnection implements Connection, ReadyHandler {
         }
     }
 
-    /** @param server null if the peer has opened the socket */
-    private void attach(SocketChannel channel, InetSocketAddress server) throws IOException {
-        this.channel = channel;
+    /** Call this before connecting: macOS rejects options once a connection is refused, which would hide the refusal. */
+    private static void configure(SocketChannel channel) throws IOException {
         channel.configureBlocking(false);
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);     // a response must not wait for the next one
         channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+    }
+
+    /** @param server null if the peer has opened the socket */
+    private void attach(SocketChannel channel, InetSocketAddress server) throws IOException {
+        this.channel = channel;
         id = transport.newId((InetSocketAddress) channel.getLocalAddress(), remoteAddress);
         key = transport.register(channel, connecting ? OP_CONNECT : OP_READ, this);
         bytes = opener.open(channel, server, () -> guarded(this::establish));
