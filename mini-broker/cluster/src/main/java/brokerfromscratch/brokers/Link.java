@@ -1,8 +1,8 @@
 package brokerfromscratch.brokers;
 
+import brokerfromscratch.brokers.machine.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
@@ -111,7 +111,7 @@ public final class Link implements AutoCloseable {
         this.brokerPort = brokerPort;
         this.taps = taps;
         try {
-            entrance = new ServerSocket(port, 128, InetAddress.getByName("127.0.0.1"));
+            entrance = Ports.listen(port, 128);
         } catch (IOException e) {
             throw new UncheckedIOException("The link cannot listen on port " + port, e);
         }

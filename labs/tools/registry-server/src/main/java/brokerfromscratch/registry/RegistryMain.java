@@ -1,6 +1,7 @@
 package brokerfromscratch.registry;
 
 import brokerfromscratch.brokers.BrokerCleanup;
+import brokerfromscratch.brokers.machine.Ports;
 import io.javalin.util.JavalinBindException;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -19,6 +20,8 @@ public final class RegistryMain {
             System.err.println("Usage: java -jar registry.jar BROKER_HOST:PORT[,...] HTTP_PORT");
             System.exit(2);
         }
+        var port = Integer.parseInt(arguments[1]);
+        Ports.whyNotFree(port).ifPresent(why -> fail("Port " + port + " cannot be used (" + why + ")."));
         Map.of("defaultLogLevel", "warn", "log.org.apache.kafka", "off", "log.io.javalin", "off")
             .forEach((name, level) -> System.getProperties().putIfAbsent("org.slf4j.simpleLogger." + name, level));
         var isWithBrokers = Boolean.getBoolean("registry.ends.with.parent");
@@ -31,13 +34,17 @@ public final class RegistryMain {
             }
             var registry = new Registry(arguments[0]);
             registry.all(false);                   // replays the topic before the first request
-            var api = new RestApi(registry, Integer.parseInt(arguments[1]));
+            var api = new RestApi(registry, port);
             System.out.println("registry: " + api.url() + " (process " + ProcessHandle.current().pid() + ")");
         } catch (Refusal | KafkaException | JavalinBindException e) {
             var cause = e instanceof KafkaException && e.getCause() != null ? e.getCause() : e;
-            System.err.println("The registry cannot start. " + cause.getMessage());
-            System.exit(1);
+            fail(cause.getMessage());
         }
+    }
+
+    private static void fail(String why) {
+        System.err.println("The registry cannot start. " + why);
+        System.exit(1);
     }
 
     private static boolean doBrokersAnswer(String bootstrapServers) throws InterruptedException {

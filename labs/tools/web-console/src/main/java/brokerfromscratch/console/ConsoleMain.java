@@ -3,6 +3,7 @@ package brokerfromscratch.console;
 import brokerfromscratch.brokers.BrokerCleanup;
 import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.machine.BrokerFailure;
+import brokerfromscratch.brokers.machine.Ports;
 import io.javalin.util.JavalinBindException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,9 +53,11 @@ public final class ConsoleMain {
 
     private static WebServer serve(Console console, String port) {
         var isDefault = port.equals("default");
+        var wanted = isDefault ? PREFERRED_PORT : Integer.parseInt(port);
         try {
-            return new WebServer(console, isDefault ? PREFERRED_PORT : Integer.parseInt(port));
-        } catch (JavalinBindException e) {
+            Ports.listen(wanted, 1).close();            // throws if the port is taken, even if the server could bind it
+            return new WebServer(console, wanted);
+        } catch (IOException | JavalinBindException e) {
             if (isDefault) {
                 return new WebServer(console, 0);
             }

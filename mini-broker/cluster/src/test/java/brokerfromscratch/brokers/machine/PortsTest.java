@@ -3,6 +3,9 @@ package brokerfromscratch.brokers.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.ServerSocket;
 import java.util.ArrayList;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -24,6 +27,19 @@ class PortsTest {
 
         assertThat(Ports.isFree(port)).isTrue();
         assertThat(Ports.isFree(port / 100 * 100)).isFalse();
+    }
+
+    @Test
+    @DisplayName("a port is taken if a program answers at localhost, even if 127.0.0.1 could be bound")
+    void answers() throws IOException {
+        var ipv6 = InetAddress.getByName("::1");
+        var address = NetworkInterface.getByInetAddress(ipv6) != null ? ipv6 : InetAddress.getLoopbackAddress();
+        var port = Ports.take(1).get(0);
+
+        try (var other = new ServerSocket(port, 8, address)) {
+            assertThat(Ports.whyNotFree(other.getLocalPort())).contains("another program listens there");
+        }
+        assertThat(Ports.isFree(port)).isTrue();
     }
 
     @Test

@@ -2,6 +2,7 @@ package brokerfromscratch.incidents.play;
 
 import brokerfromscratch.brokers.BrokerCleanup;
 import brokerfromscratch.brokers.BrokerCluster;
+import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.incidents.cases.Catalogue;
 import brokerfromscratch.incidents.cases.Incident;
 import brokerfromscratch.incidents.cases.Texts;
@@ -17,8 +18,6 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.explore.IncidentFolder;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -143,13 +142,6 @@ public final class IncidentMain {
 
     /** The same addresses each time are kinder to the history of the reader's shell. */
     private static int usualPortIfFree() {
-        for (var port : BrokerCluster.ports(USUAL_PORT)) {
-            try {
-                new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1")).close();
-            } catch (IOException inUse) {
-                return 0;
-            }
-        }
-        return USUAL_PORT;
+        return BrokerCluster.ports(USUAL_PORT).stream().allMatch(Ports::isFree) ? USUAL_PORT : 0;
     }
 }

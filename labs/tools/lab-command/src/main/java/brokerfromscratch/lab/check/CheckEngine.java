@@ -1,11 +1,10 @@
 package brokerfromscratch.lab.check;
 
+import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -135,8 +134,8 @@ public final class CheckEngine implements AutoCloseable {
     }
 
     private static int freePort() {
-        try (var probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return probe.getLocalPort();
+        try {
+            return Ports.take(1).get(0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

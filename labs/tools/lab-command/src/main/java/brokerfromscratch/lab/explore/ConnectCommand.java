@@ -7,9 +7,6 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,11 +82,10 @@ public final class ConnectCommand implements Callable<Integer> {
         if (port == 0) {
             return Ports.take(1).get(0);
         }
-        try (var probe = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
-            return probe.getLocalPort();
-        } catch (BindException e) {
+        Ports.whyNotFree(port).ifPresent(why -> {
             throw new LabException("port %d cannot be used (%s). Is another worker running? Choose a port with --port P"
-                .formatted(port, e.getMessage()));
-        }
+                .formatted(port, why));
+        });
+        return port;
     }
 }

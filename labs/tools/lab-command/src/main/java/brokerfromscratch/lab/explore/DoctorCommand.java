@@ -3,6 +3,7 @@ package brokerfromscratch.lab.explore;
 import brokerfromscratch.brokers.connect.ConnectJars;
 import brokerfromscratch.brokers.machine.BrokerFailure;
 import brokerfromscratch.brokers.machine.Maven;
+import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.brokers.machine.Stamp;
 import brokerfromscratch.lab.ChildProcess;
@@ -11,8 +12,6 @@ import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,13 +133,12 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     static Finding port(int port) {
-        try (var probe = new ServerSocket(port, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
-            return new Finding(Level.OK, "port " + probe.getLocalPort(), "free", "");
-        } catch (IOException e) {
-            return new Finding(Level.WARN, "port " + port, "in use",
-                "Perhaps a broker is running: %1$s look. For another port: %1$s run --port P"
-                    .formatted(OperatingSystem.labCommand()));
+        if (Ports.isFree(port)) {
+            return new Finding(Level.OK, "port " + port, "free", "");
         }
+        return new Finding(Level.WARN, "port " + port, "in use",
+            "Perhaps a broker is running: %1$s look. For another port: %1$s run --port P"
+                .formatted(OperatingSystem.labCommand()));
     }
 
     /** Maven does not use the environment variables for proxies. */

@@ -1,12 +1,10 @@
 package brokerfromscratch.lab.explore;
 
+import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.brokers.metrics.Exporter;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -44,11 +42,9 @@ final class MetricsOption {
     }
 
     private static void requireFree(int port) {
-        try (var probe = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
-            assert probe.isBound();
-        } catch (IOException e) {
-            throw new LabException("port " + port + " cannot be used for metrics (" + e.getMessage() + "). Choose another one "
+        Ports.whyNotFree(port).ifPresent(why -> {
+            throw new LabException("port " + port + " cannot be used for metrics (" + why + "). Choose another one "
                 + "with --metrics-port P, or let the system choose with --metrics-port 0");
-        }
+        });
     }
 }

@@ -1,13 +1,12 @@
 package brokerfromscratch.lab.explore;
 
+import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,16 +55,15 @@ final class RegistryOption {
         }, "ending"));
     }
 
-    private int freePort() {
+    private int freePort() throws IOException {
         var wanted = port == null ? USUAL_PORT : port;
         if (wanted < 0 || wanted > 65_535) {
             throw new WrongUse("--registry-port must be between 0 and 65535, but was " + wanted);
         }
-        try (var probe = new ServerSocket(wanted, 1, InetAddress.getByName("127.0.0.1"))) {
-            return probe.getLocalPort();
-        } catch (IOException e) {
-            throw new LabException("port " + wanted + " cannot be used for the registry (" + e.getMessage() + "). Choose another "
+        Ports.whyNotFree(wanted).ifPresent(why -> {
+            throw new LabException("port " + wanted + " cannot be used for the registry (" + why + "). Choose another "
                 + "one with --registry-port P, or let the system choose with --registry-port 0");
-        }
+        });
+        return wanted == 0 ? Ports.take(1).get(0) : wanted;
     }
 }

@@ -14,9 +14,6 @@ import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.LearnerCode;
 import brokerfromscratch.lab.sites.SitesRun;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -152,16 +149,14 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     /** Tests the port before the start, because here the message can say what helps. */
-    private static void requireFreePort(int port) throws IOException {
+    private static void requireFreePort(int port) {
         if (port > 65_535) {
             throw new WrongUse("the other brokers need ports up to " + port + ", which is above 65535; choose a lower --port");
         }
-        try (var probe = new ServerSocket(port, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
-            assert probe.isBound();
-        } catch (BindException e) {
-            throw new LabException("port " + port + " cannot be used (" + e.getMessage() + "). Is another broker running? "
+        Ports.whyNotFree(port).ifPresent(why -> {
+            throw new LabException("port " + port + " cannot be used (" + why + "). Is another broker running? "
                 + "Choose a port with --port P, or let the system choose with --port 0");
-        }
+        });
     }
 
     private static int start(List<String> command) throws IOException, InterruptedException {

@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.pages;
 
 import brokerfromscratch.brokers.machine.HostGuard;
+import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.lab.LabException;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
@@ -53,6 +54,7 @@ final class PageServer implements AutoCloseable {
     }
 
     private static PageServer on(int port, Path folder, HttpHandler playground) throws IOException {
+        Ports.listen(port, 1).close();                  // throws if the port is taken, even if HttpServer could bind it
         var loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
         var pages = new PageServer(folder.toRealPath(), playground, HttpServer.create(new InetSocketAddress(loopback, port), 0));
         pages.server.createContext("/", pages::answer);
