@@ -25,6 +25,16 @@ public final class Folders {
         }).toArray(URL[]::new);
     }
 
+    /** Returns the one spelling of a path by which it can be compared: absolute, and without links. It need not exist. */
+    public static Path real(Path path) {
+        var absolute = path.toAbsolutePath().normalize();
+        try {
+            return absolute.toRealPath();
+        } catch (IOException missing) {
+            return absolute.getParent() == null ? absolute : real(absolute.getParent()).resolve(absolute.getFileName());
+        }
+    }
+
     /** Deletes a folder if it exists. */
     public static void delete(Path folder) throws IOException {
         if (Files.exists(folder)) {

@@ -147,7 +147,7 @@ public final class GradeCommand implements Callable<Integer> {
     /** Returns the files and folders that are no submissions, although they may be among them. */
     private List<Path> ours(Repository repository) {
         return Stream.of(out, out.resolve(GradeTable.PAGE), out.resolve(GradeBook.FOLDER), out.resolve(Feedback.FOLDER), checks,
-            roster, repository.root()).filter(Objects::nonNull).map(path -> path.toAbsolutePath().normalize()).toList();
+            roster, repository.root()).filter(Objects::nonNull).toList();
     }
 
     private Path savedOutcomes() {

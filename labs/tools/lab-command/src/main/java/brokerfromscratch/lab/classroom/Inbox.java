@@ -29,7 +29,7 @@ record Inbox(Path folder, Path single) {
         if (!Files.exists(path)) {
             throw new WrongUse("there is no file or folder " + named);
         }
-        if (path.equals(repository.root().toAbsolutePath().normalize())) {
+        if (Folders.real(path).equals(Folders.real(repository.root()))) {
             throw new WrongUse(named + " is the clone that grades. Name a submission, or a folder that contains them");
         }
         return Files.isDirectory(path) && !Files.exists(path.resolve("labs/pom.xml")) ? new Inbox(path, null)
@@ -41,8 +41,9 @@ record Inbox(Path folder, Path single) {
         if (single != null) {
             return List.of(single);
         }
+        var ignored = except.stream().map(Folders::real).toList();
         try (var all = Files.list(folder)) {
-            var sent = all.filter(path -> !except.contains(path))
+            var sent = all.filter(path -> !ignored.contains(Folders.real(path)))
                 .filter(path -> isFromPlatform(path) || !name(path).matches(NO_SUBMISSION)).sorted().toList();
             if (sent.isEmpty()) {
                 throw new WrongUse("there are no submissions in " + folder);

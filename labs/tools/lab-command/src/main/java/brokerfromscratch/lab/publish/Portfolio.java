@@ -44,8 +44,9 @@ public final class Portfolio {
     public Portfolio(LearnerContext context, Path typed) throws IOException {
         this.context = context;
         root = typed.toAbsolutePath().normalize();
-        var clone = context.repository().root();
-        if (clone.startsWith(root) || Stream.of("labs", "solutions").map(clone::resolve).anyMatch(root::startsWith)) {
+        var target = Folders.real(root);
+        var clone = Folders.real(context.repository().root());
+        if (clone.startsWith(target) || Stream.of("labs", "solutions").map(clone::resolve).anyMatch(target::startsWith)) {
             throw new WrongUse("--publish needs a folder of its own, beside the course: for example ../my-broker");
         }
         if (Stream.iterate(root, path -> path != null, Path::getParent).anyMatch(Files::isRegularFile)) {

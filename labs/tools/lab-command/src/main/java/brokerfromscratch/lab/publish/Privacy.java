@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.publish;
 
+import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Repository;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -31,8 +32,8 @@ final class Privacy {
 
     static Privacy ofThisComputer(Repository repository) {
         var folders = Stream.of("user.home", "java.io.tmpdir", "java.home").map(System::getProperty).map(Path::of);
-        return new Privacy(Stream.concat(Stream.of(repository.root()), folders).toList(),
-            List.of(System.getProperty("user.name"), hostName()));
+        var spellings = Stream.concat(Stream.of(repository.root()), folders).flatMap(path -> Stream.of(path, Folders.real(path)));
+        return new Privacy(spellings.toList(), List.of(System.getProperty("user.name"), hostName()));
     }
 
     private static String hostName() {
