@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ public record Maven(Path root, String job) {
     private static final Pattern ERROR = Pattern.compile("\\[(ERROR|FATAL)]\\s+\\S.*");
     private static final Pattern MANUAL = Pattern.compile("] \\[Help \\d|[Rr]e-run Maven|please read|resume the build| -rf :");
     private static final Pattern DAMAGED = Pattern.compile("(?:Non-parseable POM|error reading) (.+?\\.(?:pom|jar))[:;]");
+    private static final Pattern JAVA_VERSION = Pattern.compile("Java version: (?:1\\.)?(\\d+)");
     private static final String HOW_TO_GET_MAVEN = """
         Install Maven 3.8 or newer: with your system's packages (Debian, Ubuntu, Fedora, Homebrew: maven), or from
         maven.apache.org; then add its bin folder to the PATH. After that, open a new terminal.""";
@@ -57,11 +59,28 @@ public record Maven(Path root, String job) {
         }
     }
 
+    /**
+     * Returns the Java version of a {@code mvn} that the user types, or nothing without Maven. It can differ from ours, because
+     * Homebrew's Maven uses its own JDK unless JAVA_HOME is set.
+     */
+    public static Optional<Integer> ownJava() {
+        try {
+            var about = Processes.run(command("--version")).output();
+            return JAVA_VERSION.matcher(about).results().findFirst().map(found -> Integer.valueOf(found.group(1)));
+        } catch (IOException noMaven) {
+            return Optional.empty();
+        }
+    }
+
     /** Without {@code -U}, Maven would remember for a day that a mirror once did not have a file. */
-    private Process start(String... arguments) {
+    private static List<String> command(String... arguments) {
         var command = new ArrayList<>(WINDOWS ? List.of("cmd", "/c", "mvn", "-B", "-U") : List.of("mvn", "-B", "-U"));
         command.addAll(List.of(arguments));
-        var builder = new ProcessBuilder(command).directory(root.toFile()).redirectErrorStream(true);
+        return command;
+    }
+
+    private Process start(String... arguments) {
+        var builder = new ProcessBuilder(command(arguments)).directory(root.toFile()).redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         if (WINDOWS && System.console() != null) {          // there, Ctrl-C reaches only processes that share the terminal
             builder.redirectInput(ProcessBuilder.Redirect.INHERIT);

@@ -15,9 +15,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -45,8 +47,11 @@ public final class DoctorCommand implements Callable<Integer> {
             return show(List.of(new Finding(Level.FAIL, "folder", "is read-only", "Copy it to a folder of your own.")), terminal);
         }
         terminal.say("Trying a lab, JShell and Maven ...");
-        var findings = List.of(java(Runtime.version().feature()), checks(repository), jshell(repository), maven(repository),
-            offline(repository, ConnectJars.areDownloaded()), disk(freeMb), port(9092), proxy(System.getenv()));
+        var findings = new ArrayList<>(
+            List.of(java(Runtime.version().feature()), checks(repository), jshell(repository), maven(repository)));
+        Maven.ownJava().flatMap(DoctorCommand::javaOfMaven).ifPresent(findings::add);
+        findings.addAll(
+            List.of(offline(repository, ConnectJars.areDownloaded()), disk(freeMb), port(9092), proxy(System.getenv())));
         return show(findings, terminal);
     }
 
@@ -67,11 +72,20 @@ public final class DoctorCommand implements Callable<Integer> {
     static Finding java(int feature) {
         var found = "version %d, %s".formatted(feature, System.getProperty("java.home"));
         if (feature < OLDEST_JAVA || ToolProvider.getSystemJavaCompiler() == null) {
-            return new Finding(Level.FAIL, "Java", found, "Install a JDK 17 or newer, not a JRE, for example from adoptium.net.");
+            return new Finding(Level.FAIL, "Java", found, "Install a JDK, not a JRE, for example Temurin 25 from adoptium.net.");
         }
         return feature <= NEWEST_TESTED_JAVA ? new Finding(Level.OK, "Java", found, "")
             : new Finding(Level.WARN, "Java", found,
                 "Versions 17 to 25 are tested. If something does not work, try one of them.");
+    }
+
+    /** Returns a warning if the command {@code mvn} uses a Java that is not tested. */
+    static Optional<Finding> javaOfMaven(int feature) {
+        if (feature >= OLDEST_JAVA && feature <= NEWEST_TESTED_JAVA) {
+            return Optional.empty();
+        }
+        return Optional.of(new Finding(Level.WARN, "mvn", "runs on Java " + feature + ", but only 17 to 25 are tested",
+            "Set JAVA_HOME to the folder of a tested JDK. Without that, Homebrew's Maven uses its own, the newest."));
     }
 
     /** Judges a command that was tried. It keeps the output of a failure, which may not happen a second time. */

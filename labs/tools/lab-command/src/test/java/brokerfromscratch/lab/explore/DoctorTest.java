@@ -31,6 +31,13 @@ class DoctorTest {
     }
 
     @Test
+    @DisplayName("warns if mvn has a newer Java of its own")
+    void javaOfMaven() {
+        assertThat(DoctorCommand.javaOfMaven(25)).isEmpty();
+        assertThat(DoctorCommand.javaOfMaven(27).orElseThrow().help()).contains("JAVA_HOME", "Homebrew");
+    }
+
+    @Test
     @DisplayName("finds a port that is in use, and a disk that is nearly full")
     void portAndDisk() throws IOException {
         try (var taken = new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
