@@ -746,6 +746,16 @@
         </dependency>
       </dependencies>
     </profile>
+    <!-- a newer compiler than those that we test may deprecate more; this profile must follow the one that it overrides -->
+    <profile>
+      <id>untested-jdk</id>
+      <activation>
+        <jdk>[26,)</jdk>
+      </activation>
+      <properties>
+        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+      </properties>
+    </profile>
     <!-- -Plong: only the tests with the tag `long` -->
     <profile>
       <id>long</id>

@@ -49,6 +49,9 @@ jobs:
       matrix:
         os: [macos-latest, windows-latest]
         jdk: [17, 25]
+        # Homebrew's Maven brings the newest JDK. Raise this number with each release of Java.
+        include:
+          - {os: macos-latest, jdk: 27}
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
