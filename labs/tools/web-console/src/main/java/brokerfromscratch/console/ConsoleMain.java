@@ -3,6 +3,7 @@ package brokerfromscratch.console;
 import brokerfromscratch.brokers.BrokerCleanup;
 import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.machine.BrokerFailure;
+import brokerfromscratch.brokers.machine.DesktopBrowser;
 import brokerfromscratch.brokers.machine.Ports;
 import io.javalin.util.JavalinBindException;
 import java.io.IOException;
@@ -45,6 +46,9 @@ public final class ConsoleMain {
             System.out.println("For your own clients: " + console.bootstrapServers());
             System.out.println("Open in a browser: " + server.url() + tab);
             System.out.println("Ctrl-C ends this.");
+            if (Boolean.getBoolean("console.opens.browser")) {
+                DesktopBrowser.open(server.url() + tab);
+            }
         } catch (IOException | ExecutionException | RuntimeException e) {
             System.err.println("lab: " + (e instanceof BrokerFailure ? e.getMessage() : Refusal.words(e)));
             System.exit(1);

@@ -2,6 +2,7 @@ package brokerfromscratch.lab.explore;
 
 import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.LearnerCode;
 import brokerfromscratch.lab.demo.DemoFolder;
@@ -30,6 +31,9 @@ public final class ConsoleCommand implements Callable<Integer> {
     @Option(names = "--command-config", paramLabel = "FILE",
         description = "With --bootstrap: a client's properties file, for a cluster with TLS or logins.")
     private Path commandConfig;
+
+    @Option(names = "--no-browser", description = "Only print the address. Otherwise, a terminal on a desktop also opens it.")
+    private boolean noBrowser;
 
     @Option(names = "--port", paramLabel = "P",
         description = "The port for the browser (default: 8090, or a free one if that is in use).")
@@ -60,8 +64,10 @@ public final class ConsoleCommand implements Callable<Integer> {
         var repository = Repository.ofThisCommand();
         var arguments = new ArrayList<>(List.of(port == null ? "default" : port.toString()));
         arguments.addAll(bootstrap == null ? newBrokers(repository) : runningCluster(repository));
-        return ChildProcess.run(ChildProcess.java(repository.consoleJar().toString(),
-            List.of("--enable-native-access=ALL-UNNAMED"), "brokerfromscratch.console.ConsoleMain", arguments),
+        var opensBrowser = !noBrowser && Terminal.ofThisProcess().isInteractive();
+        var options = List.of("--enable-native-access=ALL-UNNAMED", "-Dconsole.opens.browser=" + opensBrowser);
+        return ChildProcess.run(
+            ChildProcess.java(repository.consoleJar().toString(), options, "brokerfromscratch.console.ConsoleMain", arguments),
             Map.of("LAB_CONSOLE_LOGIN", login()));
     }
 

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.pages;
 
+import brokerfromscratch.brokers.machine.DesktopBrowser;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
@@ -25,6 +26,9 @@ abstract class ReadCommand {
 
     @Option(names = "--no-serve", description = "Only build the pages, and show where they are. You can open them directly.")
     private boolean noServe;
+
+    @Option(names = "--no-browser", description = "Only print the address. Otherwise, a terminal on a desktop also opens it.")
+    private boolean noBrowser;
 
     @Option(names = "--port", paramLabel = "P",
         description = "The port for the browser (default: 8080, or a free one if that is in use).")
@@ -72,8 +76,12 @@ abstract class ReadCommand {
             throws IOException, InterruptedException {
         try (var server = port == null ? PageServer.preferring(PREFERRED_PORT, folder, playground)
                 : PageServer.at(port, folder, playground)) {
-            terminal.say("Open in a browser: %s", server.url() + (page.equals("index.html") ? "" : page));
+            var url = server.url() + (page.equals("index.html") ? "" : page);
+            terminal.say("Open in a browser: %s", url);
             terminal.say("Ctrl-C ends this.");
+            if (!noBrowser && terminal.isInteractive()) {
+                DesktopBrowser.open(url);
+            }
             new CountDownLatch(1).await();
         }
     }
