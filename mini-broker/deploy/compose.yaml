@@ -137,7 +137,10 @@ services:
     ports: ["127.0.0.1:8081:8081"]
     environment:
       KARAPACE_BOOTSTRAP_URI: broker-1:9092,broker-2:9092,broker-3:9092
+      # The image's health check makes its URL from these three, and has no defaults for them.
+      KARAPACE_ADVERTISED_PROTOCOL: http
       KARAPACE_HOST: 0.0.0.0
+      KARAPACE_PORT: 8081
       KARAPACE_LOG_LEVEL: INFO
       KARAPACE_KARAPACE_REGISTRY: "true"
       KARAPACE_ADVERTISED_HOSTNAME: schema-registry
@@ -152,10 +155,11 @@ services:
     ports: ["127.0.0.1:8082:8082"]
     environment:
       KARAPACE_BOOTSTRAP_URI: broker-1:9092,broker-2:9092,broker-3:9092
+      KARAPACE_ADVERTISED_PROTOCOL: http
       KARAPACE_HOST: 0.0.0.0
+      KARAPACE_PORT: 8082
       KARAPACE_LOG_LEVEL: INFO
       KARAPACE_KARAPACE_REST: "true"
-      KARAPACE_PORT: 8082
       KARAPACE_REGISTRY_HOST: schema-registry
 
   zookeeper-1:
