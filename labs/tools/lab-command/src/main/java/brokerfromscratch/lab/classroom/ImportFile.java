@@ -67,7 +67,8 @@ record ImportFile(String name, List<List<Object>> rows, String summary) {
         scores.forEach((person, score) -> rows.add(Stream.<Object>concat(kept.stream().map(i -> export.cell(person, i)),
             maxima.stream().map(max -> scaled(score, max))).toList()));
         return new ImportFile("moodle-" + lab + ".csv", rows,
-            "out of 100 and out of " + ownMax + ". Import the column that has your assignment's maximum");
+            "out of 100 and out of " + ownMax + ". Import the column that has your assignment's maximum. "
+                + "For a second import, use a fresh export as the roster");
     }
 
     /** Moodle finds the columns by their titles, in the instructor's language. */
