@@ -110,6 +110,7 @@ public record Maven(Path root, String job) {
             "Read-only file system")) {
             return """
                 Maven cannot write to a folder. If it is the one for its downloads, you can choose another:
+                name it as <localRepository> in ~/.m2/settings.xml. With Maven 3, you can instead
                 set the environment variable MAVEN_OPTS to -Dmaven.repo.local=FOLDER""";
         } else if (damaged.find()) {
             return "An earlier download is damaged. Delete this file, and repeat the command: " + damaged.group(1);
