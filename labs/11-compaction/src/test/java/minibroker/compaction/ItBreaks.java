@@ -1,15 +1,17 @@
 package minibroker.compaction;
 
-import static org.awaitility.Awaitility.await;
-
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.InJvmCluster;
+import brokerfromscratch.testkit.Patience;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 
 /** {@code lab break 11}: a topic with temperature limits grows for ever, or loses a limit that is still valid. */
 final class ItBreaks {
@@ -40,13 +42,23 @@ final class ItBreaks {
         var partition = new TopicPartition("new-limits", 0);
         var producer = clients.producer();
         var consumer = clients.consumer();
-        await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(200)).until(() -> {
-            producer.send(new ProducerRecord<>("new-limits", "container-1", "-20")).get();
+        var latest = new ProducerRecord<>("new-limits", "container-1", "-20");
+        Patience.await("the first limits are deleted", Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(200)).until(() -> {
+            producer.send(latest).get();
             return consumer.beginningOffsets(List.of(partition)).get(partition) > CHANGES;
         });
+        stopRetention(clients, "new-limits");
+        producer.send(latest).get();
         System.out.println();
         System.out.println("retention.ms=1000  old records are deleted");
         print(clients, "new-limits");
+    }
+
+    /** On a busy machine, the monitor needs more than a second, and retention would delete what it is about to read. */
+    private static void stopRetention(Clients clients, String topic) throws Exception {
+        var forEver = new AlterConfigOp(new ConfigEntry("retention.ms", "-1"), AlterConfigOp.OpType.SET);
+        var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        clients.admin().incrementalAlterConfigs(Map.of(resource, List.of(forEver))).all().get();
     }
 
     private static void setLimits(Clients clients, String topic) {
