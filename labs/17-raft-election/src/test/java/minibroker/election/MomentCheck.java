@@ -11,6 +11,7 @@ import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.check.Moment;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -33,15 +34,13 @@ class MomentCheck {
         clients.createTopic("readings", 1, List.of(1, 2, 3));
         producer.send(new ProducerRecord<>("readings", "before")).get();
         var admin = clients.admin();
-        var first = quorum(admin);
+        var first = awaitController("a controller is elected", admin, id -> true);
         System.out.printf("Broker %d runs your classes. The controller is broker %d, elected in epoch %d.%n",
             YOURS, first.leaderId(), first.leaderEpoch());
 
         var killed = System.nanoTime();
         cluster.kill(first.leaderId());
-        Patience.await("another controller is elected")
-            .ignoreExceptions().until(() -> quorum(admin).leaderId() != first.leaderId() && quorum(admin).leaderId() > 0);
-        var second = quorum(admin);
+        var second = awaitController("another controller is elected", admin, id -> id != first.leaderId());
         System.out.printf("Broker %d is killed. After %.1f s, broker %d is the controller, elected in epoch %d.%n",
             first.leaderId(), (System.nanoTime() - killed) / 1e9, second.leaderId(), second.leaderEpoch());
         System.out.println(second.leaderId() == YOURS ? "It is yours: it has counted two votes of three."
@@ -55,7 +54,9 @@ class MomentCheck {
         System.out.println("A stock producer and consumer continue, and the new controller has created another topic.");
     }
 
-    private static QuorumInfo quorum(Admin admin) throws Exception {
-        return admin.describeMetadataQuorum().quorumInfo().get();
+    /** Returns the answer that ended the wait. On a busy machine, another election may be running by the next one. */
+    private static QuorumInfo awaitController(String what, Admin admin, IntPredicate isWanted) {
+        return Patience.await(what).ignoreExceptions().until(() -> admin.describeMetadataQuorum().quorumInfo().get(),
+            quorum -> quorum.leaderId() > 0 && isWanted.test(quorum.leaderId()));
     }
 }
