@@ -21,6 +21,8 @@ record Addresses(String servers, UnaryOperator<String> valueOf) {
     static final Pattern OF_SPRING =
         Pattern.compile("spring(kafka|cloudstream).*(bootstrapservers|kafka(streams)?binderbrokers)");
     static final Pattern OF_QUARKUS = Pattern.compile("(kafka|((quarkus)?kafkastreams|mpmessaging).*)bootstrapservers");
+    /** The property in which Quarkus gets the cluster's addresses. No application sets it, so nothing outranks it. */
+    static final String OF_CLUSTER = "minibroker.cluster";
 
     private static final String KEEP = "minibroker.keep";
     private static final Pattern SUSPECT = Pattern.compile(".*(kafka|bootstrap|brokers?|brokerlist|schemaregistry"
@@ -43,7 +45,7 @@ record Addresses(String servers, UnaryOperator<String> valueOf) {
     }
 
     /** An element of a list can hold only one address. */
-    private String addressFor(String name) {
+    String addressFor(String name) {
         var index = INDEX.matcher(name);
         return index.find() ? entries(servers).get(Integer.parseInt(index.group(1)) % entries(servers).size()) : servers;
     }

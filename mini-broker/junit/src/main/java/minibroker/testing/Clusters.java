@@ -68,6 +68,7 @@ public final class Clusters {
         var replacements = addresses.replacements(all, Addresses.OF_QUARKUS);
         all.removeAll(replacements.keySet());
         addresses.warnOfOthers(all);
+        replacements.put(Addresses.OF_CLUSTER, cluster.bootstrapServers());
         return replacements;
     }
 
