@@ -29,6 +29,9 @@ record ProductionProperties(Map<String, Object> ofCluster) implements BeanPostPr
                 var ssl = new BeanWrapperImpl(all.getPropertyValue(client + "ssl"));
                 List.of(ssl.getPropertyDescriptors()).stream().filter(each -> OF_STORES.matcher(each.getName()).matches())
                     .forEach(each -> ssl.setPropertyValue(each.getName(), null));
+                if (all.isWritableProperty(client + "bootstrapServers")) {      // a placeholder configurer can outrank any source
+                    all.setPropertyValue(client + "bootstrapServers", ((String) ofCluster.get("bootstrap.servers")).split(","));
+                }
                 all.setPropertyValue(client + "security.protocol", ofCluster.get("security.protocol"));
                 ((Map<String, String>) all.getPropertyValue(client + "properties")).keySet()
                     .removeIf(OF_REAL_CLUSTER.asMatchPredicate());

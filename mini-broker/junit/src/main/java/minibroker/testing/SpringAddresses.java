@@ -9,6 +9,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.env.CompositePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
@@ -20,11 +23,12 @@ import org.springframework.util.ClassUtils;
 /**
  * Overrides each address and protocol of Spring Boot and Spring Cloud Stream in the application's own spelling, because the keys
  * of a map, such as a binder's {@code environment}, have no canonical one. It runs after Spring has read each
- * {@code @PropertySource}, and before it creates the application's beans.
- *
- * @param ofCluster the cluster's settings for clients
+ * {@code @PropertySource}, and again before the next bean if the application has added or moved a source since.
  */
-record SpringAddresses(ConfigurableEnvironment environment, Map<String, Object> ofCluster) implements BeanFactoryPostProcessor {
+final class SpringAddresses implements BeanFactoryPostProcessor, InstantiationAwareBeanPostProcessor {
+    private static final String OUR_PROPERTIES = "mini-broker-addresses";
+    /** Boot reads names like SPRING_KAFKA_... only from a SystemEnvironmentPropertySource whose name ends like this. */
+    private static final String OUR_VARIABLES = "mini-broker-systemEnvironment";
     private static final List<String> SOURCES_OF_TEST = List.of("Inlined Test Properties", "Dynamic Test Properties");
     private static final Pattern NAMED_BINDER = Pattern.compile("^spring\\.cloud\\.stream\\.binders\\.[^.]+\\.");
     private static final Pattern PROTOCOL = Pattern.compile("spring(kafka|cloudstream).*securityprotocol");
@@ -32,22 +36,68 @@ record SpringAddresses(ConfigurableEnvironment environment, Map<String, Object> 
     private static final String KAFKA_BINDER =
         "org.springframework.cloud.stream.binder.kafka.properties.KafkaBinderConfigurationProperties";
 
+    private final ConfigurableEnvironment environment;
+    private final Map<String, Object> ofCluster;
+    private boolean isStarting;                                 // later, other threads read the sources, so they must not change
+    private List<String> seenSources = List.of();
+    private List<String> seenNames = List.of();
+
+    /** @param ofCluster the cluster's settings for clients */
+    SpringAddresses(ConfigurableEnvironment environment, Map<String, Object> ofCluster) {
+        this.environment = environment;
+        this.ofCluster = ofCluster;
+    }
+
+    /** Call this before the context starts. */
+    void addTo(ConfigurableApplicationContext context) {
+        context.addBeanFactoryPostProcessor(this);
+        context.getBeanFactory().addBeanPostProcessor(this);
+        context.addApplicationListener((ContextRefreshedEvent event) -> started());
+    }
+
     @Override
-    public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+    public synchronized void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+        isStarting = true;
+        replace();
+    }
+
+    @Override
+    public synchronized Object postProcessBeforeInstantiation(Class<?> type, String bean) {
+        if (isStarting && !(seenSources.equals(sourceNames()) && seenNames.equals(propertyNames()))) {
+            replace();
+        }
+        return null;                                            // Spring creates the bean as usual
+    }
+
+    private synchronized void started() {
+        isStarting = false;
+    }
+
+    private void replace() {
         var addresses = new Addresses((String) ofCluster.get("bootstrap.servers"), this::valueOf);
         var sources = environment.getPropertySources();
-        var names = namesIn(sources.stream());
+        List.of(OUR_PROPERTIES, OUR_VARIABLES).forEach(sources::remove);
+        var names = propertyNames();
         var variables = namesIn(sources.stream().filter(SystemEnvironmentPropertySource.class::isInstance));
         var elsewhere = bindersOfTest(names);
         var others = names.stream().filter(name -> elsewhere.stream().noneMatch(name::startsWith) && !variables.contains(name));
 
-        // Boot reads names like SPRING_KAFKA_... only from a source of this class whose name ends like this
-        sources.addFirst(new SystemEnvironmentPropertySource("mini-broker-systemEnvironment", overrides(variables, addresses)));
-        sources.addFirst(new MapPropertySource("mini-broker-addresses", overrides(others.toList(), addresses)));
-        addresses.warnOfOthers(names);
+        sources.addFirst(new SystemEnvironmentPropertySource(OUR_VARIABLES, overrides(variables, addresses)));
+        sources.addFirst(new MapPropertySource(OUR_PROPERTIES, overrides(others.toList(), addresses)));
+        addresses.warnOfOthers(names.stream().filter(name -> !seenNames.contains(name)).toList());
         if (ClassUtils.isPresent(KAFKA_BINDER, null)) {
             refuseAddressesOfJvm(addresses);
         }
+        seenSources = sourceNames();
+        seenNames = propertyNames();
+    }
+
+    private List<String> sourceNames() {
+        return environment.getPropertySources().stream().map(PropertySource::getName).toList();
+    }
+
+    private List<String> propertyNames() {
+        return namesIn(environment.getPropertySources().stream());
     }
 
     /** Each binder gets a context of its own, in which system properties and environment variables win over all our sources. */

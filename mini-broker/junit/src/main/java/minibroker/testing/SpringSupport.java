@@ -42,7 +42,7 @@ final class SpringSupport implements ContextCustomizerFactory, TestExecutionList
             var sources = context.getEnvironment().getPropertySources();
             sources.addFirst(new MapPropertySource("mini-broker", addresses));
             sources.addLast(new MapPropertySource("mini-broker-login", login));         // the application's own login wins
-            context.addBeanFactoryPostProcessor(new SpringAddresses(context.getEnvironment(), cluster.clientSettings()));
+            new SpringAddresses(context.getEnvironment(), cluster.clientSettings()).addTo(context);
             context.getBeanFactory().addBeanPostProcessor(new ProductionProperties(cluster.clientSettings()));
             context.getBeanFactory().registerSingleton("testCluster", cluster);
         }

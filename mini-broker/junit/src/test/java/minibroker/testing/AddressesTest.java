@@ -14,6 +14,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.mock.env.MockEnvironment;
 
@@ -114,6 +115,21 @@ class AddressesTest {
             () -> new SpringAddresses(withVariable, Map.of()).refuseAddressesOfJvm(new Addresses(OURS, any -> null)));
 
         assertTrue(refusal.getMessage().contains("SPRING_CLOUD_STREAM_KAFKA_BINDER_BROKERS"), refusal.getMessage());
+    }
+
+    @Test
+    @DisplayName("are replaced before the next bean if the application puts a source in front of ours")
+    void lateSource() {
+        var vault = new MapPropertySource("vault", Map.of(BROKERS, "production:9", "shop.brokers", "production:9"));
+        try (var context = new GenericApplicationContext()) {
+            new SpringAddresses(spring, Map.of("bootstrap.servers", OURS)).addTo(context);
+            context.addBeanFactoryPostProcessor(beans -> spring.getPropertySources().addFirst(vault));
+            context.registerBean("address", String.class, () -> spring.getProperty(BROKERS));
+            context.refresh();
+
+            assertEquals(OURS, context.getBean("address"));
+            assertEquals(List.of("shop.brokers"), warnedOf);
+        }
     }
 
     private void start(Map<String, Object> ofApplication, Map<String, Object> ofTest) {
