@@ -156,4 +156,41 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- -Ptestcontainers: each test class gets Apache Kafka in a container, in place of the broker in its own JVM -->
+    <profile>
+      <id>testcontainers</id>
+      <properties>
+        <kafka.image>apache/kafka:${kafka.version}</kafka.image>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>org.testcontainers</groupId>
+          <artifactId>testcontainers-kafka</artifactId>
+          <version>2.0.5</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- in a project of Spring Boot 3.5 or Quarkus 3.27, you would otherwise get a version that Docker 29 rejects -->
+          <groupId>org.testcontainers</groupId>
+          <artifactId>testcontainers</artifactId>
+          <version>2.0.5</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <minibroker.image>${kafka.image}</minibroker.image>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -32,7 +32,7 @@ public final class Clusters {
 
     /** Starts one broker or three on free ports, with these settings of server.properties. */
     public static TestCluster start(int brokers, Map<String, String> settings) {
-        return start(brokers, 0, settings, "");
+        return start(brokers, 0, settings, chosenImage(""));
     }
 
     /** Starts a new cluster as the {@link WithCluster} on this class describes it, with its topics, users and ACLs. */
@@ -75,10 +75,11 @@ public final class Clusters {
     /** @param resolve replaces the placeholders in a text, or throws */
     static TestCluster startWithoutTopics(WithCluster wanted, UnaryOperator<String> resolve) {
         var settings = asProperties(resolve.apply(String.join("\n", wanted.settings())));
+        var image = chosenImage(wanted.image());
         if (wanted.security().equals("PLAINTEXT") && wanted.users().length + wanted.acls().length == 0) {
-            return start(wanted.brokers(), wanted.port(), settings, wanted.image());
+            return start(wanted.brokers(), wanted.port(), settings, image);
         }
-        if (!wanted.image().isEmpty()) {
+        if (!image.isEmpty()) {
             throw new IllegalArgumentException("a cluster from an image has neither TLS nor logins; remove the image");
         }
         var all = checked(wanted.brokers(), wanted.port(), settings, wanted.security().startsWith("SASL"));
@@ -94,6 +95,11 @@ public final class Clusters {
         }
         requireTestcontainers();
         return BrokerLoader.call("containers.ContainerClusterFactory", "linked", null, brokers, port, all, image);
+    }
+
+    /** Returns the image that a test names, or else the one for all tests. Empty means mini-broker. */
+    private static String chosenImage(String ofTest) {
+        return ofTest.isEmpty() ? System.getProperty("minibroker.image", "").strip() : ofTest;
     }
 
     static boolean hasPlaceholder(String text) {
@@ -152,7 +158,8 @@ public final class Clusters {
 
     private static void requireTestcontainers() {
         if (Clusters.class.getResource("/org/testcontainers/kafka/KafkaContainer.class") == null) {
-            throw new IllegalStateException("an image needs the test dependency org.testcontainers:testcontainers-kafka");
+            throw new IllegalStateException("an image needs the test dependency org.testcontainers:testcontainers-kafka, "
+                + "and org.testcontainers:testcontainers in the same version");
         }
     }
 }

@@ -54,6 +54,9 @@ public @interface WithCluster {
     /** The port of the first broker; the others add 100 and 200. By default, all get free ports. */
     int port() default 0;
 
-    /** An image of Apache Kafka, such as {@code "apache/kafka:4.4.0"}, which Testcontainers runs in place of mini-broker. */
+    /**
+     * An image of Apache Kafka, such as {@code "apache/kafka:4.4.0"}, which Testcontainers runs in place of mini-broker.
+     * {@code -Dminibroker.image=NAME} sets one for all classes that name none.
+     */
     String image() default "";
 }

@@ -6,7 +6,6 @@ import brokerfromscratch.testkit.ClusterFactory;
 import brokerfromscratch.testkit.faults.LinkedCluster;
 import com.github.dockerjava.api.DockerClient;
 import java.util.Map;
-import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.Network;
 
 /**
@@ -35,7 +34,7 @@ public final class ContainerClusterFactory implements ClusterFactory {
     /** Starts the cluster of {@code @WithCluster(image = ...)}. The rest is as in {@link LinkedCluster#inThisJvm}. */
     public static LinkedCluster linked(int count, int port, Map<String, String> settings, String image) {
         var oftenEnough = Map.of("broker.heartbeat.interval.ms", "500");        // tests have a short broker.session.timeout.ms
-        var plan = plan(DockerClientFactory.instance().client(), image, count);
+        var plan = plan(DockerEngine.client(), image, count);
         return LinkedCluster.start(plan.with(oftenEnough).with(settings), port);
     }
 

@@ -38,11 +38,22 @@ final class DockerEngine {
         }
     }
 
-    private static DockerClient find(String image) {
-        if (!DockerClientFactory.instance().isDockerAvailable()) {
-            throw new IllegalStateException("no Docker engine can be used: is one running, and may this user access it?");
+    /**
+     * Returns a client of the engine. There is no time limit, because Testcontainers may have to download its own image first.
+     *
+     * @throws IllegalStateException if there is no engine
+     */
+    static DockerClient client() {
+        try {
+            return DockerClientFactory.instance().client();
+        } catch (IllegalStateException e) {
+            throw new IllegalStateException("no Docker engine can be used: is one running, and may this user access it? For "
+                + "podman, set DOCKER_HOST. Docker 29 rejects an old org.testcontainers:testcontainers; use 2.0.5", e);
         }
-        var client = DockerClientFactory.lazyClient();
+    }
+
+    private static DockerClient find(String image) {
+        var client = client();
         try {
             client.inspectImageCmd(image).exec();
             return client;
