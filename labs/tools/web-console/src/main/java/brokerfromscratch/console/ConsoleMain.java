@@ -3,6 +3,8 @@ package brokerfromscratch.console;
 import brokerfromscratch.brokers.BrokerCleanup;
 import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.machine.BrokerFailure;
+import brokerfromscratch.brokers.machine.DesktopBrowser;
+import brokerfromscratch.brokers.machine.Ports;
 import io.javalin.util.JavalinBindException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,6 +46,9 @@ public final class ConsoleMain {
             System.out.println("For your own clients: " + console.bootstrapServers());
             System.out.println("Open in a browser: " + server.url() + tab);
             System.out.println("Ctrl-C ends this.");
+            if (Boolean.getBoolean("console.opens.browser")) {
+                DesktopBrowser.open(server.url() + tab);
+            }
         } catch (IOException | ExecutionException | RuntimeException e) {
             System.err.println("lab: " + (e instanceof BrokerFailure ? e.getMessage() : Refusal.words(e)));
             System.exit(1);
@@ -52,9 +57,11 @@ public final class ConsoleMain {
 
     private static WebServer serve(Console console, String port) {
         var isDefault = port.equals("default");
+        var wanted = isDefault ? PREFERRED_PORT : Integer.parseInt(port);
         try {
-            return new WebServer(console, isDefault ? PREFERRED_PORT : Integer.parseInt(port));
-        } catch (JavalinBindException e) {
+            Ports.listen(wanted, 1).close();            // throws if the port is taken, even if the server could bind it
+            return new WebServer(console, wanted);
+        } catch (IOException | JavalinBindException e) {
             if (isDefault) {
                 return new WebServer(console, 0);
             }
