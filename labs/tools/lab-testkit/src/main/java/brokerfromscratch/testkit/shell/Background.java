@@ -5,13 +5,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.apache.kafka.common.utils.Utils;
 
-/** The clients that commands have started for one cluster. They end with it. Only JShell's thread uses this class. */
+/** The clients that commands have started for one cluster. They end with it. One command at a time uses this class. */
 final class Background {
     final Events events = new Events();
     final List<GroupConsumer> members = new ArrayList<>();
     final List<StreamsInstance> instances = new ArrayList<>();
-    private final List<Runnable> closings = new ArrayList<>();
+    private final List<AutoCloseable> closings = new ArrayList<>();
 
     /** Returns the client, and closes it in this way when the cluster ends. */
     <C> C own(C client, Consumer<C> closing) {
@@ -43,8 +44,9 @@ final class Background {
             .forEach(partition -> ClusterView.openTransaction(partition).ifPresent(events::add));
     }
 
+    /** A client that does not close, for example because another thread is polling it, must not prevent the next cluster. */
     void close() {
-        List.copyOf(members).forEach(member -> member.close(Duration.ZERO));
-        closings.forEach(Runnable::run);
+        List.copyOf(members).forEach(member -> Utils.closeQuietly(() -> member.close(Duration.ZERO), member.name()));
+        closings.forEach(closing -> Utils.closeQuietly(closing, "a client"));
     }
 }

@@ -24,34 +24,38 @@ public final class ClientCommands {
 
     /** Returns a new producer. */
     public static KafkaProducer<String, String> producer(String... settings) {
-        return ShellCommands.background()
-            .own(new KafkaProducer<String, String>(Settings.ofProducer(settings)), producer -> producer.close(Duration.ZERO));
+        return Command.call(() -> ShellCommands.background()
+            .own(new KafkaProducer<String, String>(Settings.ofProducer(settings)), producer -> producer.close(Duration.ZERO)));
     }
 
     /** Returns a new producer after {@code initTransactions} and {@code beginTransaction}. */
     public static KafkaProducer<String, String> transaction(String transactionalId, String... settings) {
-        var producer = producer(Stream.concat(Stream.of("transactional.id=" + transactionalId), Stream.of(settings))
-            .toArray(String[]::new));
-        if (!Settings.parse(settings).containsKey("transaction.timeout.ms")) {
-            Screen.sayOnce("the broker aborts a transaction a minute after its first record (transaction.timeout.ms)");
-        }
-        return Wait.during("the transaction coordinator", () -> {
-            producer.initTransactions();
-            producer.beginTransaction();
-            return producer;
+        return Command.call(() -> {
+            var producer = producer(Stream.concat(Stream.of("transactional.id=" + transactionalId), Stream.of(settings))
+                .toArray(String[]::new));
+            if (!Settings.parse(settings).containsKey("transaction.timeout.ms")) {
+                Screen.sayOnce("the broker aborts a transaction a minute after its first record (transaction.timeout.ms)");
+            }
+            return Wait.during("the transaction coordinator", () -> {
+                producer.initTransactions();
+                producer.beginTransaction();
+                return producer;
+            });
         });
     }
 
     /** Returns a new consumer, which you poll yourself. */
     public static KafkaConsumer<String, String> consumer(String... settings) {
-        return ShellCommands.background().own(new KafkaConsumer<String, String>(Settings.ofConsumer(settings)),
-            consumer -> consumer.close(CloseOptions.timeout(Duration.ZERO)));
+        return Command.call(() -> ShellCommands.background().own(new KafkaConsumer<String, String>(Settings.ofConsumer(settings)),
+            consumer -> consumer.close(CloseOptions.timeout(Duration.ZERO))));
     }
 
     /** Returns a new Admin client. */
     public static Admin admin(String... settings) {
-        var all = Settings.ofClient("Admin", AdminClientConfig.configNames(), Map.of(), settings);
-        return ShellCommands.background().own(Admin.create(all), admin -> admin.close(Duration.ZERO));
+        return Command.call(() -> {
+            var all = Settings.ofClient("Admin", AdminClientConfig.configNames(), Map.of(), settings);
+            return ShellCommands.background().own(Admin.create(all), admin -> admin.close(Duration.ZERO));
+        });
     }
 
     /**
@@ -61,6 +65,10 @@ public final class ClientCommands {
      * @param topics separated by commas
      */
     public static GroupConsumer member(String name, String group, String topics, String... settings) {
+        return Command.call(() -> startMember(name, group, topics, settings));
+    }
+
+    private static GroupConsumer startMember(String name, String group, String topics, String... settings) {
         var background = ShellCommands.background();
         var subscription = List.of(topics.strip().split("\\s*,\\s*"));
         subscription.forEach(Topic::validate);
@@ -91,6 +99,10 @@ public final class ClientCommands {
 
     /** Waits until the members and topologies have done what they can, and prints what is new. */
     public static void watch() {
+        Command.run(ClientCommands::printNews);
+    }
+
+    private static void printNews() {
         var background = ShellCommands.background();
         if (!background.report()) {
             var state = Stream.concat(background.members.stream().map(String::valueOf), ClusterView.faults().stream()).toList();
@@ -100,7 +112,7 @@ public final class ClientCommands {
 
     /** Lets some seconds pass first, for example until a timeout. */
     public static void watch(int seconds) {
-        Wait.quietly(Duration.ofSeconds(seconds), () -> Optional.of(seconds + " s to pass"));
+        Command.run(() -> Wait.quietly(Duration.ofSeconds(seconds), () -> Optional.of(seconds + " s to pass")));
         watch();
     }
 

@@ -23,7 +23,7 @@ public final class ConsoleCommands {
     public static void console() throws IOException {
         var bootstrapServers = ShellCommands.cluster().bootstrapServers();
         if (process == null || !process.isAlive()) {
-            start(Checkout.root().resolve(JAR), bootstrapServers);
+            Command.runToEnd(() -> start(Checkout.root().resolve(JAR), bootstrapServers));
         }
         ShellCommands.out().println("the console of this cluster is at " + page);
         try {

@@ -5,9 +5,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -31,13 +29,15 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public final class GroupConsumer {
     private static final Duration POLL = Duration.ofMillis(50);
+    /** A monitor is not fair, so without a pause between the polls, a command might never get its turn. */
+    private static final Duration PAUSE = Duration.ofMillis(10);
     private static final Duration LONGEST_TIMEOUT_AWAITED = Duration.ofMinutes(1);
 
     private final String name;
     private final ConsumerConfig config;
     private final Background background;
     private final KafkaConsumer<String, String> consumer;
-    private final Lock turn = new ReentrantLock(true);              // guards the consumer; fair, or the polls would keep it
+    private final Object turn = new Object();                       // guards the consumer; Ctrl-C cannot leave a monitor locked
     private final Runnable stopObserving;
     private volatile State state = State.POLLING;
     private volatile boolean hasRead;
@@ -65,8 +65,12 @@ public final class GroupConsumer {
 
     /** Asks the consumer something: {@code anna.call(c -> c.assignment())}. */
     public <T> T call(Function<KafkaConsumer<String, String>, T> question) {
-        requireAlive();
-        return inTurn(() -> question.apply(consumer));
+        Command.run(this::requireAlive);                            // also clears what an earlier Ctrl-C has left
+        try {
+            return Command.inThisThread(() -> inTurn(() -> question.apply(consumer)));      // so Ctrl-C can end an endless loop
+        } catch (RuntimeException e) {
+            throw Slips.shorten(e);
+        }
     }
 
     /** Does something with the consumer: {@code anna.run(c -> c.seekToBeginning(c.assignment()))}. */
@@ -75,28 +79,37 @@ public final class GroupConsumer {
             action.accept(same);
             return null;
         });
-        background.report();
+        Command.run(background::report);
     }
 
     /** Commits the positions with {@code commitSync}. */
     public void commit() {
-        run(same -> {
+        Command.run(() -> run(same -> {
             Wait.running("the coordinator of " + group(), same::commitSync);
             Screen.say("%s commits %s", name, positions());
-        });
+        }));
     }
 
     /** Closes the consumer, as a program does that ends in an orderly way. */
     public void leave() {
-        var id = id();
-        close(Wait.LIMIT);
-        Screen.say("%s has closed its consumer", name);
-        awaitRemoval(id, "the coordinator to remove " + name);
+        Command.run(() -> {
+            var id = id();
+            close(Wait.LIMIT);
+            Screen.say("%s has closed its consumer", name);
+            awaitRemoval(id, "the coordinator to remove " + name);
+        });
     }
 
-    /** Ends the consumer without a commit or a goodbye. Closing sends both, so rules keep them from the broker. */
+    /** Ends the consumer without a commit or a goodbye. */
     public void crash() {
-        var id = id();
+        var id = Command.call(this::id);
+        Command.runToEnd(this::closeUnnoticed);
+        Screen.say("%s has crashed; the coordinator notices that after %s", name, sessionTimeout());
+        Command.run(() -> awaitRemoval(id, "the session of " + name + " to time out"));
+    }
+
+    /** Closing sends a commit and a goodbye, so rules keep both from the broker. */
+    private void closeUnnoticed() {
         var clientId = setting("client.id");
         var cluster = FaultCommands.linked();
         inTurn(() -> state = State.GONE);
@@ -106,33 +119,35 @@ public final class GroupConsumer {
             close(Wait.LIMIT);
             rules.forEach(Fault::cancel);
         });
-        Screen.say("%s has crashed; the coordinator notices that after %s", name, sessionTimeout());
-        awaitRemoval(id, "the session of " + name + " to time out");
     }
 
     /** Stops polling, as if one record took very long. The heartbeats continue. */
     public void stall() {
-        var id = id();
-        inTurn(() -> state = State.STALLED);
-        var limitMs = config.getInt("max.poll.interval.ms");
-        Screen.say("%s does not poll; it stays in the group for max.poll.interval.ms=%d", name, limitMs);
-        if (limitMs <= LONGEST_TIMEOUT_AWAITED.toMillis()) {
-            awaitRemoval(id, name + " to exceed max.poll.interval.ms");
-        }
+        Command.run(() -> {
+            var id = id();
+            inTurn(() -> state = State.STALLED);
+            var limitMs = config.getInt("max.poll.interval.ms");
+            Screen.say("%s does not poll; it stays in the group for max.poll.interval.ms=%d", name, limitMs);
+            if (limitMs <= LONGEST_TIMEOUT_AWAITED.toMillis()) {
+                awaitRemoval(id, name + " to exceed max.poll.interval.ms");
+            }
+        });
     }
 
     /** Polls again, after {@link #stall} or an exception. */
     public void resume() {
-        requireAlive();
-        state = State.POLLING;
-        Screen.say("%s polls again", name);
-        background.report();
+        Command.run(() -> {
+            requireAlive();
+            state = State.POLLING;
+            Screen.say("%s polls again", name);
+            background.report();
+        });
     }
 
     @Override
     public String toString() {
         return switch (state) {
-            case POLLING -> name + " polls " + positions();
+            case POLLING -> name + " polls " + Command.call(this::positions);
             case STALLED -> name + " does not poll";
             case GONE -> name + " is gone";
         };
@@ -222,11 +237,8 @@ public final class GroupConsumer {
     }
 
     private <T> T inTurn(Supplier<T> work) {
-        turn.lock();
-        try {
+        synchronized (turn) {
             return work.get();
-        } finally {
-            turn.unlock();
         }
     }
 
@@ -234,24 +246,24 @@ public final class GroupConsumer {
 
     private void pollUntilGone() {
         while (state != State.GONE) {
-            if (!inTurn(() -> isPolling() && poll())) {
-                LockSupport.parkNanos(POLL.toNanos());
+            synchronized (turn) {
+                if (isPolling()) {
+                    poll();
+                }
             }
+            LockSupport.parkNanos(PAUSE.toNanos());
         }
     }
 
-    /** Returns false if the poll has thrown an exception. */
-    private boolean poll() {
+    private void poll() {
         try {
             for (var record : consumer.poll(POLL)) {
                 background.events.read(group(), name, record);
                 hasRead = true;
             }
-            return true;
         } catch (RuntimeException | Error e) {                      // a learner's assignor throws a TodoError
             background.events.add("%s stops until resume(), because poll throws %s".formatted(name, Warnings.inWords(e)));
             state = State.STALLED;
-            return false;
         }
     }
 

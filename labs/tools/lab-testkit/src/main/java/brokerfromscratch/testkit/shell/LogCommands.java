@@ -29,6 +29,10 @@ public final class LogCommands {
 
     /** Prints each record and marker of a topic, with its leader epoch and the brokers that have it. */
     public static void log(String topic) {
+        Command.run(() -> printLog(topic));
+    }
+
+    private static void printLog(String topic) {
         ClusterView.awaitElections(topic);
         ClusterView.awaitMarkers();
         var replicas = replicasOrExplain(topic);
@@ -46,14 +50,16 @@ public final class LogCommands {
 
     /** Waits until retention and compaction have done what is due soon. Prints the log, and why the rest stays. */
     public static void awaitCleanup(String topic) {
-        ClusterView.awaitElections(topic);
-        ClusterView.awaitMarkers();
-        replicasOrExplain(topic).forEach((partition, brokers) -> {
-            var reasons = ClusterView.leader(partition)
-                .map(leader -> new Cleanup(leader, partition, TopicCommands.valuesOf(topic)).await())
-                .orElse(List.of("the partition has no leader"));
-            print(partition, ClusterView.leader(partition).map(List::of).orElse(brokers));
-            reasons.forEach(reason -> Screen.say("%s", reason));
+        Command.run(() -> {
+            ClusterView.awaitElections(topic);
+            ClusterView.awaitMarkers();
+            replicasOrExplain(topic).forEach((partition, brokers) -> {
+                var reasons = ClusterView.leader(partition)
+                    .map(leader -> new Cleanup(leader, partition, TopicCommands.valuesOf(topic)).await())
+                    .orElse(List.of("the partition has no leader"));
+                print(partition, ClusterView.leader(partition).map(List::of).orElse(brokers));
+                reasons.forEach(reason -> Screen.say("%s", reason));
+            });
         });
     }
 

@@ -38,6 +38,10 @@ public final class MetricCommands {
      * A meter shows its count, and a duration its median and its 99th percentile.
      */
     public static Table metrics(String... words) {
+        return Command.call(() -> table(words));
+    }
+
+    private static Table table(String... words) {
         var cluster = ShellCommands.cluster();
         var ids = cluster.brokerIds();
         var table = new Table();

@@ -33,7 +33,7 @@ public final class Moves<T> {
     /** @throws IllegalStateException before the start */
     public T model() {
         if (model == null) {
-            throw new IllegalStateException(howToStart);
+            throw Slips.shorten(new IllegalStateException(howToStart));
         }
         return model;
     }

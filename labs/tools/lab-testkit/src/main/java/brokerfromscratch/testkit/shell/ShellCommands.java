@@ -23,6 +23,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * Commands for JShell to try a cluster. A session has one cluster at a time, and all commands use it.
@@ -38,7 +39,7 @@ public final class ShellCommands {
     private static final int BYTES_SHOWN = 512;
     private static final int TIMEOUT_MS = 30_000;         // if a broker of several was killed, another one takes over before
 
-    private static Cluster cluster;                       // null until the first cluster(n); JShell has one thread
+    private static Cluster cluster;                       // null until the first cluster(n); JShell runs one command at a time
     private static Clients clients;
     private static Background background;
     private static Producer<String, String> producer;     // null until the first produce
@@ -82,22 +83,27 @@ public final class ShellCommands {
 
     /** Starts a cluster with settings of server.properties, each written as {@code "name=value"}. */
     public static void cluster(int brokers, String... settings) {
-        var typed = Settings.parse(settings);
-        cluster(brokers, typed);
-        if (!typed.containsKey("listeners")) {            // others may need a login
-            typed.keySet().removeAll(ClusterView.settings(ConfigResource.Type.BROKER, "1").get(0).keySet());
-            typed.keySet().forEach(name -> Screen.say("the broker does not list a setting %s; SETTINGS.md has all", name));
-        }
+        Command.runToEnd(() -> {
+            var typed = Settings.parse(settings);
+            cluster(brokers, typed);
+            if (!typed.containsKey("listeners")) {            // others may need a login
+                typed.keySet().removeAll(ClusterView.settings(ConfigResource.Type.BROKER, "1").get(0).keySet());
+                typed.keySet().forEach(name -> Screen.say("the broker does not list a setting %s; SETTINGS.md has all", name));
+            }
+        });
     }
 
     /** Starts a cluster with settings of server.properties. */
     public static void cluster(int brokers, Map<String, String> settings) {
-        if (brokers != 1 && brokers != 3) {
-            throw new IllegalArgumentException("a cluster has one broker or three: cluster(1) or cluster(3)");
-        }
-        close();
-        use(Wait.during("the brokers to start", () -> LinkedCluster.inThisJvm(brokers, 0, Settings.ofBrokers(settings))));
-        cluster.brokerIds().forEach(id -> out.printf("broker %d serves at %s%n", id, address(id)));
+        Command.runToEnd(() -> {
+            if (brokers != 1 && brokers != 3) {
+                throw new IllegalArgumentException("a cluster has one broker or three: cluster(1) or cluster(3)");
+            }
+            close();
+            var all = Settings.ofBrokers(settings);
+            use(Wait.during("the brokers to start", () -> LinkedCluster.inThisJvm(brokers, 0, all)));
+            cluster.brokerIds().forEach(id -> out.printf("broker %d serves at %s%n", id, address(id)));
+        });
     }
 
     /** Lets all commands use a cluster that is running already. The previous one is closed. */
@@ -120,33 +126,37 @@ public final class ShellCommands {
     /** Returns the cluster, for everything without a command of its own. */
     public static Cluster cluster() {
         if (cluster == null) {
-            throw new IllegalStateException("there is no cluster yet. Start one: cluster(1)");
+            throw Slips.shorten(new IllegalStateException("there is no cluster yet. Start one: cluster(1)"));
         }
         return cluster;
     }
 
     /** Kills the only broker. */
     public static void kill() {
-        kill(cluster().onlyBroker());
+        Command.runToEnd(() -> kill(cluster().onlyBroker()));
     }
 
     /** Ends a broker without a clean stop, as with SIGKILL. */
     public static void kill(int brokerId) {
-        requireBroker(brokerId);
-        cluster().kill(brokerId);
-        out.printf("broker %d is gone%n", brokerId);
+        Command.runToEnd(() -> {
+            requireBroker(brokerId);
+            cluster().kill(brokerId);
+            out.printf("broker %d is gone%n", brokerId);
+        });
     }
 
     /** Starts the only broker again. */
     public static void restart() {
-        restart(cluster().onlyBroker());
+        Command.runToEnd(() -> restart(cluster().onlyBroker()));
     }
 
     /** Starts a broker again on what it left on its disk. */
     public static void restart(int brokerId) {
-        requireBroker(brokerId);
-        Wait.running("broker " + brokerId + " to serve", () -> cluster().restart(brokerId));
-        out.printf("broker %d serves again at %s%n", brokerId, address(brokerId));
+        Command.runToEnd(() -> {
+            requireBroker(brokerId);
+            Wait.running("broker " + brokerId + " to serve", () -> cluster().restart(brokerId));
+            out.printf("broker %d serves again at %s%n", brokerId, address(brokerId));
+        });
     }
 
     static void requireBroker(int brokerId) {
@@ -157,11 +167,15 @@ public final class ShellCommands {
 
     /** Stops the cluster and deletes its data. */
     public static void close() {
+        Command.runToEnd(ShellCommands::closeCluster);
+    }
+
+    private static void closeCluster() {
         if (cluster != null) {
             ConsoleCommands.closeConsole();
             TraceCommands.trace("off");
             background.close();
-            clients.close();
+            Utils.closeQuietly(clients, "a client");
             cluster.close();
             Warnings.take();
             cluster = null;
@@ -180,22 +194,22 @@ public final class ShellCommands {
 
     /** Creates a topic with one partition, unless it exists. */
     public static void topic(String name) throws Exception {
-        TopicCommands.define(name, OptionalInt.empty(), Map.of());
+        Command.run(() -> TopicCommands.define(name, OptionalInt.empty(), Map.of()));
     }
 
     /** Creates a topic with this many partitions, or adds partitions to it. */
     public static void topic(String name, int partitions) throws Exception {
-        TopicCommands.define(name, OptionalInt.of(partitions), Map.of());
+        Command.run(() -> TopicCommands.define(name, OptionalInt.of(partitions), Map.of()));
     }
 
     /** Creates a topic with one partition and these settings, or changes its settings. */
     public static void topic(String name, String... settings) {
-        TopicCommands.define(name, OptionalInt.empty(), Settings.parse(settings));
+        Command.run(() -> TopicCommands.define(name, OptionalInt.empty(), Settings.parse(settings)));
     }
 
     /** Creates or changes a topic. A new one also takes {@code "replication.factor=2"}, or {@code "replicas=3,1"}. */
     public static void topic(String name, int partitions, String... settings) {
-        TopicCommands.define(name, OptionalInt.of(partitions), Settings.parse(settings));
+        Command.run(() -> TopicCommands.define(name, OptionalInt.of(partitions), Settings.parse(settings)));
     }
 
     /** Sends one record without a key. */
@@ -205,34 +219,35 @@ public final class ShellCommands {
 
     /** Sends one record and waits until it is acknowledged. A topic that is not there is made, with one partition. */
     public static void produce(String topic, String key, String value) throws Exception {
-        send(new ProducerRecord<>(topic, key, value));
+        Command.run(() -> send(List.of(new ProducerRecord<>(topic, key, value))));
     }
 
     /** Sends one record with a given timestamp, so that its bytes are the same every day. */
     public static void produce(String topic, String key, String value, long timestampMs) throws Exception {
-        send(new ProducerRecord<>(topic, null, timestampMs, key, value));
+        Command.run(() -> send(List.of(new ProducerRecord<>(topic, null, timestampMs, key, value))));
     }
 
     /** Sends the records k0 = v0, k1 = v1 and so on, and prints their offsets in each partition. */
     public static void produce(String topic, int count) {
-        if (count < 1) {
-            throw new IllegalArgumentException("the number of records is at least 1, not " + count + "; a value needs quotes");
-        }
-        send(IntStream.range(0, count).mapToObj(i -> new ProducerRecord<>(topic, "k" + i, "v" + i)).toList());
+        Command.run(() -> {
+            if (count < 1) {
+                throw new IllegalArgumentException(
+                    "the number of records is at least 1, not " + count + "; a value needs quotes");
+            }
+            send(IntStream.range(0, count).mapToObj(i -> new ProducerRecord<>(topic, "k" + i, "v" + i)).toList());
+        });
     }
 
     /** Sends one record with a producer of your own, and waits until it is acknowledged. */
     public static void produce(Producer<String, String> producer, String topic, String key, String value) {
-        var events = background().events;
-        new Delivery(producer, List.of(new ProducerRecord<>(topic, key, value))).send(outcome -> {
-            outcome.thenAccept(words -> events.add("in the end, " + words));
-            return "your producer keeps trying; watch() shows the outcome";
+        Command.run(() -> {
+            var events = background().events;
+            new Delivery(producer, List.of(new ProducerRecord<>(topic, key, value))).send(outcome -> {
+                outcome.thenAccept(words -> events.add("in the end, " + words));
+                return "your producer keeps trying; watch() shows the outcome";
+            });
+            background.report();
         });
-        background.report();
-    }
-
-    private static void send(ProducerRecord<String, String> record) {
-        send(List.of(record));
     }
 
     private static void send(List<ProducerRecord<String, String>> records) {
@@ -261,24 +276,30 @@ public final class ShellCommands {
 
     /** Prints all records of a topic. */
     public static void consume(String topic) {
-        TopicReader.print(topic);
+        Command.run(() -> TopicReader.print(topic));
     }
 
     /** Prints all records that a consumer with these settings gets, such as {@code "isolation.level=read_committed"}. */
     public static void consume(String topic, String... settings) {
-        TopicReader.print(topic, settings);
+        Command.run(() -> TopicReader.print(topic, settings));
     }
 
     /** Returns all records of a topic, partition by partition. */
     public static List<ConsumerRecord<String, String>> records(String topic) {
-        if (ClusterView.partitions(topic).isEmpty()) {
-            Screen.say("%s", ClusterView.noSuchTopic(topic));
-        }
-        return TopicReader.read(topic);
+        return Command.call(() -> {
+            if (ClusterView.partitions(topic).isEmpty()) {
+                Screen.say("%s", ClusterView.noSuchTopic(topic));
+            }
+            return TopicReader.read(topic);
+        });
     }
 
     /** Waits for the first {@code count} records of a topic with one partition, and prints them. Their values are Longs. */
     public static void counts(String topic, int count) {
+        Command.run(() -> printCounts(topic, count));
+    }
+
+    private static void printCounts(String topic, int count) {
         var settings = Map.<String, Object>of("bootstrap.servers", cluster().bootstrapServers(), "auto.offset.reset", "earliest");
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new LongDeserializer())) {
             consumer.assign(List.of(new TopicPartition(topic, 0)));
@@ -294,13 +315,15 @@ public final class ShellCommands {
 
     /** Prints the files of each partition's leader, and for each log file the batches in it, as Kafka's own code reads them. */
     public static void segments(String topic) throws IOException {
-        LogCommands.printFiles(topic, Optional.empty());
+        Command.run(() -> LogCommands.printFiles(topic, Optional.empty()));
     }
 
     /** Prints the files of one broker, even if it is down. */
     public static void segments(String topic, int brokerId) throws IOException {
-        requireBroker(brokerId);
-        LogCommands.printFiles(topic, Optional.of(brokerId));
+        Command.run(() -> {
+            requireBroker(brokerId);
+            LogCommands.printFiles(topic, Optional.of(brokerId));
+        });
     }
 
     /** Returns the newest log file of a topic's first partition, on the first broker. */
@@ -314,9 +337,9 @@ public final class ShellCommands {
 
     /** Returns the newest log file of a topic's first partition on one broker. */
     public static Path segment(String topic, int brokerId) {
-        return DiskLog.files(brokerId, new TopicPartition(topic, 0)).stream().filter(DiskLog::isLog)
-                .reduce((older, newer) -> newer)
-                .orElseThrow(() -> new IllegalArgumentException("topic " + topic + " has no files on broker " + brokerId));
+        return Command.call(() -> DiskLog.files(brokerId, new TopicPartition(topic, 0)).stream().filter(DiskLog::isLog)
+            .reduce((older, newer) -> newer)
+            .orElseThrow(() -> new IllegalArgumentException("topic " + topic + " has no files on broker " + brokerId)));
     }
 
     // ---- bytes ----
@@ -328,6 +351,10 @@ public final class ShellCommands {
 
     /** Prints {@code count} bytes of a file, from {@code position} on. */
     public static void hexdump(Path file, long position, int count) throws IOException {
+        Command.run(() -> printBytes(file, position, count));
+    }
+
+    private static void printBytes(Path file, long position, int count) throws IOException {
         try (var channel = Files.newByteChannel(file)) {
             var bytes = ByteBuffer.allocate((int) Math.max(0, Math.min(count, channel.size() - position)));
             channel.position(position);

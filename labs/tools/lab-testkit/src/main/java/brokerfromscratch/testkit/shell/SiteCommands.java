@@ -36,24 +36,28 @@ public final class SiteCommands {
     /** Returns the sites, for everything without a command of its own. */
     public static TwoSites twoSites() {
         if (sites == null) {
-            throw new IllegalStateException("there are no sites yet. Start them: sites()");
+            throw Slips.shorten(new IllegalStateException("there are no sites yet. Start them: sites()"));
         }
         return sites;
     }
 
     /** Chooses the site that {@code produce}, {@code consume} and {@code clients} use. The previous clients are closed. */
     public static void site(String name) {
-        ShellCommands.use(new SiteCluster(twoSites().site(name)));
-        System.out.printf("the commands use %s%n", name);
+        Command.runToEnd(() -> {
+            ShellCommands.use(new SiteCluster(twoSites().site(name)));
+            System.out.printf("the commands use %s%n", name);
+        });
     }
 
     /** Waits until a topic of the chosen site has at least {@code count} records, and prints all its records. */
     public static void awaitRecords(String topic, int count) {
-        var what = Screen.count(count, "record") + " in " + topic;
-        if (!Wait.upTo(MIRROR_TIMEOUT, () -> Wait.unless(TopicReader.read(topic).size() >= count, what))) {
-            throw new IllegalStateException("there are not " + what);
-        }
-        ShellCommands.consume(topic);
+        Command.run(() -> {
+            var what = Screen.count(count, "record") + " in " + topic;
+            if (!Wait.upTo(MIRROR_TIMEOUT, () -> Wait.unless(TopicReader.read(topic).size() >= count, what))) {
+                throw new IllegalStateException("there are not " + what);
+            }
+            ShellCommands.consume(topic);
+        });
     }
 
     public static void delayLink(int roundTripMs) {
@@ -73,15 +77,19 @@ public final class SiteCommands {
 
     /** Ends the broker and the MirrorMaker of a site, as with SIGKILL. */
     public static void killSite(String name) throws InterruptedException {
-        twoSites().site(name).kill();
-        System.out.printf("%s is gone%n", name);
+        Command.runToEnd(() -> {
+            twoSites().site(name).kill();
+            System.out.printf("%s is gone%n", name);
+        });
     }
 
     /** Starts a site again on what it left on its disk. */
     public static void startSite(String name) throws IOException {
-        var site = twoSites().site(name);
-        site.start();
-        printAddress(site);
+        Command.runToEnd(() -> {
+            var site = twoSites().site(name);
+            site.start();
+            printAddress(site);
+        });
     }
 
     private static void printAddress(Site site) {

@@ -52,6 +52,10 @@ public final class StateCommands {
 
     /** Returns a row for each replica of each partition of a topic. */
     public static Rows<ReplicaRow> replicas(String topic) throws Exception {
+        return Command.call(() -> replicaRows(topic));
+    }
+
+    private static Rows<ReplicaRow> replicaRows(String topic) throws Exception {
         ClusterView.awaitElections(topic);
         try (var clients = Clients.of(ClusterView.bootstrapServers())) {
             var admin = clients.admin(ShellCommands.OBSERVER);
@@ -78,6 +82,10 @@ public final class StateCommands {
 
     /** Returns a row for each partition that a consumer group reads or has committed, and for each member that has none. */
     public static Rows<GroupRow> group(String id) throws Exception {
+        return Command.call(() -> groupRows(id));
+    }
+
+    private static Rows<GroupRow> groupRows(String id) throws Exception {
         ClusterView.awaitMarkers();
         try (var clients = Clients.of(ClusterView.bootstrapServers())) {
             var admin = clients.admin(ShellCommands.OBSERVER);
@@ -111,6 +119,10 @@ public final class StateCommands {
 
     /** Returns a row for each transactional id. */
     public static Rows<TransactionRow> transactions() throws Exception {
+        return Command.call(StateCommands::transactionRows);
+    }
+
+    private static Rows<TransactionRow> transactionRows() throws Exception {
         ClusterView.awaitMarkers();
         try (var clients = Clients.of(ClusterView.bootstrapServers())) {
             var admin = clients.admin(ShellCommands.OBSERVER);

@@ -37,13 +37,19 @@ public final class StreamsCommands {
 
     /** Builds the topology, and runs it. */
     public static KafkaStreams streams(StreamsBuilder builder, String... settings) {
-        var properties = new Properties();
-        properties.putAll(Settings.parse(settings));
-        return streams(builder.build(properties), settings);
+        return Command.call(() -> {
+            var properties = new Properties();
+            properties.putAll(Settings.parse(settings));
+            return streams(builder.build(properties), settings);
+        });
     }
 
     /** Runs a topology, and waits until it has processed its input. Without an {@code application.id}, it gets a new one. */
     public static KafkaStreams streams(Topology topology, String... settings) {
+        return Command.call(() -> start(topology, settings));
+    }
+
+    private static KafkaStreams start(Topology topology, String... settings) {
         var background = ShellCommands.background();
         var name = "app-" + (background.instances.size() + 1);
         var all = new HashMap<>(CHANGED_DEFAULTS);
@@ -54,8 +60,8 @@ public final class StreamsCommands {
         createInputs(topology);
         var instance = background.own(new StreamsInstance(topology, new StreamsConfig(all), background.events),
             StreamsInstance::close);
-        background.instances.add(instance);
         instance.streams().start();
+        background.instances.add(instance);
         background.report();
         return instance.streams();
     }
@@ -80,6 +86,10 @@ public final class StreamsCommands {
 
     /** Prints the contents of each store of an instance that {@code streams(...)} has returned. */
     public static void stores(KafkaStreams app) {
+        Command.run(() -> printStores(app));
+    }
+
+    private static void printStores(KafkaStreams app) {
         var instance = ShellCommands.background().instances.stream().filter(each -> each.streams() == app).findFirst()
             .orElseThrow(() -> new IllegalArgumentException("streams(...) has not started this instance on this cluster"));
         ShellCommands.background().report();

@@ -35,6 +35,10 @@ public final class TopicCommands {
 
     /** Returns a row for each partition of each topic but Kafka's own. */
     public static Rows<PartitionRow> topics() {
+        return Command.call(TopicCommands::partitionRows);
+    }
+
+    private static Rows<PartitionRow> partitionRows() {
         var rows = new ArrayList<PartitionRow>();
         for (var topic : ClusterView.topics()) {
             ClusterView.awaitElections(topic);
@@ -50,11 +54,13 @@ public final class TopicCommands {
 
     /** Prints the settings that apply to a topic. */
     public static void settings(String topic) {
-        if (ClusterView.partitions(topic).isEmpty()) {
-            Screen.say("%s", ClusterView.noSuchTopic(topic));
-        } else {
-            valuesOf(topic).forEach((name, value) -> Screen.say("%s=%s", name, value));
-        }
+        Command.run(() -> {
+            if (ClusterView.partitions(topic).isEmpty()) {
+                Screen.say("%s", ClusterView.noSuchTopic(topic));
+            } else {
+                valuesOf(topic).forEach((name, value) -> Screen.say("%s=%s", name, value));
+            }
+        });
     }
 
     static Map<String, String> valuesOf(String topic) {

@@ -26,6 +26,10 @@ public final class TraceCommands {
      *     {@code heartbeats} to add those; {@code all} to leave out nothing; or {@code off}
      */
     public static void trace(String... words) {
+        Command.run(() -> replaceTrace(words));
+    }
+
+    private static void replaceTrace(String... words) {
         if (words.length == 1 && words[0].equalsIgnoreCase("off")) {
             stop.run();
             stop = () -> {};

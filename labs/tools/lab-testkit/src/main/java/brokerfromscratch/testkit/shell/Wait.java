@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Timer;
 import java.util.TimerTask;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaFuture;
@@ -73,10 +72,12 @@ final class Wait implements AutoCloseable {
 
     /** Waits for a request of an Admin client, and throws Kafka's own exception if it has failed. */
     static void answer(KafkaFuture<?> future) {
-        try {
-            running("the controller", future.toCompletionStage().toCompletableFuture()::join);
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        try (var wait = new Wait("the controller")) {
+            future.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+        } catch (InterruptedException e) {
+            throw new IllegalStateException("interrupted", e);
         }
     }
 

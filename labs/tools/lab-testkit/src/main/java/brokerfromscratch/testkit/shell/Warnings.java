@@ -47,8 +47,9 @@ public final class Warnings extends PrintStream {
     }
 
     private boolean isHeldBack(String level, String logger) {
+        var isFromTypedCall = Thread.currentThread() == shell || Command.isInside();
         return logger.startsWith("org.apache.")
-            || level.equals("WARN") && Thread.currentThread() != shell && !ABOUT_FILES.matcher(logger).matches();
+            || level.equals("WARN") && !isFromTypedCall && !ABOUT_FILES.matcher(logger).matches();
     }
 
     /** A stack trace comes this way, beginning with the exception itself. */
