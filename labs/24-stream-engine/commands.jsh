@@ -1,5 +1,6 @@
 import brokerfromscratch.testkit.streams.*
 import static brokerfromscratch.testkit.streams.MemoryTopics.input
-// Kafka Streams has these names, too. An import by name comes first.
+// Kafka Streams or the broker has these names, too. An import by name comes first.
+import ministreams.Connection
 import ministreams.KeyValue
 import ministreams.Topology

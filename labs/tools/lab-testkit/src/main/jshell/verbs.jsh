@@ -24,8 +24,11 @@ import org.apache.kafka.common.serialization.*
 import org.apache.kafka.streams.*
 import org.apache.kafka.streams.kstream.*
 import org.apache.kafka.streams.state.*
-// Kafka Streams has these two names, too. An import by name comes first.
+// Two of the imported packages have each of these names. An import by name comes first.
+import java.util.function.Predicate
+import minibroker.record.Record
 import org.apache.kafka.clients.consumer.CloseOptions
+import org.apache.kafka.clients.consumer.Consumer
 import org.apache.kafka.clients.consumer.GroupProtocol
 import static brokerfromscratch.testkit.shell.ClientCommands.*
 import static brokerfromscratch.testkit.shell.ConsoleCommands.*
