@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Utils;
 
 /** The clients that commands have started for one cluster. They end with it. One command at a time uses this class. */
 final class Background {
     final Events events = new Events();
+    final ShellProducer producer = new ShellProducer();
     final List<GroupConsumer> members = new ArrayList<>();
     final List<StreamsInstance> instances = new ArrayList<>();
     private final List<AutoCloseable> closings = new ArrayList<>();
@@ -39,6 +41,7 @@ final class Background {
             Wait.quietly(Wait.LIMIT, progress::missing)
                 .ifPresent(what -> events.add("stopped waiting for " + what + "; watch() waits again"));
         }
+        own.forEach(member -> member.partitions().stream().map(TopicPartition::topic).distinct().forEach(member::updateTopicId));
         own.stream().filter(member -> member.isPolling() && member.isReadCommitted())
             .flatMap(member -> member.partitions().stream())
             .forEach(partition -> ClusterView.openTransaction(partition).ifPresent(events::add));

@@ -19,7 +19,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
@@ -111,6 +113,15 @@ final class ClusterView {
         return List.copyOf(newest.values());
     }
 
+    /** Returns the id that tells a topic from a deleted one of the same name; nothing if no broker reports one. */
+    static Optional<Uuid> topicId(String topic) {
+        try {
+            return new Topics(direct()).leaders(topic).keySet().stream().map(TopicIdPartition::topicId).findFirst();
+        } catch (IOException | IllegalStateException noAnswer) {
+            return Optional.empty();
+        }
+    }
+
     static List<TopicPartition> namesOfPartitions(String topic) {
         return partitions(topic).stream().map(each -> new TopicPartition(topic, each.partitionIndex())).toList();
     }
@@ -131,6 +142,11 @@ final class ClusterView {
                 .forEach(each -> values.put(each.name(), each.value()));
             return List.of(values);
         });
+    }
+
+    static String brokerSetting(String name) {
+        var id = healthy().stream().findFirst().orElse(1);
+        return settings(ConfigResource.Type.BROKER, id.toString()).get(0).get(name);
     }
 
     static String noSuchTopic(String topic) {

@@ -1,15 +1,16 @@
 package brokerfromscratch.testkit.shell;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 
 /**
  * What clients have done in the background. It is kept until a command prints it, so it never lands in a line that is being
@@ -22,12 +23,19 @@ final class Events {
 
     private record Event(Kind kind, String member, String partition, String line) {
         Kind phase() {
-            return kind == Kind.READ ? Kind.ASSIGNED : kind == Kind.LOST ? Kind.REVOKED : kind;
+            return switch (kind) {
+                case OTHER -> Kind.OTHER;
+                case LOST, REVOKED -> Kind.REVOKED;
+                case ASSIGNED, READ -> Kind.ASSIGNED;
+            };
         }
     }
 
+    /** An offset alone does not identify a record: it is used again after a truncation, and in a new topic of the same name. */
+    private record Read(String group, Uuid topicId, int partition, long offset, int leaderEpoch, long timestampMs) {}
+
     private final List<Event> unprinted = new ArrayList<>();
-    private final Map<List<Object>, BitSet> readOffsets = new HashMap<>();            // by group and partition
+    private final Set<Read> earlierReads = new HashSet<>();
     private final Map<String, Integer> readCounts = new TreeMap<>();                  // by the words before their number
     private int reads;
 
@@ -45,11 +53,11 @@ final class Events {
         }
     }
 
-    synchronized void read(String group, String member, ConsumerRecord<?, ?> record) {
+    synchronized void read(String group, String member, Uuid topicId, ConsumerRecord<?, ?> record) {
         var partition = record.topic() + "-" + record.partition();
-        var offsets = readOffsets.computeIfAbsent(List.of(group, partition), any -> new BitSet());
-        var again = offsets.get(Math.toIntExact(record.offset())) ? "  (again)" : "";
-        offsets.set(Math.toIntExact(record.offset()));
+        var isNew = earlierReads.add(
+            new Read(group, topicId, record.partition(), record.offset(), record.leaderEpoch().orElse(-1), record.timestamp()));
+        var again = isNew ? "" : "  (again)";
         readCounts.merge(member + " reads " + partition + again, 1, Integer::sum);
         if (++reads <= MOST_READS_SHOWN) {
             unprinted.add(new Event(Kind.READ, member, partition, member + " reads " + RecordWords.of(record) + again));

@@ -68,7 +68,7 @@ public final class FaultCommands {
             }
             linked().brokerIds().stream().filter(other -> other != brokerId).forEach(other -> linked().cut(brokerId, other));
             Screen.say("broker %d is cut off from the other brokers, but not from clients", brokerId);
-            ShellCommands.forgetProducer();
+            ShellCommands.background().producer.forget();
             ClusterView.topics().forEach(ClusterView::awaitElections);
         });
     }

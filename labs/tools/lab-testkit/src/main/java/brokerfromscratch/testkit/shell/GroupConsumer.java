@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -18,6 +19,7 @@ import org.apache.kafka.clients.consumer.InvalidOffsetException;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -38,6 +40,7 @@ public final class GroupConsumer {
     private final Background background;
     private final KafkaConsumer<String, String> consumer;
     private final Object turn = new Object();                       // guards the consumer; Ctrl-C cannot leave a monitor locked
+    private final Map<String, Uuid> topicIds = new ConcurrentHashMap<>();
     private final Runnable stopObserving;
     private volatile State state = State.POLLING;
     private volatile boolean hasRead;
@@ -214,6 +217,17 @@ public final class GroupConsumer {
         }
     }
 
+    /** Looks up the id of a topic that this member reads, and reports if it has changed. */
+    void updateTopicId(String topic) {
+        ClusterView.topicId(topic).ifPresent(id -> {
+            var before = topicIds.put(topic, id);
+            if (before != null && !before.equals(id)) {
+                background.events.add("%s was deleted and made again; %s may keep its old position, and skip records"
+                    .formatted(topic, name));
+            }
+        });
+    }
+
     private String positions() {
         var each = partitions().stream().map(partition -> partition + " at " + position(partition)).toList();
         return each.isEmpty() ? "no partition" : Screen.list(each);
@@ -257,8 +271,10 @@ public final class GroupConsumer {
 
     private void poll() {
         try {
-            for (var record : consumer.poll(POLL)) {
-                background.events.read(group(), name, record);
+            var records = consumer.poll(POLL);
+            records.partitions().stream().map(TopicPartition::topic).distinct().forEach(this::updateTopicId);
+            for (var record : records) {
+                background.events.read(group(), name, topicIds.get(record.topic()), record);
                 hasRead = true;
             }
         } catch (RuntimeException | Error e) {                      // a learner's assignor throws a TodoError

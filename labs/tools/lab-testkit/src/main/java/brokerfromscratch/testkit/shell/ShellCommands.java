@@ -37,12 +37,10 @@ public final class ShellCommands {
         Map.of("client.id", OBSERVER_ID, "request.timeout.ms", 1_500, "default.api.timeout.ms", 15_000);
 
     private static final int BYTES_SHOWN = 512;
-    private static final int TIMEOUT_MS = 30_000;         // if a broker of several was killed, another one takes over before
 
     private static Cluster cluster;                       // null until the first cluster(n); JShell runs one command at a time
     private static Clients clients;
     private static Background background;
-    private static Producer<String, String> producer;     // null until the first produce
     private static PrintStream out = System.out;
 
     static {
@@ -180,7 +178,6 @@ public final class ShellCommands {
             Warnings.take();
             cluster = null;
             clients = null;
-            producer = null;
         }
     }
 
@@ -192,7 +189,7 @@ public final class ShellCommands {
 
     // ---- records ----
 
-    /** Creates a topic with one partition, unless it exists. */
+    /** Creates a topic with the brokers' {@code num.partitions}, unless it exists. */
     public static void topic(String name) throws Exception {
         Command.run(() -> TopicCommands.define(name, OptionalInt.empty(), Map.of()));
     }
@@ -202,7 +199,7 @@ public final class ShellCommands {
         Command.run(() -> TopicCommands.define(name, OptionalInt.of(partitions), Map.of()));
     }
 
-    /** Creates a topic with one partition and these settings, or changes its settings. */
+    /** Creates a topic with these settings, or changes its settings. */
     public static void topic(String name, String... settings) {
         Command.run(() -> TopicCommands.define(name, OptionalInt.empty(), Settings.parse(settings)));
     }
@@ -217,7 +214,7 @@ public final class ShellCommands {
         produce(topic, null, value);
     }
 
-    /** Sends one record and waits until it is acknowledged. A topic that is not there is made, with one partition. */
+    /** Sends one record and waits until it is acknowledged. A missing topic is created. */
     public static void produce(String topic, String key, String value) throws Exception {
         Command.run(() -> send(List.of(new ProducerRecord<>(topic, key, value))));
     }
@@ -251,27 +248,8 @@ public final class ShellCommands {
     }
 
     private static void send(List<ProducerRecord<String, String>> records) {
-        var topic = records.get(0).topic();
-        if (ClusterView.partitions(topic).isEmpty()) {
-            TopicCommands.define(topic, OptionalInt.empty(), Map.of());
-        }
-        if (producer == null) {
-            producer = clients().producer(
-                Map.of("delivery.timeout.ms", TIMEOUT_MS, "bootstrap.servers", ClusterView.bootstrapServers()));
-        }
-        new Delivery(producer, records).send(outcome -> {
-            forgetProducer();
-            return "the shell has stopped trying; log(topic) shows whether a broker has stored the record";
-        });
+        background().producer.send(records);
         background.report();
-    }
-
-    /** Closes the shell's producer, so that the next record gets one with new metadata. */
-    static void forgetProducer() {
-        if (producer != null) {
-            producer.close(Duration.ZERO);
-            producer = null;
-        }
     }
 
     /** Prints all records of a topic. */

@@ -132,7 +132,7 @@ public final class StateCommands {
                 var each = described.get(id);
                 return new TransactionRow(id, each.state().toString(), each.producerId(), each.producerEpoch(),
                     each.topicPartitions().stream().sorted(ClusterView.BY_NAME).map(TopicPartition::toString).toList());
-            }).toList(), ids.isEmpty() ? List.of("no producer has used a transactional.id") : List.of());
+            }).toList(), ids.isEmpty() ? List.of("the brokers know no transactional.id") : List.of());
         }
     }
 

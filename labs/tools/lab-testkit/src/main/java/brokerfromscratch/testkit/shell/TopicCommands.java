@@ -49,7 +49,8 @@ public final class TopicCommands {
                     offsets.start(), offsets.end()));
             }
         }
-        return new Rows<>("topics", rows, rows.isEmpty() ? List.of("no topic has been created") : ClusterView.faults());
+        return new Rows<>("topics", rows,
+            rows.isEmpty() ? List.of("there is no topic, apart from Kafka's own") : ClusterView.faults());
     }
 
     /** Prints the settings that apply to a topic. */
@@ -67,10 +68,10 @@ public final class TopicCommands {
         return ClusterView.settings(TOPIC, topic).get(0);
     }
 
-    /** Creates a topic, or changes the one that exists. Without a number of partitions, a new one gets one. */
+    /** Creates a topic, or changes the one that exists. Without a number of partitions, a new one gets the default. */
     static void define(String name, OptionalInt partitions, Map<String, String> typed) {
         var before = ClusterView.partitions(name).size();
-        var count = partitions.orElse(Math.max(1, before));
+        var count = partitions.orElseGet(() -> before > 0 ? before : defaultPartitions());
         if (!ClusterView.hasMajority()) {
             throw new IllegalStateException("topics cannot change without a controller: " + Screen.list(ClusterView.faults()));
         } else if (before > 0 && (typed.containsKey(FACTOR) || typed.containsKey(REPLICAS))) {
@@ -94,6 +95,10 @@ public final class TopicCommands {
         }
     }
 
+    private static int defaultPartitions() {
+        return Integer.parseInt(ClusterView.brokerSetting("num.partitions"));
+    }
+
     private static NewTopic newTopic(String name, int partitions, Map<String, String> typed) {
         var settings = new HashMap<>(typed);
         var factor = Optional.ofNullable(settings.remove(FACTOR)).map(Short::valueOf);
@@ -108,7 +113,6 @@ public final class TopicCommands {
     private static void change(Admin admin, String name, int before, int count, Map<String, String> settings) {
         if (count != before) {
             Wait.answer(admin.createPartitions(Map.of(name, NewPartitions.increaseTo(count))).all());
-            ShellCommands.forgetProducer();
         }
         var changes = settings.entrySet().stream()
             .map(each -> new AlterConfigOp(new ConfigEntry(each.getKey(), each.getValue()), AlterConfigOp.OpType.SET)).toList();
