@@ -9,6 +9,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.internals.Topic;
@@ -48,6 +49,12 @@ public final class ClientCommands {
     public static KafkaConsumer<String, String> consumer(String... settings) {
         return Command.call(() -> ShellCommands.background().own(new KafkaConsumer<String, String>(Settings.ofConsumer(settings)),
             consumer -> consumer.close(CloseOptions.timeout(Duration.ZERO))));
+    }
+
+    /** Returns a new consumer for a share group, which you poll yourself. */
+    public static KafkaShareConsumer<String, String> shareConsumer(String... settings) {
+        return Command.call(() -> ShellCommands.background()
+            .own(new KafkaShareConsumer<String, String>(Settings.ofConsumer(settings)), worker -> worker.close(Duration.ZERO)));
     }
 
     /** Returns a new Admin client. */
@@ -106,7 +113,7 @@ public final class ClientCommands {
         var background = ShellCommands.background();
         if (!background.report()) {
             var state = Stream.concat(background.members.stream().map(String::valueOf), ClusterView.faults().stream()).toList();
-            Screen.say("nothing new: %s", state.isEmpty() ? "no member runs" : String.join("; ", state));
+            Screen.say("nothing new: %s", state.isEmpty() ? "no consumer of member(...) runs" : String.join("; ", state));
         }
     }
 

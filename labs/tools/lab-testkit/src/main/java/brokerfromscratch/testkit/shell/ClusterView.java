@@ -150,7 +150,9 @@ final class ClusterView {
     }
 
     static String noSuchTopic(String topic) {
-        if (Topic.isInternal(topic)) {
+        if (topic.equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME)) {
+            return "only Apache Kafka has " + topic + "; our broker keeps that state in " + Topic.GROUP_METADATA_TOPIC_NAME;
+        } else if (Topic.isInternal(topic)) {
             return "there is no topic " + topic + " yet: the broker creates it when a client first needs it";
         }
         var others = healthy().isEmpty() ? Set.of() : topics();

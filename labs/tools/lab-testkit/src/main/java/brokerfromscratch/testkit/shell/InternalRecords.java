@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import minibroker.share.RecordState;
 import minibroker.transaction.TransactionState;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.internals.Topic;
@@ -49,6 +50,8 @@ final class InternalRecords {
             case 7 -> group + ", target of " + string(key) + is(value, InternalRecords::partitions);
             case 8 -> group + ", assignment of " + string(key)
                 + is(value, fields -> "epoch " + fields.getInt() + ", " + partitions(skip(fields, Integer.BYTES + 1)));
+            case 1000 -> group + ", partition " + skip(key, 2 * Long.BYTES).getInt() + is(value, InternalRecords::shareState);
+            case 1001 -> group + ", topic " + string(key) + is(value, fields -> "where it ended when the group subscribed");
             default -> group + ", record of kind " + kind + " = " + RecordWords.field(value);
         };
     }
@@ -88,6 +91,15 @@ final class InternalRecords {
         var lists = Stream.of((Object[]) new CompactArrayOf(topic).read(value))
             .map(each -> List.of((Object[]) ((Struct) each).get("partitions"))).toList();
         return lists.isEmpty() ? "no partitions" : "partitions " + Screen.list(lists);
+    }
+
+    private static String shareState(ByteBuffer value) {
+        var parts = new ArrayList<>(List.of("start offset " + skip(value, 2 * Integer.BYTES).getLong()));
+        for (int left = value.getInt(); left > 0; left--) {
+            parts.add("%d to %d %s (deliveries: %d)"
+                .formatted(value.getLong(), value.getLong(), RecordState.of(value.get()), value.getShort()));
+        }
+        return Screen.list(parts);
     }
 
     private static String transaction(ByteBuffer value) {

@@ -15,8 +15,6 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
@@ -35,7 +33,7 @@ import org.apache.kafka.common.requests.ListOffsetsResponse;
  * also work on a site. A number that is not known is -1, as in the protocol.
  */
 public final class StateCommands {
-    private static final long UNKNOWN = -1;
+    static final long UNKNOWN = -1;
     private static final Duration SILENT_AFTER = Duration.ofSeconds(2);
     private static final short LIST_OFFSETS_VERSION = 5;
 
@@ -80,41 +78,9 @@ public final class StateCommands {
         }
     }
 
-    /** Returns a row for each partition that a consumer group reads or has committed, and for each member that has none. */
+    /** Returns a row for each partition that a group reads or has committed, and for each member that has none. */
     public static Rows<GroupRow> group(String id) throws Exception {
-        return Command.call(() -> groupRows(id));
-    }
-
-    private static Rows<GroupRow> groupRows(String id) throws Exception {
-        ClusterView.awaitMarkers();
-        try (var clients = Clients.of(ClusterView.bootstrapServers())) {
-            var admin = clients.admin(ShellCommands.OBSERVER);
-            var group = found(admin.describeConsumerGroups(List.of(id)).describedGroups().get(id), "group " + id);
-            var notes = new ArrayList<String>();
-            var rows = new ArrayList<>(partitions(admin, group, notes));
-            group.members().stream().filter(member -> member.assignment().topicPartitions().isEmpty())
-                .map(member -> member.clientId()).sorted()
-                .forEach(member -> rows.add(new GroupRow("-", member, UNKNOWN, UNKNOWN, UNKNOWN)));
-            return new Rows<>("group %s (%s, coordinator %d)".formatted(id, group.groupState(), group.coordinator().id()), rows,
-                rows.isEmpty() ? List.of("it has neither members nor committed offsets") : notes);
-        }
-    }
-
-    private static List<GroupRow> partitions(Admin admin, ConsumerGroupDescription group, List<String> notes) throws Exception {
-        var members = new HashMap<TopicPartition, String>();
-        group.members().forEach(each -> each.assignment().topicPartitions().forEach(its -> members.put(its, each.clientId())));
-        var offsets = admin.listConsumerGroupOffsets(group.groupId()).partitionsToOffsetAndMetadata().get();
-        var partitions = new TreeSet<>(ClusterView.BY_NAME);
-        partitions.addAll(members.keySet());
-        partitions.addAll(offsets.keySet());
-        partitions.forEach(partition -> ClusterView.openTransaction(partition).ifPresent(notes::add));
-        var ends = highWatermarks(ShellCommands.cluster().brokerIds(), partitions);
-        return partitions.stream().map(partition -> {
-            var committed = offsets.get(partition) == null ? UNKNOWN : offsets.get(partition).offset();
-            long end = ends.getOrDefault(partition, UNKNOWN);
-            return new GroupRow(partition.toString(), members.getOrDefault(partition, "-"), committed, end,
-                committed == UNKNOWN || end == UNKNOWN ? UNKNOWN : end - committed);
-        }).toList();
+        return Command.call(() -> GroupTable.of(id));
     }
 
     /** Returns a row for each transactional id. */
@@ -136,7 +102,8 @@ public final class StateCommands {
         }
     }
 
-    private static <T> T found(KafkaFuture<T> description, String what) throws Exception {
+    /** Waits for a description, and explains if there is none. */
+    static <T> T found(KafkaFuture<T> description, String what) throws Exception {
         Wait.quietly(Wait.LIMIT, () -> Wait.unless(description.isDone(), "a broker to describe the " + what));
         try {
             return description.get();
@@ -154,7 +121,7 @@ public final class StateCommands {
     }
 
     /** Asks each broker, because {@code Admin} would wait for a partition without a leader. Only a leader answers. */
-    private static Map<TopicPartition, Long> highWatermarks(Collection<Integer> brokerIds, Collection<TopicPartition> names) {
+    static Map<TopicPartition, Long> highWatermarks(Collection<Integer> brokerIds, Collection<TopicPartition> names) {
         var all = new HashMap<TopicPartition, Long>();
         for (var id : brokerIds) {
             ends(id, CONSUMER_REPLICA_ID, names).forEach((partition, end) -> all.merge(partition, end, Math::max));
