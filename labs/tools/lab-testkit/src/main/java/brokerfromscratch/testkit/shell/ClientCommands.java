@@ -34,15 +34,23 @@ public final class ClientCommands {
         return Command.call(() -> {
             var producer = producer(Stream.concat(Stream.of("transactional.id=" + transactionalId), Stream.of(settings))
                 .toArray(String[]::new));
-            if (!Settings.parse(settings).containsKey("transaction.timeout.ms")) {
-                Screen.sayOnce("the broker aborts a transaction a minute after its first record (transaction.timeout.ms)");
-            }
-            return Wait.during("the transaction coordinator", () -> {
-                producer.initTransactions();
-                producer.beginTransaction();
-                return producer;
-            });
+            Wait.running("the transaction coordinator", producer::initTransactions);
+            producer.beginTransaction();
+            explainTimeout(Settings.parse(settings).get("transaction.timeout.ms"));
+            return producer;
         });
+    }
+
+    /** With a short timeout, you probably want to see it expire, and need to know that the broker is not punctual. */
+    private static void explainTimeout(String typedMs) {
+        if (typedMs == null) {
+            Screen.sayOnce("the broker aborts a transaction a minute after its first record (transaction.timeout.ms)");
+        } else if (Long.parseLong(typedMs) <= Duration.ofMinutes(1).toMillis()) {
+            Screen.sayOnce("""
+                the timeout starts with the first record, and a late commit succeeds until the broker looks for timeouts:
+                every %s ms here, every 10 s by default (%s)"""
+                .formatted(ClusterView.brokerSetting(Settings.TRANSACTION_CHECK), Settings.TRANSACTION_CHECK));
+        }
     }
 
     /** Returns a new consumer, which you poll yourself. */

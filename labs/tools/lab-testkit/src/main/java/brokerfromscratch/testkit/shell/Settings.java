@@ -12,8 +12,10 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Reads settings that are typed as {@code "name=value"}, and adds those of the shell. help("defaults") lists them. */
 final class Settings {
+    static final String TRANSACTION_CHECK = "transaction.abort.timed.out.transaction.cleanup.interval.ms";
+    private static final Set<String> RETENTION_TIMES = Set.of("log.retention.ms", "log.retention.minutes", "log.retention.hours");
     private static final Map<String, String> FAST_CLEANUP =
-        Map.of("log.retention.check.interval.ms", "500", "log.cleaner.backoff.ms", "500");
+        Map.of("log.retention.check.interval.ms", "500", "log.cleaner.backoff.ms", "500", TRANSACTION_CHECK, "500");
     private static final Map<String, String> FAST_GROUPS =
         Map.of("group.consumer.heartbeat.interval.ms", "1000", "group.consumer.session.timeout.ms", "10000");
 
@@ -34,7 +36,7 @@ final class Settings {
     /** With checks that frequent, the default retention would delete a record with a made-up timestamp immediately. */
     static Map<String, String> ofBrokers(Map<String, String> typed) {
         var all = new HashMap<>(FAST_CLEANUP);
-        if (typed.keySet().stream().noneMatch(name -> name.startsWith("log.retention."))) {
+        if (Collections.disjoint(typed.keySet(), RETENTION_TIMES)) {
             all.put("log.retention.ms", "-1");
         }
         if (Collections.disjoint(typed.keySet(), FAST_GROUPS.keySet())) {           // the two must fit each other
