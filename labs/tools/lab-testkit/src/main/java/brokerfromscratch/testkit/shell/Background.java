@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Utils;
 
@@ -25,6 +26,8 @@ final class Background {
     /** Waits until all topologies and members have done what they can, and prints that. Returns false if there was nothing. */
     boolean report() {
         if (ClusterView.hasMajority()) {
+            instances.stream().collect(Collectors.groupingBy(StreamsInstance::applicationId))
+                .forEach((id, ofApplication) -> new StreamsGroup(id, ofApplication, events).awaitTasks());
             instances.forEach(StreamsInstance::awaitIdle);
             members.stream().map(GroupConsumer::group).distinct().forEach(this::awaitGroup);
         }

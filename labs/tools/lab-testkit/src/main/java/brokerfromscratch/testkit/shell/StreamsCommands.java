@@ -7,9 +7,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StoreQueryParameters;
@@ -101,6 +103,19 @@ public final class StreamsCommands {
             Screen.say("this topology has no store; a table gets one with Materialized.as(\"name\")");
         } else {
             names.forEach(name -> print(app, name));
+            explainMissingPartitions(instance);
+        }
+    }
+
+    private static void explainMissingPartitions(StreamsInstance instance) {
+        if (ClusterView.healthy().isEmpty()) {
+            return;
+        }
+        var own = instance.partitionsByClientId().values().stream().flatMap(Set::stream).toList();
+        var others = own.stream().map(TopicPartition::topic).distinct().sorted()
+            .flatMap(topic -> ClusterView.namesOfPartitions(topic).stream()).filter(each -> !own.contains(each)).toList();
+        if (!others.isEmpty()) {
+            Screen.say("the keys of %s are not shown: an instance answers only for its own active tasks", Screen.list(others));
         }
     }
 

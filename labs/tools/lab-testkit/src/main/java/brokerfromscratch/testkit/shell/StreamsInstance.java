@@ -2,9 +2,14 @@ package brokerfromscratch.testkit.shell;
 
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.ThreadMetadata;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 
@@ -19,6 +24,7 @@ final class StreamsInstance {
     private final long commitIntervalMs;
     private final Events events;
     private long reportedDrops;
+    private boolean isRareCommitExplained;
 
     StreamsInstance(Topology topology, StreamsConfig config, Events events) {
         this.topology = topology;
@@ -47,14 +53,29 @@ final class StreamsInstance {
         return streams;
     }
 
+    String applicationId() {
+        return applicationId;
+    }
+
+    boolean hasEnded() {
+        return !streams.state().isRunningOrRebalancing();
+    }
+
+    /** Returns the input partitions of each thread's active tasks. */
+    Map<String, Set<TopicPartition>> partitionsByClientId() {
+        return streams.metadataForLocalThreads().stream().collect(Collectors.toMap(ThreadMetadata::consumerClientId, thread ->
+            thread.activeTasks().stream().flatMap(task -> task.topicPartitions().stream()).collect(Collectors.toSet())));
+    }
+
     /** Waits until the instance has processed all its input, or has ended. */
     void awaitIdle() {
         Wait.upTo(Wait.LIMIT, this::missing);
         if (streams.state() != KafkaStreams.State.RUNNING) {
             return;
         }
-        if (commitIntervalMs > LONGEST_COMMIT_AWAITED_MS) {
-            Screen.sayOnce(applicationId + " commits rarely, so commands do not wait for it; watch(seconds) lets time pass");
+        if (commitIntervalMs > LONGEST_COMMIT_AWAITED_MS && !isRareCommitExplained) {
+            isRareCommitExplained = true;
+            Screen.say(applicationId + " commits rarely, so commands do not wait for it; watch(seconds) lets time pass");
         }
         var drops = streams.metrics().values().stream().filter(each -> each.metricName().name().equals("dropped-records-total"))
             .mapToLong(each -> ((Number) each.metricValue()).longValue()).sum();
