@@ -32,6 +32,9 @@ public final class ClientCommands {
     /** Returns a new producer after {@code initTransactions} and {@code beginTransaction}. */
     public static KafkaProducer<String, String> transaction(String transactionalId, String... settings) {
         return Command.call(() -> {
+            if (Settings.looksLikeOne(transactionalId)) {
+                Screen.say("\"%s\" is used as the transactional.id; settings come after the id", transactionalId);
+            }
             var producer = producer(Stream.concat(Stream.of("transactional.id=" + transactionalId), Stream.of(settings))
                 .toArray(String[]::new));
             Wait.running("the transaction coordinator", producer::initTransactions);

@@ -48,6 +48,7 @@ final class Delivery {
      * @param ifUndecided gets the future outcome if the producer is still retrying; returns the last line of the timeout
      */
     void send(Function<CompletableFuture<String>, String> ifUndecided) {
+        remarkOnSetting(records.get(0).value());
         var stopObserving = ClusterView.onError(ApiKeys.PRODUCE, clientId(), error -> lastError = error);
         try {
             var places = Wait.during("the metadata of " + topic, () -> records.stream().map(this::send).toList());
@@ -65,6 +66,12 @@ final class Delivery {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         } finally {
             stopObserving.run();
+        }
+    }
+
+    private static void remarkOnSetting(String value) {
+        if (Settings.looksLikeOne(value)) {
+            Screen.say("\"%s\" is sent as the record's value, because produce takes no settings; see help(\"produce\")", value);
         }
     }
 
@@ -93,9 +100,12 @@ final class Delivery {
     }
 
     private static String words(String partition, LongSummaryStatistics offsets) {
-        return offsets.getMax() < 0 ? "sent to " + partition + "; with acks=0, no acknowledgement comes"
-            : "acknowledged: " + partition + (offsets.getCount() == 1 ? ", offset " : ", offsets " + offsets.getMin() + " to ")
-                + offsets.getMax();
+        if (offsets.getMax() < 0) {
+            return "sent to " + partition + "; with acks=0, no acknowledgement comes";
+        } else if (offsets.getCount() == 1) {
+            return "acknowledged: " + partition + ", offset " + offsets.getMax();
+        }
+        return "acknowledged: " + partition + ", offsets " + offsets.getMin() + " to " + offsets.getMax();
     }
 
     private boolean isHopeless() {
@@ -120,9 +130,13 @@ final class Delivery {
         if (partition.leaderId() < 0) {
             return "has no leader: no in-sync replica runs, and " + UNCLEAN + "=" + setting(UNCLEAN);
         }
-        return !ClusterView.healthy().contains(partition.leaderId()) ? "has a leader that cannot be reached"
-            : "has the in-sync replicas %s; acks=all needs %s=%s"
-                .formatted(new TreeSet<>(partition.isrNodes()), MIN_ISR, setting(MIN_ISR));
+        var fault = ClusterView.faultOf(partition.leaderId());
+        if (fault.isPresent()) {
+            return "has a leader that is " + fault.get();
+        }
+        var inSync = "has the in-sync replicas " + new TreeSet<>(partition.isrNodes());
+        var isTooFew = partition.isrNodes().size() < Integer.parseInt(setting(MIN_ISR));
+        return isTooFew ? inSync + "; acks=all needs " + MIN_ISR + "=" + setting(MIN_ISR) : inSync;
     }
 
     private TimeoutException timeout(String lastLine) {

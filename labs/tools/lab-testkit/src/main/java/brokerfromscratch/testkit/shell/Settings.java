@@ -5,10 +5,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.streams.StreamsConfig;
 
 /** Reads settings that are typed as {@code "name=value"}, and adds those of the shell. help("defaults") lists them. */
 final class Settings {
@@ -18,6 +22,9 @@ final class Settings {
         Map.of("log.retention.check.interval.ms", "500", "log.cleaner.backoff.ms", "500", TRANSACTION_CHECK, "500");
     private static final Map<String, String> FAST_GROUPS =
         Map.of("group.consumer.heartbeat.interval.ms", "1000", "group.consumer.session.timeout.ms", "10000");
+    /** A name with dots, as those of topics and consumers, or a field of a record. */
+    private static final Pattern SETTING_LIKE = Pattern.compile("[a-z]+(\\.[a-z]+)+|partition|timestamp|key|headers?");
+    private static final Pattern CLIENT_PREFIX = Pattern.compile("^(((main|restore|global)\\.)?consumer|producer|admin)\\.");
 
     private Settings() {}
 
@@ -54,6 +61,26 @@ final class Settings {
     static Map<String, Object> ofConsumer(String... typed) {
         return ofClient("consumer", ConsumerConfig.configNames(),
             Map.of("key.deserializer", StringDeserializer.class, "value.deserializer", StringDeserializer.class), typed);
+    }
+
+    /** Returns true if a text that was typed as data, such as a record's value, is written like a setting. */
+    static boolean looksLikeOne(String text) {
+        if (text == null || !text.contains("=")) {
+            return false;
+        }
+        var name = text.substring(0, text.indexOf('=')).strip();
+        return ProducerConfig.configNames().contains(name) || SETTING_LIKE.matcher(name).matches();
+    }
+
+    /** Kafka Streams passes settings on to its clients and topics, with a prefix such as {@code consumer.} or without. */
+    static Map<String, String> ofStreams(String... typed) {
+        var known = Stream.of(StreamsConfig.configDef().names(), ConsumerConfig.configNames(), ProducerConfig.configNames(),
+            AdminClientConfig.configNames()).flatMap(Set::stream).toList();
+        var settings = parse(typed);
+        settings.keySet().stream().filter(name -> !name.startsWith("topic.") && !name.startsWith("client.tag."))
+            .filter(name -> !known.contains(CLIENT_PREFIX.matcher(name).replaceFirst("")))
+            .forEach(name -> Screen.say("Kafka Streams does not list a setting %s", name));
+        return settings;
     }
 
     /** An unknown name is passed on, because it may be meant for a plug-in such as a serializer. */

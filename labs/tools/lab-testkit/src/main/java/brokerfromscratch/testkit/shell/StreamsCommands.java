@@ -57,7 +57,7 @@ public final class StreamsCommands {
         var all = new HashMap<>(CHANGED_DEFAULTS);
         all.putAll(FaultCommands.linked().streamsSettings(name));
         all.put("state.dir", all.get("state.dir") + "-" + name);            // two instances cannot share one
-        all.putAll(Settings.parse(settings));
+        all.putAll(Settings.ofStreams(settings));
         Screen.sayOnce("unlike Kafka's defaults: stores in memory, no cache, frequent commits, strings; see help(\"defaults\")");
         createInputs(topology);
         var instance = background.own(new StreamsInstance(topology, new StreamsConfig(all), background.events),
