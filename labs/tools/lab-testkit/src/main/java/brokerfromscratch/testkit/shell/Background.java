@@ -44,10 +44,19 @@ final class Background {
             Wait.quietly(Wait.LIMIT, progress::missing)
                 .ifPresent(what -> events.add("stopped waiting for " + what + "; watch() waits again"));
         }
-        own.forEach(member -> member.partitions().stream().map(TopicPartition::topic).distinct().forEach(member::updateTopicId));
-        own.stream().filter(member -> member.isPolling() && member.isReadCommitted())
-            .flatMap(member -> member.partitions().stream())
-            .forEach(partition -> ClusterView.openTransaction(partition).ifPresent(events::add));
+        own.stream().filter(GroupConsumer::isPolling).forEach(this::explainUnread);
+    }
+
+    /** Reports why a member does not get some of the records in its partitions. */
+    private void explainUnread(GroupConsumer member) {
+        var partitions = member.partitions();
+        partitions.stream().map(TopicPartition::topic).distinct().forEach(member::updateTopicId);
+        for (var partition : partitions) {
+            if (member.isReadCommitted()) {
+                ClusterView.openTransaction(partition).ifPresent(events::add);
+            }
+            ClusterView.unreplicated(partition).ifPresent(events::add);
+        }
     }
 
     /** A client that does not close, for example because another thread is polling it, must not prevent the next cluster. */

@@ -200,6 +200,18 @@ final class ClusterView {
         return ((ListOffsetsResponseData) response).topics().get(0).partitions().get(0).offset();
     }
 
+    /** Returns a sentence if the leader has records above its high watermark. Without a fault, that lasts only milliseconds. */
+    static Optional<String> unreplicated(TopicPartition partition) {
+        var ids = ShellCommands.cluster().brokerIds();
+        var hasCut = ids.stream().anyMatch(one -> ids.stream().anyMatch(other -> one < other && isCut(one, other)));
+        if (faults().isEmpty() && !hasCut) {
+            return Optional.empty();
+        }
+        long logEndOffset = leader(partition).map(id -> DiskLog.read(id, partition).endOffset()).orElse(0L);
+        return offsets(partition).filter(offsets -> offsets.end() < logEndOffset).map(offsets ->
+            "%s: the records from offset %d on are hidden until enough replicas have them".formatted(partition, offsets.end()));
+    }
+
     // ---- transactions ----
 
     /** Returns a sentence if an open transaction hides the end of this partition. */

@@ -2,11 +2,12 @@ package brokerfromscratch.testkit.shell;
 
 import brokerfromscratch.brokers.WholeTopic;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -17,6 +18,9 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Reads all of a topic with a consumer that has no group, for {@code consume} and {@code records}. */
 final class TopicReader {
+    /** No setting of the consumer, but an option of kafka-console-consumer. */
+    private static final String PRINT_TIMESTAMP = "print.timestamp";
+
     private TopicReader() {}
 
     /** Prints the records, and the reason for any that are missing. */
@@ -24,7 +28,9 @@ final class TopicReader {
         if (Stream.of("group.id", "auto.offset.reset").anyMatch(Settings.parse(typed)::containsKey)) {
             throw new IllegalArgumentException("consume always reads from the beginning, without a group. See help(\"member\")");
         }
-        var settings = Settings.ofClient("consumer", ConsumerConfig.configNames(),
+        var known = new HashSet<>(ConsumerConfig.configNames());
+        known.add(PRINT_TIMESTAMP);
+        var settings = Settings.ofClient("consumer", known,
             Map.of("key.deserializer", ByteArrayDeserializer.class, "value.deserializer", ByteArrayDeserializer.class), typed);
         var partitions = ClusterView.namesOfPartitions(topic);
         if (partitions.isEmpty()) {
@@ -33,31 +39,38 @@ final class TopicReader {
         }
         ClusterView.awaitElections(topic);
         var readable = partitions.stream().filter(partition -> ClusterView.leader(partition).isPresent()).toList();
+        var showsTime = "true".equals(settings.remove(PRINT_TIMESTAMP));
         var records = read(readable, settings);
-        records.forEach(record -> Screen.say("%s", RecordWords.of(record)));
+        records.forEach(record -> Screen.say("%s%s", RecordWords.of(record), showsTime ? "  " + time(record) : ""));
         var isReadCommitted = "read_committed".equals(settings.get("isolation.level"));
-        var notes = partitions.stream().flatMap(each -> note(each, isReadCommitted, records.isEmpty()).stream()).toList();
+        var notes = partitions.stream().flatMap(each -> notes(each, isReadCommitted, records.isEmpty()).stream()).toList();
         notes.forEach(note -> Screen.say("%s", note));
         if (records.isEmpty() && notes.isEmpty()) {
             Screen.say("%s has no records yet", topic);
         }
     }
 
-    private static Optional<String> note(TopicPartition partition, boolean isReadCommitted, boolean isNothingRead) {
+    private static String time(ConsumerRecord<?, ?> record) {
+        return "%s %d (%s)".formatted(record.timestampType(), record.timestamp(), Instant.ofEpochMilli(record.timestamp()));
+    }
+
+    private static List<String> notes(TopicPartition partition, boolean isReadCommitted, boolean isNothingRead) {
         var offsets = ClusterView.offsets(partition).orElse(null);
         if (offsets == null) {
-            return Optional.of(partition + " cannot be read, because it has no leader: " + Screen.list(ClusterView.faults()));
-        } else if (isReadCommitted && offsets.stable() < offsets.end()) {
-            return ClusterView.openTransaction(partition);
-        } else if (offsets.start() > 0) {
-            return Optional.of(partition + ": the records before offset " + offsets.start() + " are deleted");
-        } else if ((isNothingRead || !ClusterView.faults().isEmpty()) && ClusterView.leader(partition)
-                .filter(leader -> DiskLog.read(leader, partition).endOffset() > offsets.end()).isPresent()) {
-            return Optional.of("%s: the records from offset %d on are hidden until enough replicas have them"
-                .formatted(partition, offsets.end()));
+            return List.of(partition + " cannot be read, because it has no leader: " + Screen.list(ClusterView.faults()));
         }
-        return isNothingRead && offsets.end() > 0
-            ? Optional.of(partition + " has only markers, or records that are aborted or compacted away") : Optional.empty();
+        var notes = new ArrayList<String>();
+        if (offsets.start() > 0) {
+            notes.add(partition + ": the records before offset " + offsets.start() + " are deleted");
+        }
+        if (isReadCommitted) {
+            ClusterView.openTransaction(partition).ifPresent(notes::add);
+        }
+        ClusterView.unreplicated(partition).ifPresent(notes::add);
+        if (notes.isEmpty() && isNothingRead && offsets.end() > 0) {
+            notes.add(partition + " has only markers, or records that are aborted or compacted away");
+        }
+        return notes;
     }
 
     /** Returns the records as text; none if there is no such topic. */
