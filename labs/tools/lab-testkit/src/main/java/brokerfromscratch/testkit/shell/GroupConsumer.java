@@ -222,8 +222,7 @@ public final class GroupConsumer {
         ClusterView.topicId(topic).ifPresent(id -> {
             var before = topicIds.put(topic, id);
             if (before != null && !before.equals(id)) {
-                background.events.add("%s was deleted and made again; %s may keep its old position, and skip records"
-                    .formatted(topic, name));
+                background.events.add(topic + " was deleted and made again; a member that keeps its position can skip records");
             }
         });
     }

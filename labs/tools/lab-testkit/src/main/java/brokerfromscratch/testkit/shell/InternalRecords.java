@@ -51,7 +51,7 @@ final class InternalRecords {
             case 8 -> group + ", assignment of " + string(key)
                 + is(value, fields -> "epoch " + fields.getInt() + ", " + partitions(skip(fields, Integer.BYTES + 1)));
             case 1000 -> group + ", partition " + skip(key, 2 * Long.BYTES).getInt() + is(value, InternalRecords::shareState);
-            case 1001 -> group + ", topic " + string(key) + is(value, fields -> "where it ended when the group subscribed");
+            case 1001 -> group + ", topic " + string(key) + is(value, fields -> "its end when the group began with it");
             default -> group + ", record of kind " + kind + " = " + RecordWords.field(value);
         };
     }

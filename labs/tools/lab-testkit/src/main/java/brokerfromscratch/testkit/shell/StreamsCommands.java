@@ -111,7 +111,7 @@ public final class StreamsCommands {
         if (ClusterView.healthy().isEmpty()) {
             return;
         }
-        var own = instance.partitionsByClientId().values().stream().flatMap(Set::stream).toList();
+        var own = instance.partitionsOfThreads().stream().flatMap(Set::stream).toList();
         var others = own.stream().map(TopicPartition::topic).distinct().sorted()
             .flatMap(topic -> ClusterView.namesOfPartitions(topic).stream()).filter(each -> !own.contains(each)).toList();
         if (!others.isEmpty()) {

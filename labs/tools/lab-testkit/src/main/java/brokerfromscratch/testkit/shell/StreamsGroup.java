@@ -2,7 +2,6 @@ package brokerfromscratch.testkit.shell;
 
 import brokerfromscratch.testkit.Clients;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
@@ -25,7 +24,7 @@ record StreamsGroup(String applicationId, List<StreamsInstance> instances, Event
 
     private Optional<String> missing(Admin admin) throws ExecutionException, InterruptedException {
         var threads = instances.stream().filter(instance -> !instance.hasEnded())
-            .flatMap(instance -> instance.partitionsByClientId().entrySet().stream()).toList();
+            .flatMap(instance -> instance.partitionsOfThreads().stream()).toList();
         if (threads.isEmpty()) {
             return Optional.empty();
         }
@@ -34,8 +33,7 @@ record StreamsGroup(String applicationId, List<StreamsInstance> instances, Event
             events.add(applicationId + ": an instance that has ended keeps its tasks until session.timeout.ms has passed");
             return Optional.of("the session of an ended instance of " + applicationId + " to time out");
         }
-        var assigned = group.members().stream()
-            .map(member -> Map.entry(member.clientId(), member.assignment().topicPartitions())).toList();
+        var assigned = group.members().stream().map(member -> member.assignment().topicPartitions()).toList();
         return Wait.unless(group.groupState() == GroupState.STABLE && assigned.containsAll(threads),
             "the rebalance of " + applicationId);
     }

@@ -1,8 +1,8 @@
 package brokerfromscratch.testkit.shell;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -62,9 +62,9 @@ final class StreamsInstance {
     }
 
     /** Returns the input partitions of each thread's active tasks. */
-    Map<String, Set<TopicPartition>> partitionsByClientId() {
-        return streams.metadataForLocalThreads().stream().collect(Collectors.toMap(ThreadMetadata::consumerClientId, thread ->
-            thread.activeTasks().stream().flatMap(task -> task.topicPartitions().stream()).collect(Collectors.toSet())));
+    List<Set<TopicPartition>> partitionsOfThreads() {
+        return streams.metadataForLocalThreads().stream().map(ThreadMetadata::activeTasks)
+            .map(tasks -> tasks.stream().flatMap(task -> task.topicPartitions().stream()).collect(Collectors.toSet())).toList();
     }
 
     /** Waits until the instance has processed all its input, or has ended. */
