@@ -18,8 +18,10 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.kstream.Materialized;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -105,6 +107,66 @@ class AnswersTest {
         cluster(1);
 
         Patience.await("the threads of the clients have ended").until(() -> leftovers().isEmpty());
+    }
+
+    @Test
+    @DisplayName("do not take the records of a topic that was made again for the old ones")
+    void topicMadeAgain() throws Exception {
+        produce("readings", "c7", "-18", 1_000);
+        member("anna", "monitors", "readings", "auto.offset.reset=earliest", "enable.auto.commit=false").leave();
+        ClientCommands.admin().deleteTopics(List.of("readings")).all().get();
+        produce("readings", "c7", "-18", 1_000);
+        member("ben", "monitors", "readings", "auto.offset.reset=earliest");
+
+        assertThat(text()).contains("ben reads readings-0  offset 0").doesNotContain("(again)");
+    }
+
+    @Test
+    @DisplayName("follow num.partitions, and the partitions that Admin adds")
+    void partitions() throws Exception {
+        cluster(1, "num.partitions=2");
+        produce("readings", "c3", "-18");
+        ClientCommands.admin().createPartitions(Map.of("readings", NewPartitions.increaseTo(3))).all().get();
+        produce("readings", "c3", "-17");
+
+        assertThat(text()).containsSubsequence("acknowledged: readings-1", "acknowledged: readings-2");
+    }
+
+    @Test
+    @DisplayName("show the whole store after the other instance has closed, and name the missing part before")
+    void closedInstance() throws Exception {
+        cluster(1, "group.initial.rebalance.delay.ms=0", "group.min.session.timeout.ms=3000", "num.partitions=2");
+        var builder = new StreamsBuilder();
+        builder.stream("readings").groupByKey().count(Materialized.as("counts"));
+        String[] settings = {"application.id=counter", "session.timeout.ms=3000", "heartbeat.interval.ms=200"};
+        var one = streams(builder, settings);
+        var two = streams(builder, settings);
+        produce("readings", 6);
+        StreamsCommands.stores(two);
+        assertThat(text()).containsPattern("the keys of readings-[01] are not shown");
+
+        said.reset();
+        one.close();
+        StreamsCommands.stores(two);
+        assertThat(text().lines().filter(line -> line.matches(" +k. = 1"))).hasSize(6);
+    }
+
+    @Test
+    @DisplayName("say how late the broker can notice the timeout of a transaction")
+    void transactionTimeout() {
+        ClientCommands.transaction("monitor", "transaction.timeout.ms=1000");
+
+        assertThat(text()).contains("every 500 ms here, every 10 s by default");
+    }
+
+    @Test
+    @DisplayName("remark on a setting in the place of a value, and show the time of a record on request")
+    void settings() throws Exception {
+        produce("readings", "c7", "celsius=-18", 1_000);
+        produce("readings", "-17", "acks=0");
+        consume("readings", "print.timestamp=true");
+
+        assertThat(text()).containsOnlyOnce("is sent as the record's value").contains("celsius=-18  CreateTime 1000");
     }
 
     private static List<Thread> leftovers() {
