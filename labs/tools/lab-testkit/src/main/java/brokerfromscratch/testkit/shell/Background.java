@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.utils.Utils;
 
 /** The clients that commands have started for one cluster. They end with it. One command at a time uses this class. */
@@ -25,10 +25,8 @@ final class Background {
 
     /** Waits until all topologies and members have done what they can, and prints that. Returns false if there was nothing. */
     boolean report() {
+        awaitTopologies();
         if (ClusterView.hasMajority()) {
-            instances.stream().collect(Collectors.groupingBy(StreamsInstance::applicationId))
-                .forEach((id, ofApplication) -> new StreamsGroup(id, ofApplication, events).awaitTasks());
-            instances.forEach(StreamsInstance::awaitIdle);
             members.stream().map(GroupConsumer::group).distinct().forEach(this::awaitGroup);
         }
         var lines = events.take();
@@ -36,9 +34,18 @@ final class Background {
         return !lines.isEmpty();
     }
 
+    void awaitTopologies() {
+        if (ClusterView.hasMajority()) {
+            instances.stream().collect(Collectors.groupingBy(StreamsInstance::applicationId))
+                .forEach((id, ofApplication) -> new StreamsGroup(id, ofApplication, events).awaitTasks());
+            instances.forEach(StreamsInstance::awaitIdle);
+        }
+    }
+
     private void awaitGroup(String group) {
         var own = members.stream().filter(member -> member.group().equals(group)).toList();
         ClusterView.awaitMarkers();
+        own.forEach(member -> member.partitions().forEach(ClusterView::awaitReplication));
         try (var clients = Clients.of(ClusterView.bootstrapServers())) {
             var progress = new GroupProgress(clients.admin(ShellCommands.OBSERVER), group, own);
             Wait.quietly(Wait.LIMIT, progress::missing)
@@ -49,13 +56,27 @@ final class Background {
 
     /** Reports why a member does not get some of the records in its partitions. */
     private void explainUnread(GroupConsumer member) {
-        var partitions = member.partitions();
-        partitions.stream().map(TopicPartition::topic).distinct().forEach(member::updateTopicId);
-        for (var partition : partitions) {
+        var paused = member.call(KafkaConsumer::paused);
+        member.call(KafkaConsumer::subscription).stream().sorted().forEach(topic -> explainChange(member, topic));
+        for (var partition : member.partitions()) {
+            if (paused.contains(partition)) {
+                events.add(member.name() + " has paused " + partition);
+            }
             if (member.isReadCommitted()) {
                 ClusterView.openTransaction(partition).ifPresent(events::add);
             }
             ClusterView.unreplicated(partition).ifPresent(events::add);
+        }
+    }
+
+    private void explainChange(GroupConsumer member, String topic) {
+        member.updateTopicId(topic);
+        var count = ClusterView.partitions(topic).size();
+        if (count == 0) {
+            events.add(member.name() + " subscribes to " + topic + ", which does not exist");
+        } else if (!member.hasNewProtocol() && member.knowsFewerPartitions(topic, count)) {
+            events.add("%s learns of the new partitions of %s within metadata.max.age.ms=%s"
+                .formatted(member.name(), topic, member.setting("metadata.max.age.ms")));
         }
     }
 

@@ -7,6 +7,7 @@ import brokerfromscratch.testkit.faults.LinkedCluster;
 import brokerfromscratch.testkit.faults.Observer;
 import brokerfromscratch.testkit.story.RequestWords;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -42,6 +43,7 @@ import org.apache.kafka.common.requests.ListTransactionsResponse;
 final class ClusterView {
     static final Comparator<TopicPartition> BY_NAME =
         Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
+    private static final Duration REPLICATION_LIMIT = Duration.ofSeconds(10);
     private static final int LIST_OFFSETS_VERSION = 5;
     private static final int DESCRIBE_CONFIGS_VERSION = 4;
 
@@ -200,14 +202,23 @@ final class ClusterView {
         return ((ListOffsetsResponseData) response).topics().get(0).partitions().get(0).offset();
     }
 
-    /** Returns a sentence if the leader has records above its high watermark. Without a fault, that lasts only milliseconds. */
-    static Optional<String> unreplicated(TopicPartition partition) {
+    /** Waits until consumers can see what the leader has now, unless a fault may prevent that. */
+    static void awaitReplication(TopicPartition partition) {
         var ids = ShellCommands.cluster().brokerIds();
         var hasCut = ids.stream().anyMatch(one -> ids.stream().anyMatch(other -> one < other && isCut(one, other)));
         if (faults().isEmpty() && !hasCut) {
+            Wait.quietly(REPLICATION_LIMIT, () -> unreplicated(partition).map(any -> "the followers of " + partition));
+        }
+    }
+
+    /** Returns a sentence if the leader has records above its high watermark. */
+    static Optional<String> unreplicated(TopicPartition partition) {
+        if (ShellCommands.cluster().brokerIds().size() == 1) {
             return Optional.empty();
         }
-        long logEndOffset = leader(partition).map(id -> DiskLog.read(id, partition).endOffset()).orElse(0L);
+        long logEndOffset = leader(partition)
+            .map(id -> StateCommands.ends(id, ListOffsetsRequest.DEBUGGING_REPLICA_ID, List.of(partition)).get(partition))
+            .orElse(0L);
         return offsets(partition).filter(offsets -> offsets.end() < logEndOffset).map(offsets ->
             "%s: the records from offset %d on are hidden until enough replicas have them".formatted(partition, offsets.end()));
     }

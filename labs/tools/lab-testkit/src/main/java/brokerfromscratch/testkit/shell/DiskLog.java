@@ -95,6 +95,19 @@ record DiskLog(List<Segment> segments) {
             .filter(file -> !Files.isDirectory(file)).toList();
     }
 
+    /** Returns true if a replica's folder is left from a deleted topic, because its broker has not learned of that yet. */
+    static boolean isOfDeletedTopic(int brokerId, TopicPartition partition) {
+        if (ClusterView.healthy().isEmpty()) {
+            return false;
+        }
+        try {
+            var stored = Files.readString(folder(brokerId, partition).resolve("partition.metadata"));
+            return ClusterView.topicId(partition.topic()).filter(id -> stored.contains(id.toString())).isEmpty();
+        } catch (IOException noId) {
+            return false;
+        }
+    }
+
     private static Path folder(int brokerId, TopicPartition partition) {
         return ShellCommands.cluster().dataOf(brokerId).resolve(partition.toString());
     }

@@ -170,7 +170,7 @@ public final class GroupConsumer {
     }
 
     private String sessionTimeout() {
-        return setting("group.protocol").equalsIgnoreCase("consumer") ? "the broker's group.consumer.session.timeout.ms"
+        return hasNewProtocol() ? "the broker's group.consumer.session.timeout.ms"
             : "session.timeout.ms=" + setting("session.timeout.ms");
     }
 
@@ -200,6 +200,18 @@ public final class GroupConsumer {
         return setting("isolation.level").equals("read_committed");
     }
 
+    boolean hasNewProtocol() {
+        return setting("group.protocol").equalsIgnoreCase("consumer");
+    }
+
+    boolean knowsFewerPartitions(String topic, int count) {
+        try {
+            return call(same -> same.partitionsFor(topic, Duration.ZERO)).size() < count;
+        } catch (TimeoutException noMetadata) {
+            return false;
+        }
+    }
+
     boolean hasRead() {
         return hasRead;
     }
@@ -222,7 +234,8 @@ public final class GroupConsumer {
         ClusterView.topicId(topic).ifPresent(id -> {
             var before = topicIds.put(topic, id);
             if (before != null && !before.equals(id)) {
-                background.events.add(topic + " was deleted and made again; a member that keeps its position can skip records");
+                background.events.add(topic + " was deleted and made again; by default, a consumer that asks for it creates it");
+                background.events.add("a member that keeps its old position in " + topic + " can skip new records");
             }
         });
     }

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -65,15 +66,20 @@ record GroupProgress(Admin admin, String group, List<GroupConsumer> own) {
             .collect(Collectors.toMap(MemberDescription::consumerId, member -> member.assignment().topicPartitions()));
     }
 
-    /** Returns the partitions that a member knows of. It learns of added ones only with its next metadata. */
+    /** Returns the partitions that must have an owner. A classic group learns of added ones only with its next metadata. */
     private static List<TopicPartition> subscribed(GroupConsumer member) {
+        if (member.hasNewProtocol()) {
+            return member.call(KafkaConsumer::subscription).stream()
+                .flatMap(topic -> ClusterView.namesOfPartitions(topic).stream()).toList();
+        }
         return member.call(consumer -> consumer.subscription().stream()
             .flatMap(topic -> consumer.partitionsFor(topic, Duration.ofSeconds(1)).stream())
             .map(each -> new TopicPartition(each.topic(), each.partition())).toList());
     }
 
     private static boolean hasRead(GroupConsumer member, TopicPartition partition) {
-        if (member.call(consumer -> consumer.paused().contains(partition))) {
+        var isDeleted = !ClusterView.namesOfPartitions(partition.topic()).contains(partition);
+        if (isDeleted || member.call(KafkaConsumer::paused).contains(partition)) {
             return true;
         }
         var offsets = ClusterView.offsets(partition);

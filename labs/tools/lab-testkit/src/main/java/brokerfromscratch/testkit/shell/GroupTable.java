@@ -42,6 +42,8 @@ record GroupTable(Admin admin, String id) {
             var committed = offsets.get(partition) == null ? UNKNOWN : offsets.get(partition).offset();
             var lag = committed == UNKNOWN || end == UNKNOWN ? UNKNOWN : end - committed;
             rows.add(new GroupRow(partition.toString(), owners(members, partition), committed, end, lag));
+            ClusterView.offsets(partition).filter(log -> committed != UNKNOWN && committed < log.start())
+                .ifPresent(log -> notes.add(partition + ": the lag includes the deleted records before offset " + log.start()));
             ClusterView.openTransaction(partition).ifPresent(notes::add);
         });
         rows.addAll(idle(members));

@@ -34,8 +34,8 @@ final class Help {
         } else if (!entries.isEmpty()) {
             entries.forEach(Help::print);
         } else {
-            var mentions = subjects.keySet().stream().filter(name -> subjects.get(name).toLowerCase(Locale.ROOT).contains(word))
-                .toList();
+            var mentions = subjects.keySet().stream()
+                .filter(name -> name.contains(word) || subjects.get(name).toLowerCase(Locale.ROOT).contains(word)).toList();
             Screen.say("\"%s\" is no subject or command. %s: %s", typed,
                 mentions.isEmpty() ? "The subjects are" : "These subjects mention it",
                 Screen.list(mentions.isEmpty() ? subjects.keySet() : mentions));

@@ -98,6 +98,8 @@ public final class LogCommands {
         }
         brokers.stream().filter(id -> logs.get(id).isDamaged())
             .forEach(id -> Screen.say("broker %d also has bytes that are no valid batch: see segments(topic, %d)", id, id));
+        brokers.stream().filter(id -> ClusterView.faultOf(id).isPresent() && DiskLog.isOfDeletedTopic(id, partition))
+            .forEach(id -> Screen.say("what broker %d has is left from a deleted topic of this name", id));
         ClusterView.offsets(partition).filter(offsets -> offsets.start() > 0)
             .ifPresent(offsets -> Screen.say("the log starts at offset %d; earlier records count as deleted", offsets.start()));
     }

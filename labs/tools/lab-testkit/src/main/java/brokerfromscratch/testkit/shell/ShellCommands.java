@@ -265,6 +265,7 @@ public final class ShellCommands {
     /** Returns all records of a topic, partition by partition. */
     public static List<ConsumerRecord<String, String>> records(String topic) {
         return Command.call(() -> {
+            background().awaitTopologies();
             if (ClusterView.partitions(topic).isEmpty()) {
                 Screen.say("%s", ClusterView.noSuchTopic(topic));
             }

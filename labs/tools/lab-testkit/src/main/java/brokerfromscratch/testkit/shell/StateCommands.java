@@ -130,7 +130,7 @@ public final class StateCommands {
     }
 
     /** Returns where the partitions end on one broker; nothing if it is silent. {@code Admin} cannot ask a follower. */
-    private static Map<TopicPartition, Long> ends(int brokerId, int replicaId, Collection<TopicPartition> partitions) {
+    static Map<TopicPartition, Long> ends(int brokerId, int replicaId, Collection<TopicPartition> partitions) {
         var latest = partitions.stream().collect(Collectors.toMap(each -> each, each -> new ListOffsetsPartition()
             .setPartitionIndex(each.partition()).setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP)));
         var request = new ListOffsetsRequestData().setReplicaId(replicaId)

@@ -91,7 +91,9 @@ public final class TopicCommands {
         Screen.say("topic %s has %s%s", name, Screen.count(ClusterView.partitions(name).size(), "partition"),
             typed.isEmpty() ? "" : ", " + Screen.list(typed.entrySet()));
         if (before > 0 && count > before) {
-            Screen.say("running clients notice that within metadata.max.age.ms (5 minutes); produce(topic, ...) does so now");
+            Screen.say("producers and classic groups notice that within metadata.max.age.ms (5 minutes); "
+                + "produce(topic, ...) does so now");
+            ShellCommands.background().report();
         }
     }
 

@@ -32,6 +32,7 @@ final class TopicReader {
         known.add(PRINT_TIMESTAMP);
         var settings = Settings.ofClient("consumer", known,
             Map.of("key.deserializer", ByteArrayDeserializer.class, "value.deserializer", ByteArrayDeserializer.class), typed);
+        ShellCommands.background().awaitTopologies();
         var partitions = ClusterView.namesOfPartitions(topic);
         if (partitions.isEmpty()) {
             Screen.say("%s", ClusterView.noSuchTopic(topic));
@@ -84,6 +85,7 @@ final class TopicReader {
             return records;
         }
         ClusterView.awaitMarkers();
+        partitions.forEach(ClusterView::awaitReplication);
         settings.putIfAbsent("default.api.timeout.ms", (int) Wait.LIMIT.toMillis());
         settings.putIfAbsent("request.timeout.ms", 3_000);                  // soon try another broker if one is paused
         settings.put("auto.offset.reset", "earliest");                      // retention may delete while we read

@@ -169,6 +169,19 @@ class AnswersTest {
         assertThat(text()).containsOnlyOnce("is sent as the record's value").contains("celsius=-18  CreateTime 1000");
     }
 
+    @Test
+    @DisplayName("wait until the new protocol has assigned an added partition, and not for a deleted topic")
+    void changedTopic() throws Exception {
+        topic("readings");
+        member("anna", "monitors", "readings", "group.protocol=consumer", "allow.auto.create.topics=false");
+        topic("readings", 2);
+        assertThat(text()).contains("anna gets readings-1");
+
+        ClientCommands.admin().deleteTopics(List.of("readings")).all().get();
+        ClientCommands.watch();
+        assertThat(text()).contains("anna subscribes to readings, which does not exist").doesNotContain("stopped waiting");
+    }
+
     private static List<Thread> leftovers() {
         return Thread.getAllStackTraces().keySet().stream().filter(thread -> thread.getName().contains("leftover")).toList();
     }
