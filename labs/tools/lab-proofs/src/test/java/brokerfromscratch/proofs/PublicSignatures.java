@@ -38,7 +38,7 @@ final class PublicSignatures {
     }
 
     private static Stream<String> members(Class<?> type) {
-        var kind = type.isAnnotation() ? "annotation" : type.isInterface() ? "interface" : "class";
+        var kind = kind(type);
         return Stream.of(Stream.of("is a public " + kind),
             supertypes(type).filter(each -> each != Object.class && isPublic(each)).map(each -> "is a " + each.getName()),
             Arrays.stream(type.getConstructors()).map(constructor -> "new" + parameters(constructor)),
@@ -46,6 +46,13 @@ final class PublicSignatures {
             required(type).map(method -> REQUIRES.stripLeading() + method.getName() + parameters(method)),
             Arrays.stream(type.getFields()).filter(PublicSignatures::isOurs)
                 .map(field -> field.getName() + typeOf(field, field.getGenericType()))).flatMap(lines -> lines);
+    }
+
+    private static String kind(Class<?> type) {
+        if (type.isAnnotation()) {
+            return "annotation";
+        }
+        return type.isInterface() ? "interface" : "class";
     }
 
     /** Returns the abstract methods, including protected ones. Of an annotation, these are the elements without a default. */

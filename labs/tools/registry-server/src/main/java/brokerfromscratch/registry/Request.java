@@ -154,8 +154,10 @@ record Request(Context call) {
     }
 
     private static boolean asksNothing(JsonNode value) {
-        return value.isContainerNode() ? StreamSupport.stream(value.spliterator(), false).allMatch(Request::asksNothing)
-            : value.isTextual() ? value.asText().isEmpty() : value.asLong() <= 0;
+        if (value.isContainerNode()) {
+            return StreamSupport.stream(value.spliterator(), false).allMatch(Request::asksNothing);
+        }
+        return value.isTextual() ? value.asText().isEmpty() : value.asLong() <= 0;
     }
 
     /** Jackson finds the encoding itself, and rejects bytes that are not valid in it. */

@@ -19,7 +19,10 @@ public record Ballots(int epoch, List<Voter> voters, List<Message> messages, Map
     /** @param votedFor the brokers that it has voted for, in this order */
     public record Voter(int id, boolean hasWon, List<Integer> votedFor) {
         String role() {
-            return hasWon ? "controller" : votedFor.contains(id) ? "candidate" : "voter";
+            if (hasWon) {
+                return "controller";
+            }
+            return votedFor.contains(id) ? "candidate" : "voter";
         }
     }
 
@@ -66,8 +69,10 @@ public record Ballots(int epoch, List<Voter> voters, List<Message> messages, Map
 
     @Override
     public String changesSince(Scene before) {
-        return winners().size() > 1 ? "Brokers " + listed(winners()) + " have both won epoch " + epoch + "."
-            : isBroken() ? "Broker " + listed(winners()) + " has won epoch " + epoch + " without a majority." : "";
+        if (winners().size() > 1) {
+            return "Brokers " + listed(winners()) + " have both won epoch " + epoch + ".";
+        }
+        return isBroken() ? "Broker " + listed(winners()) + " has won epoch " + epoch + " without a majority." : "";
     }
 
     @Override

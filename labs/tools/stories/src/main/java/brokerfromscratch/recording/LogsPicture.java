@@ -104,7 +104,8 @@ final class LogsPicture {
             case KILLED -> "killed";
         };
         var isInTrouble = !node.trouble().isEmpty();
-        var detail = isInTrouble ? node.trouble() : node.role() == Role.LEADER ? "of epoch " + node.epoch() : "";
+        var leaderEpoch = node.role() == Role.LEADER ? "of epoch " + node.epoch() : "";
+        var detail = isInTrouble ? node.trouble() : leaderEpoch;
         rows.card(node.id(), role.replace(' ', '-') + when(isInTrouble, "cut"),
             new Caption(now.noun() + " " + node.id(), role, detail), isChanged);
     }

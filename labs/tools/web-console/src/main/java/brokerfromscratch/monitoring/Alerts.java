@@ -133,9 +133,11 @@ public final class Alerts {
 
     private List<Double> values(Rule rule, String broker, Samples samples, long nowMs) {
         var up = new Samples.Sample("up", "", samples.all().isEmpty() ? 0 : 1);
-        return Stream.concat(Stream.of(up), samples.all().stream()).filter(rule::selects)
-                .map(sample -> rule.windowMs() == 0 ? sample.value() : hasGrown(rule, broker, sample, nowMs) ? 1.0 : 0.0)
-                .toList();
+        var selected = Stream.concat(Stream.of(up), samples.all().stream()).filter(rule::selects);
+        if (rule.windowMs() == 0) {
+            return selected.map(Samples.Sample::value).toList();
+        }
+        return selected.map(sample -> hasGrown(rule, broker, sample, nowMs) ? 1.0 : 0.0).toList();
     }
 
     private boolean hasGrown(Rule rule, String broker, Samples.Sample sample, long nowMs) {

@@ -241,9 +241,15 @@ public final class Recorder {
     public static String difference(Map<String, String> before, Map<String, String> now) {
         return Stream.concat(before.keySet().stream(), now.keySet().stream()).distinct().sorted()
             .filter(name -> !Objects.equals(before.get(name), now.get(name)))
-            .map(name -> !now.containsKey(name) ? name + " is removed"
-                : SECRET.matcher(name).find() || now.get(name).length() > LONGEST_VALUE ? name + " is changed"
-                : name + "=" + now.get(name) + (before.containsKey(name) ? " (was " + before.get(name) + ")" : ""))
-            .collect(Collectors.joining(", "));
+            .map(name -> change(name, before, now)).collect(Collectors.joining(", "));
+    }
+
+    private static String change(String name, Map<String, String> before, Map<String, String> now) {
+        if (!now.containsKey(name)) {
+            return name + " is removed";
+        } else if (SECRET.matcher(name).find() || now.get(name).length() > LONGEST_VALUE) {
+            return name + " is changed";
+        }
+        return name + "=" + now.get(name) + (before.containsKey(name) ? " (was " + before.get(name) + ")" : "");
     }
 }

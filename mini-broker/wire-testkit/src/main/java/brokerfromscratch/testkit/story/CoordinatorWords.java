@@ -65,12 +65,18 @@ final class CoordinatorWords {
             return leave.groupId() + ", "
                 + (leave.members().isEmpty() ? member(leave.memberId()) : list(leave.members(), each -> member(each.memberId())));
         } else if (request instanceof ConsumerGroupHeartbeatRequestData beat) {
-            return beat.groupId() + ", " + member(beat.memberId())
-                + (beat.memberEpoch() == 0 ? " joins" : beat.memberEpoch() < 0 ? " leaves" : " in epoch " + beat.memberEpoch())
+            return beat.groupId() + ", " + member(beat.memberId()) + heartbeatEpoch(beat.memberEpoch())
                 + (beat.topicPartitions() == null ? ""
                     : ", has " + orNothing(list(beat.topicPartitions(), each -> names(each.topicId(), each.partitions()))));
         }
         return ShareWords.ofRequest(request);
+    }
+
+    static String heartbeatEpoch(int epoch) {
+        if (epoch == 0) {
+            return " joins";
+        }
+        return epoch < 0 ? " leaves" : " in epoch " + epoch;
     }
 
     /** Describes a response without errors. */

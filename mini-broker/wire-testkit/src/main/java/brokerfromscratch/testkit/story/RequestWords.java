@@ -51,9 +51,7 @@ public final class RequestWords {
     /** Returns what a request asks for. It is empty if the name of the request says it all. */
     public static String ofRequest(ApiMessage request) {
         if (request instanceof MetadataRequestData metadata) {
-            return metadata.topics() == null ? "all topics"
-                : metadata.topics().isEmpty() ? "no topics"
-                : list(metadata.topics(), topic -> name(topic.name(), topic.topicId()));
+            return wantedTopics(metadata);
         } else if (request instanceof CreateTopicsRequestData create) {
             return list(create.topics(), topic -> topic.name() + " with " + topic.numPartitions() + " partitions");
         } else if (request instanceof ProduceRequestData produce) {
@@ -67,6 +65,13 @@ public final class RequestWords {
                 each -> place(each.timestamp()) + " of " + topic.name() + "-" + each.partitionIndex()));
         }
         return CoordinatorWords.ofRequest(request);
+    }
+
+    private static String wantedTopics(MetadataRequestData request) {
+        if (request.topics() == null) {
+            return "all topics";
+        }
+        return request.topics().isEmpty() ? "no topics" : list(request.topics(), topic -> name(topic.name(), topic.topicId()));
     }
 
     /** Returns what a response says. */
@@ -151,8 +156,10 @@ public final class RequestWords {
     }
 
     private static String place(long timestamp) {
-        return timestamp == ListOffsetsRequest.EARLIEST_TIMESTAMP ? "the beginning"
-            : timestamp == ListOffsetsRequest.LATEST_TIMESTAMP ? "the end" : "the time " + timestamp;
+        if (timestamp == ListOffsetsRequest.EARLIEST_TIMESTAMP) {
+            return "the beginning";
+        }
+        return timestamp == ListOffsetsRequest.LATEST_TIMESTAMP ? "the end" : "the time " + timestamp;
     }
 
     static String name(String topic, Uuid id, int partition) {

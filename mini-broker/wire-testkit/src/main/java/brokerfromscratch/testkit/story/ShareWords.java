@@ -28,8 +28,7 @@ final class ShareWords {
 
     static String ofRequest(ApiMessage request) {
         if (request instanceof ShareGroupHeartbeatRequestData beat) {
-            return beat.groupId() + ", " + member(beat.memberId())
-                + (beat.memberEpoch() == 0 ? " joins" : beat.memberEpoch() < 0 ? " leaves" : " in epoch " + beat.memberEpoch());
+            return beat.groupId() + ", " + member(beat.memberId()) + CoordinatorWords.heartbeatEpoch(beat.memberEpoch());
         } else if (request instanceof ShareFetchRequestData fetch) {
             return session(fetch.groupId(), fetch.shareSessionEpoch(), list(fetch.topics(), topic -> list(topic.partitions(),
                 each -> partition(topic.topicId(), each.partitionIndex(), each.acknowledgementBatches().stream()
@@ -59,8 +58,14 @@ final class ShareWords {
     }
 
     private static String session(String group, int epoch, String partitions) {
-        return group + (epoch == 0 ? " opens a session" : epoch < 0 ? " closes its session" : "")
-            + (partitions.isEmpty() ? "" : ", " + partitions);
+        return group + sessionChange(epoch) + (partitions.isEmpty() ? "" : ", " + partitions);
+    }
+
+    private static String sessionChange(int epoch) {
+        if (epoch == 0) {
+            return " opens a session";
+        }
+        return epoch < 0 ? " closes its session" : "";
     }
 
     private static String partition(Uuid topic, int number, Stream<String> acknowledgements) {

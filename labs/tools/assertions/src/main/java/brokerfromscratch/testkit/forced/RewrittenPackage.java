@@ -42,7 +42,10 @@ final class RewrittenPackage extends ClassLoader {
     protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         var loaded = findLoadedClass(name);
         var isOwn = name.matches(Pattern.quote(scenario.getPackageName()) + "\\.[^.]+");
-        return loaded != null ? loaded : isOwn ? findClass(name) : super.loadClass(name, resolve);
+        if (loaded != null) {
+            return loaded;
+        }
+        return isOwn ? findClass(name) : super.loadClass(name, resolve);
     }
 
     @Override

@@ -45,8 +45,9 @@ record Call(int object, int operation, List<Long> codes, int times) {
         var arguments = IntStream.range(0, codes.size())
             .mapToObj(i -> operations.get(operation).domains().get(i).literal(codes.get(i)))
             .collect(Collectors.joining(", ", "(", ");"));
+        var loop = times > 1 ? "for (int i = 0; i < " + times + "; i++) " : "";
         var line = operation == 0 ? "var " + variable + " = new " + code.getDeclaringClass().getSimpleName() + arguments
-            : (times > 1 ? "for (int i = 0; i < " + times + "; i++) " : "") + variable + "." + code.getName() + arguments;
+            : loop + variable + "." + code.getName() + arguments;
         var names = Arrays.stream(code.getParameters()).filter(Parameter::isNamePresent).map(Parameter::getName).toList();
         return names.isEmpty() ? line : "%-44s // %s".formatted(line, String.join(", ", names));
     }

@@ -126,14 +126,20 @@ public final class CallLog {
 
     private LoggedCall call(Object self, String className, String method, Object[] arguments, String names) {
         var simpleName = className.replaceFirst(".*[.$]", "");
-        var head = method.equals("<init>") ? "new " + simpleName
-            : (self == null ? simpleName : receiver(self, simpleName)) + "." + method;
+        var head = head(self, simpleName, method);
         var labels = arguments.length == 0 ? List.<String>of() : List.of(names.split(",", -1));
         var texts = values.those(labels, i -> {
             var text = text(arguments[i]);
             return labels.get(i).isEmpty() || labels.get(i).equals(text) ? text : labels.get(i) + ": " + text;
         });
         return new LoggedCall(method, head, texts, lessons.isWritten(className, method), depth());
+    }
+
+    private String head(Object self, String className, String method) {
+        if (method.equals("<init>")) {
+            return "new " + className;
+        }
+        return (self == null ? className : receiver(self, className)) + "." + method;
     }
 
     /** A record gets a line of its own, which is repeated if its content has changed. */

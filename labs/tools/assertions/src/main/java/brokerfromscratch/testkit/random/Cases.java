@@ -86,10 +86,16 @@ final class Cases {
         return switch (how) {
             case TINY -> base + (random.nextInt(8) == 0 ? -1 : random.nextInt(4));
             case SMALL -> random.nextInt(3) == 0 ? related() : base + random.nextInt(-2, 13);
-            case SHIFTED -> (random.nextInt(6) == 0 ? base : domain.contains(shift + 4) ? shift
-                : domain.contains(MANY + 4) ? MANY : base) + random.nextInt(-1, 4);
+            case SHIFTED -> (random.nextInt(6) == 0 ? base : shiftedBase(domain)) + random.nextInt(-1, 4);
             case AWKWARD, MIXED -> awkward(domain);
         };
+    }
+
+    private long shiftedBase(Domain domain) {
+        if (domain.contains(shift + 4)) {
+            return shift;
+        }
+        return domain.contains(MANY + 4) ? MANY : domain.simplest();
     }
 
     private long awkward(Domain domain) {
@@ -104,7 +110,11 @@ final class Cases {
 
     /** Returns a recent number, or the sum or difference of two: for example, the time at which a timeout ends. */
     private long related() {
-        return recent() + (random.nextBoolean() ? 0 : random.nextInt(3) == 0 ? -recent() : recent()) + offBy();
+        var number = recent();
+        if (!random.nextBoolean()) {
+            number += random.nextInt(3) == 0 ? -recent() : recent();
+        }
+        return number + offBy();
     }
 
     private long recent() {

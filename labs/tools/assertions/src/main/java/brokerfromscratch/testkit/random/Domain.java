@@ -32,8 +32,12 @@ record Domain(Class<?> type, long min, long max, List<String> texts) {
         long largest = Objects.requireNonNull(LARGEST.get(type), () -> "there are no random values for " + parameter);
         var from = parameter.getAnnotation(From.class);
         var upTo = parameter.getAnnotation(UpTo.class);
-        return new Domain(type, from != null ? from.value() : upTo != null ? 0 : -largest - 1,
-            upTo != null ? upTo.value() : from != null ? Math.min(largest, LARGEST_SAFE) : largest, List.of());
+        if (from == null && upTo == null) {
+            return new Domain(type, -largest - 1, largest, List.of());
+        }
+        var min = from == null ? 0 : from.value();
+        var max = upTo == null ? Math.min(largest, LARGEST_SAFE) : upTo.value();
+        return new Domain(type, min, max, List.of());
     }
 
     boolean isNumber() {
@@ -49,28 +53,49 @@ record Domain(Class<?> type, long min, long max, List<String> texts) {
         return Math.max(min, Math.min(max, 0));
     }
 
-    /** Each text is a new object, like one from the network, so that {@code ==} does not work by luck. */
+    /** Returns the value of a code. A text is a new object, like one from the network, so {@code ==} does not work by luck. */
     Object value(long code) {
-        if (!isNumber()) {
-            return type == boolean.class ? (Object) (code == 1) : type.isEnum() ? type.getEnumConstants()[(int) code]
-                : texts.get((int) code).equals("null") ? null : new String(texts.get((int) code));
+        if (type.isEnum()) {
+            return type.getEnumConstants()[(int) code];
+        } else if (type == String.class) {
+            var text = texts.get((int) code);
+            return text.equals("null") ? null : new String(text);
         }
-        return type == long.class ? (Object) code : type == int.class ? (Object) (int) code
-            : type == short.class ? (Object) (short) code : (Object) (byte) code;
+        return switch (type.getName()) {
+            case "boolean" -> Boolean.valueOf(code == 1);
+            case "byte" -> Byte.valueOf((byte) code);
+            case "short" -> Short.valueOf((short) code);
+            case "int" -> Integer.valueOf((int) code);
+            default -> Long.valueOf(code);
+        };
     }
 
     /** Returns the value as Java source. */
     String literal(long code) {
         var value = value(code);
         if (value instanceof String text) {
-            return text.matches("x{100,}") ? "\"x\".repeat(" + text.length() + ")" : text.chars()
-                .mapToObj(c -> c > '~' ? "\\u%04x".formatted(c) : c == '\t' ? "\\t" : Character.toString(c))
-                .collect(Collectors.joining("", "\"", "\""));
+            return quoted(text);
         }
         if (value instanceof Enum<?> constant) {
             return type.getCanonicalName() + "." + constant.name();
         }
-        return type == short.class || type == byte.class ? "(" + type + ") " + code
-            : value instanceof Long && code != (int) code ? code + "L" : String.valueOf(value);
+        if (type == short.class || type == byte.class) {
+            return "(" + type + ") " + code;
+        }
+        return value instanceof Long && code != (int) code ? code + "L" : String.valueOf(value);
+    }
+
+    private static String quoted(String text) {
+        if (text.matches("x{100,}")) {
+            return "\"x\".repeat(" + text.length() + ")";
+        }
+        return text.chars().mapToObj(Domain::escaped).collect(Collectors.joining("", "\"", "\""));
+    }
+
+    private static String escaped(int letter) {
+        if (letter > '~') {
+            return "\\u%04x".formatted(letter);
+        }
+        return letter == '\t' ? "\\t" : Character.toString(letter);
     }
 }

@@ -31,7 +31,12 @@ record FailedCase(Class<?> type, Lessons lessons, Difference found,
         var isInState = difference.isInState() || replay.threwInState(difference.calls().size());
         var seen = replay.lines(difference.calls().size(), isInState, again.isPresent());     // a pass has no wrong results
         var story = story(difference, seen);
-        var cause = isRepeatable ? betweenTwoObjects(difference, replay) : again.isEmpty() ? fromEarlierCases(replay) : "";
+        var cause = "";
+        if (isRepeatable) {
+            cause = betweenTwoObjects(difference, replay);
+        } else if (again.isEmpty()) {
+            cause = fromEarlierCases(replay);
+        }
         var invitation = isRepeatable ? invitation(difference) : "";
         var got = difference.got();
         CheckFailure failure;
@@ -40,8 +45,8 @@ record FailedCase(Class<?> type, Lessons lessons, Difference found,
                 broken.getActual().getStringRepresentation(),
                 ((cause.isEmpty() ? broken.suspicion() : cause) + invitation).strip());
         } else {
-            var subject = seen.isEmpty() ? isInState ? "the state after the last call" : "the result of the last call"
-                : replay.subject(difference.calls().size(), isInState);
+            var plainSubject = isInState ? "the state after the last call" : "the result of the last call";
+            var subject = seen.isEmpty() ? plainSubject : replay.subject(difference.calls().size(), isInState);
             var last = Operation.allOf(type).get(difference.calls().get(difference.calls().size() - 1).operation()).code();
             if (!isInState && last.isAnnotationPresent(Compared.class)) {
                 subject = last.getAnnotation(Compared.class).value();

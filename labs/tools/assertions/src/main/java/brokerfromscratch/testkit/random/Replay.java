@@ -61,8 +61,10 @@ record Replay(List<Playback.Outcome> outcomes, CallLog log, SecondCopy classes) 
             return "the state after " + String.join(" and ", names);
         }
         var call = last.get(last.size() - 1);
-        return isResult(call, calls) ? "the result of the last call, " + call.method()
-            : "the outcome of the last call" + (last.size() > 1 ? "s, " : ", ") + String.join(" and ", names);
+        if (isResult(call, calls)) {
+            return "the result of the last call, " + call.method();
+        }
+        return "the outcome of the last " + (last.size() > 1 ? "calls, " : "call, ") + String.join(" and ", names);
     }
 
     private List<CallLog.Part> made(int calls) {

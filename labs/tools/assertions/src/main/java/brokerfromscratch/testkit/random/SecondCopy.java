@@ -63,7 +63,10 @@ final class SecondCopy extends ClassLoader {
     @Override
     protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         var loaded = findLoadedClass(name);
-        return loaded != null ? loaded : LOADED_AGAIN.matcher(name).matches() ? findClass(name) : super.loadClass(name, resolve);
+        if (loaded != null) {
+            return loaded;
+        }
+        return LOADED_AGAIN.matcher(name).matches() ? findClass(name) : super.loadClass(name, resolve);
     }
 
     @Override

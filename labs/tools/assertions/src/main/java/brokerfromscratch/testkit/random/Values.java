@@ -54,7 +54,10 @@ final class Values {
 
     private String of(Object value, int depth) {
         try {
-            return value == null ? "null" : depth == 0 ? "..." : described(value, part -> of(part, depth - 1));
+            if (value == null) {
+                return "null";
+            }
+            return depth == 0 ? "..." : described(value, part -> of(part, depth - 1));
         } catch (ReflectiveOperationException | RuntimeException e) {          // a broken toString must not change the case
             return hidden(value.getClass());
         }
@@ -125,9 +128,9 @@ final class Values {
         var bytes = new byte[Math.min(buffer.remaining(), MOST_BYTES)];
         buffer.get(buffer.position(), bytes);
         var text = new String(bytes, StandardCharsets.ISO_8859_1);
-        var content = buffer.remaining() > MOST_BYTES || bytes.length == 0 ? ""
-            : text.matches("[ -~]+") && buffer.position() == 0 ? ": \"" + text + '"'
-            : ": " + HexFormat.ofDelimiter(" ").formatHex(bytes);
+        var isText = text.matches("[ -~]+") && buffer.position() == 0;
+        var shown = isText ? '"' + text + '"' : HexFormat.ofDelimiter(" ").formatHex(bytes);
+        var content = buffer.remaining() > MOST_BYTES || bytes.length == 0 ? "" : ": " + shown;
         return "<" + buffer.remaining() + (buffer.remaining() == 1 ? " byte" : " bytes")
             + (buffer.position() == 0 ? "" : " from position " + buffer.position()) + content + ">";
     }

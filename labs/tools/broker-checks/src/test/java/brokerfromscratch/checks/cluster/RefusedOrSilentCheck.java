@@ -122,8 +122,11 @@ class RefusedOrSilentCheck {
     }
 
     private ClusterNode node(boolean isController) {
-        return cluster.nodes.stream().filter(node -> quorum(node, "current-leader") == node.id == isController)
-                .findFirst().orElseThrow();
+        return cluster.nodes.stream().filter(node -> leadsQuorum(node) == isController).findFirst().orElseThrow();
+    }
+
+    private static boolean leadsQuorum(ClusterNode node) {
+        return quorum(node, "current-leader") == node.id;
     }
 
     private static int quorum(ClusterNode node, String attribute) {

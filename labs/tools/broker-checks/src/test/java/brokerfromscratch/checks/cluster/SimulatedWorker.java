@@ -120,8 +120,10 @@ final class SimulatedWorker {
         if (mayRenew && oneIn(2)) {
             return AcknowledgeType.RENEW;
         }
-        return offset % POISON == 0 || oneIn(8) ? AcknowledgeType.RELEASE
-                : oneIn(8) ? AcknowledgeType.REJECT : AcknowledgeType.ACCEPT;
+        if (offset % POISON == 0 || oneIn(8)) {
+            return AcknowledgeType.RELEASE;
+        }
+        return oneIn(8) ? AcknowledgeType.REJECT : AcknowledgeType.ACCEPT;
     }
 
     private ShareFetchRequestData request(Map<Place, AcknowledgeType> types, boolean isRenewing) {

@@ -150,7 +150,7 @@ final class GroupQuestioner {
     }
 
     private GroupQuestion heartbeat(Member member) {
-        var epoch = oneIn(12) ? random.nextInt(-3, 1) : oneIn(12) ? anyEpoch(member) : member.epoch;
+        var epoch = mostlyRightEpoch(member);
         var request = new ConsumerGroupHeartbeatRequestData().setGroupId(oneIn(80) ? "" : group).setMemberEpoch(epoch)
                 .setMemberId(oneIn(30) ? "stranger" : member.id()).setInstanceId(member.isStatic ? member.name : null);
         if (epoch == 0 || oneIn(8)) {
@@ -162,5 +162,12 @@ final class GroupQuestioner {
                 request.duplicate().setTopicPartitions(owned == null ? null : owned.entrySet().stream().map(topic ->
                         new TopicPartitions().setTopicId(ids.topics().get(topic.getKey())).setPartitions(topic.getValue()))
                         .toList()));
+    }
+
+    private int mostlyRightEpoch(Member member) {
+        if (oneIn(12)) {
+            return random.nextInt(-3, 1);
+        }
+        return oneIn(12) ? anyEpoch(member) : member.epoch;
     }
 }

@@ -167,10 +167,17 @@ final class ShareQuestioner {
         broker.apply(switch (random.nextInt(4)) {
             case 0 -> new ShareGroupDescribeRequestData().setGroupIds(List.of(group)).setIncludeAuthorizedOperations(oneIn(2));
             case 1 -> new ListGroupsRequestData().setTypesFilter(List.of("share"));
-            case 2 -> oneIn(2) ? new DescribeGroupsRequestData().setGroups(List.of(group))
-                    : oneIn(2) ? new OffsetDeleteRequestData().setGroupId(group)
-                    : new ConsumerGroupDescribeRequestData().setGroupIds(List.of(group));
+            case 2 -> requestForConsumerGroup(group);
             default -> requests.describeOffsets();
         });
+    }
+
+    private ApiMessage requestForConsumerGroup(String group) {
+        if (oneIn(2)) {
+            return new DescribeGroupsRequestData().setGroups(List.of(group));
+        } else if (oneIn(2)) {
+            return new OffsetDeleteRequestData().setGroupId(group);
+        }
+        return new ConsumerGroupDescribeRequestData().setGroupIds(List.of(group));
     }
 }

@@ -4,6 +4,7 @@ import brokerfromscratch.incidents.cases.Incident;
 import brokerfromscratch.incidents.scene.Measurements;
 import brokerfromscratch.incidents.scene.Scene;
 import brokerfromscratch.incidents.scene.Service;
+import brokerfromscratch.incidents.verdict.Finding;
 import brokerfromscratch.incidents.verdict.Verdict;
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.OperatingSystem;
@@ -178,8 +179,7 @@ final class Game implements Mailbox.Commands {
         terminal.say("Watching the cluster for up to %d seconds ...", Verdict.LONGEST_WATCH.toSeconds());
         var verdict = Verdict.of(scene, incident);
         terminal.say("");
-        verdict.findings().forEach(finding -> terminal.say("  %-6s %s",
-            finding.holds() ? "ok" : finding.isJudged() ? "NOT OK" : "?", finding.text()));
+        verdict.findings().forEach(finding -> terminal.say("  %-6s %s", label(finding), finding.text()));
         terminal.say("");
         if (!verdict.isJudged()) {
             terminal.say("Not judged: the cluster answers too slowly, perhaps because the computer is busy. Ask again.");
@@ -206,5 +206,12 @@ final class Game implements Mailbox.Commands {
         }
         terminal.say(story.filled("When you want to read what has happened: {lab} incident debrief"));
         return 0;
+    }
+
+    private static String label(Finding finding) {
+        if (finding.holds()) {
+            return "ok";
+        }
+        return finding.isJudged() ? "NOT OK" : "?";
     }
 }

@@ -86,12 +86,19 @@ public final class Gateway extends Application {
 
         private List<Waiting> due(String ship) {
             var retryAt = retryAtMs.get(ship);
-            return fleet.waitingOn(ship, retryAt == null ? MOST_PER_SHIP : retryAt <= System.currentTimeMillis() ? 1 : 0);
+            if (retryAt == null) {
+                return fleet.waitingOn(ship, MOST_PER_SHIP);
+            }
+            return fleet.waitingOn(ship, retryAt <= System.currentTimeMillis() ? 1 : 0);
         }
 
         private Future<RecordMetadata> send(Waiting waiting) {
             var reading = waiting.reading();
-            var keyText = key.equals("none") ? null : key.equals("ship") ? reading.ship() : reading.container();
+            var keyText = switch (key) {
+                case "none" -> null;
+                case "ship" -> reading.ship();
+                default -> reading.container();
+            };
             return producer.send(new ProducerRecord<>(topic, null, waiting.stampedMs(), keyText, reading.text()));
         }
 

@@ -31,13 +31,20 @@ final class Report {
         if (earlier != null && result.hasPassed()) {
             repeated.add("passed when repeated: " + result.name());
         }
-        var verdict = result.hasPassed() ? "passed" : expected(result).isPresent() ? "listed" : "FAILED";
+        var verdict = verdict(result);
         console.printf("%s %4d s  %s%s%n", verdict, result.seconds(), result.name(),
                 result.stopsHalf() && !isOnApache ? " with ZooKeeper" : "");
         result.failure().ifPresent(failure -> {
             traces.println("=== " + result.name());
             failure.printStackTrace(traces);
         });
+    }
+
+    private String verdict(Result result) {
+        if (result.hasPassed()) {
+            return "passed";
+        }
+        return expected(result).isPresent() ? "listed" : "FAILED";
     }
 
     /** On Apache Kafka, a listed test must pass, unless it is marked, or needs more than the stand-ins have. */

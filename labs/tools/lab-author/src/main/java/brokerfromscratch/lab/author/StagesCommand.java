@@ -75,10 +75,17 @@ public final class StagesCommand implements AuthorTool {
         if (parts.contains(Part.after) || parts.contains(Part.moment)) {
             tell(proofs.passes(apache == null ? command : commandForApache(), !parts.contains(Part.after)));
         }
-        var count = parts.contains(Part.mistakes) ? Integer.MAX_VALUE : parts.contains(Part.mistake) ? 1 : 0;
+        var count = mistakesToProve();
         for (var name : proofs.mistakes().stream().limit(count).toList()) {
             tell(proofs.mistakeIsCaught(name));
         }
+    }
+
+    private int mistakesToProve() {
+        if (parts.contains(Part.mistakes)) {
+            return Integer.MAX_VALUE;
+        }
+        return parts.contains(Part.mistake) ? 1 : 0;
     }
 
     private String commandForApache() {

@@ -190,7 +190,10 @@ class ProtocolPageTest {
         private String when(JsonNode field) {
             var present = in(field, "versions");
             var last = present.get(present.size() - 1);
-            return present.equals(versions) ? "" : "  v" + present.get(0) + (versions.contains(last + 1) ? "-" + last : "+");
+            if (present.equals(versions)) {
+                return "";
+            }
+            return "  v" + present.get(0) + (versions.contains(last + 1) ? "-" + last : "+");
         }
 
         private List<Integer> in(JsonNode field, String range) {

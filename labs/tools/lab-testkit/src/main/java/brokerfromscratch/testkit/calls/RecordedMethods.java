@@ -41,8 +41,11 @@ public final class RecordedMethods {
         static void after(@Advice.Origin("#t\t#m") String method, @Advice.Origin("#r") String type,
                 @Advice.Enter String arguments, @Advice.Return(typing = Assigner.Typing.DYNAMIC) Object result,
                 @Advice.Thrown Throwable thrown) {
-            CallFile.add(method, arguments,
-                thrown != null ? "throws " + CallFile.describe(thrown) : type.equals("void") ? "" : CallFile.describe(result));
+            if (thrown != null) {
+                CallFile.add(method, arguments, "throws " + CallFile.describe(thrown));
+            } else {
+                CallFile.add(method, arguments, type.equals("void") ? "" : CallFile.describe(result));
+            }
         }
     }
 

@@ -248,12 +248,18 @@ final class Trial {
             add("Messages between the nodes take %d ms, also in the next move.".formatted(DELAY.toMillis()));
         } else if (move.cuts()) {
             victims.forEach(node -> cutOff(node, move));
-            tell(victims, !move.deafens() ? "mute: what it sends is held" : !move.mutes() ? "deaf: what it is sent is held"
-                : "cut off", leader);
+            tell(victims, kindOfCut(move), leader);
         } else {
             victims.forEach(node -> takeAway(node, move.pauses()));
             tell(victims, paused.containsAll(victims) ? "paused" : "killed", leader);
         }
+    }
+
+    private static String kindOfCut(Move move) {
+        if (!move.deafens()) {
+            return "mute: what it sends is held";
+        }
+        return move.mutes() ? "cut off" : "deaf: what it is sent is held";
     }
 
     /**
@@ -364,10 +370,18 @@ final class Trial {
     /** Adds a picture with the sentences that the story has got since the last one. */
     private void draw() {
         var line = story.get(story.size() - 1);
-        var states = NODES.stream().map(node -> paused.contains(node) ? "paused" : !brokers.awake().contains(node) ? "killed"
-            : isCutOff(node) ? "cut off" : Outages.RUNS).toList();
+        var states = NODES.stream().map(this::stateOf).toList();
         outages.add(line.substring(line.startsWith(drawn) ? drawn.length() : 0).strip(), states, history.acknowledgements());
         drawn = line;
+    }
+
+    private String stateOf(int node) {
+        if (paused.contains(node)) {
+            return "paused";
+        } else if (!brokers.awake().contains(node)) {
+            return "killed";
+        }
+        return isCutOff(node) ? "cut off" : Outages.RUNS;
     }
 
     private static String named(List<Integer> nodes, String ofOne, String ofSeveral) {
