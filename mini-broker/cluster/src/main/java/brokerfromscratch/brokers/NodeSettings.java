@@ -167,8 +167,14 @@ public final class NodeSettings {
 
     /** Returns one line of a properties file. */
     public static String line(String name, String value) {
-        return value.chars().mapToObj(c -> c == '\\' ? "\\\\" : c < ' ' || c > '~' ? "\\u%04x".formatted(c) : "" + (char) c)
-            .collect(Collectors.joining("", name + "=", ""));
+        return value.chars().mapToObj(NodeSettings::escaped).collect(Collectors.joining("", name + "=", ""));
+    }
+
+    private static String escaped(int letter) {
+        if (letter == '\\') {
+            return "\\\\";
+        }
+        return letter < ' ' || letter > '~' ? "\\u%04x".formatted(letter) : Character.toString(letter);
     }
 
     private NodeSettings voters(int nodes, IntFunction<String> address) {

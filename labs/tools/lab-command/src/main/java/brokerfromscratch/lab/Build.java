@@ -77,8 +77,13 @@ public final class Build {
     private void build(String... goal) throws IOException {
         var maven = new Maven(root, "build");
         var isFirst = !Files.exists(maven.log()) && !Files.exists(new Repository(root).bundledRepository());
-        say(isFirst ? "First start: Maven downloads libraries, and builds the broker and the tools, once."
-            : Files.exists(building) ? "The last build did not finish: building again." : "Files have changed: building again.");
+        if (isFirst) {
+            say("First start: Maven downloads libraries, and builds the broker and the tools, once.");
+        } else if (Files.exists(building)) {
+            say("The last build did not finish: building again.");
+        } else {
+            say("Files have changed: building again.");
+        }
         var began = System.nanoTime();
         deleteUnfinishedFiles();
         Files.deleteIfExists(building);

@@ -45,7 +45,10 @@ public record ZooKeeperEnsemble(List<ZooKeeperServer> servers) implements AutoCl
     /** Returns the number of servers with which this folder was used; 0 if it has no data of ZooKeeper. */
     public static int sizeIn(Path folder) {
         var hasThree = Stream.of(1, 2, 3).anyMatch(id -> Files.exists(folder.resolve("zookeeper-" + id)));
-        return hasThree ? 3 : Files.exists(folder.resolve("zookeeper")) ? 1 : 0;
+        if (hasThree) {
+            return 3;
+        }
+        return Files.exists(folder.resolve("zookeeper")) ? 1 : 0;
     }
 
     /** Returns true if a majority of the servers has data. Otherwise the empty ones could elect a leader, and empty the rest. */

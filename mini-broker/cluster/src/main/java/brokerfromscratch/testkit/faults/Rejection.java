@@ -79,7 +79,10 @@ final class Rejection {
         }
         var hasError = isMetadata ? hasTopics : hasError(received);
         var isSplit = isMetadata || hasTopics && sparesTopics;
-        return hasError ? Optional.of(new Rejection(call, isRejected, frame, isSplit ? spared : null)) : Optional.empty();
+        if (!hasError) {
+            return Optional.empty();
+        }
+        return Optional.of(new Rejection(call, isRejected, frame, isSplit ? spared : null));
     }
 
     /** The counts of some responses leave out the error of the whole. */

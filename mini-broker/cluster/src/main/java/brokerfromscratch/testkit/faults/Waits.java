@@ -101,9 +101,9 @@ final class Waits {
             rest = reader.readOn(leader);                       // the producer may have begun its next transaction
         }
         if (!rest.isEmpty()) {
+            var position = offset == null ? "not committed" : "committed at " + offset;
             return Optional.of(group.isShareGroup() ? partition + " has, from its first unfinished job on, " + words(rest)
-                : "%s is %s, and has a lag of %s".formatted(partition,
-                    offset == null ? "not committed" : "committed at " + offset, words(rest)));
+                : "%s is %s, and has a lag of %s".formatted(partition, position, words(rest)));
         }
         if (!ongoing.containsAll(reader.openTransactions())) {
             return Optional.of(partition + " waits for the marker of a transaction");

@@ -140,13 +140,16 @@ record ClassRun(CheckPlan.CheckClass checks, RunnerRequest request, RunLoaders l
             finished.add(step.number());
             var again = run(checks, loaders.without(finished), true);
             if (again.stream().allMatch(CheckResult::passed)) {
-                var amended = red.contains(step.number()) ? again
-                    : results.stream().map(check -> check.passed() ? check : check.causedBy(step)).toList();
+                var amended = red.contains(step.number()) ? again : blame(step, results);
                 amended.forEach(this::tell);
                 return amended;
             }
         }
         return results;
+    }
+
+    private static List<CheckResult> blame(LabFile.Step step, List<CheckResult> results) {
+        return results.stream().map(check -> check.passed() ? check : check.causedBy(step)).toList();
     }
 
     private List<CheckResult> run(CheckPlan.CheckClass some, ClassLoader loader, boolean silently) {

@@ -6,8 +6,10 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -44,8 +46,7 @@ public record OutsideRun(List<String> command, String directory, int firstStep, 
         if (typedOrNull == null) {
             return this;
         }
-        var words = new ArrayList<>(WORD.matcher(typedOrNull).results()
-            .map(word -> word.group(word.group(1) != null ? 1 : word.group(2) != null ? 2 : 3)).toList());
+        var words = new ArrayList<>(WORD.matcher(typedOrNull).results().map(OutsideRun::withoutQuotes).toList());
         if (words.isEmpty()) {
             throw new WrongUse("--command needs the command that starts your broker, for example \"python3 broker.py\"");
         }
@@ -54,6 +55,10 @@ public record OutsideRun(List<String> command, String directory, int firstStep, 
             words.set(0, program.getAbsolutePath());        // Windows would look for it beside the process of the checks
         }
         return new OutsideRun(List.copyOf(words), directory, firstStep, untilRed);
+    }
+
+    private static String withoutQuotes(MatchResult word) {
+        return Stream.of(word.group(1), word.group(2), word.group(3)).filter(Objects::nonNull).findFirst().orElseThrow();
     }
 
     @Override

@@ -47,9 +47,16 @@ record Exam(CourseLab lab, AnswerKey key, Map<String, String> extra, List<Outcom
         var isCoreGreen = core.stream().map(scores::get).allMatch(Grade.Score::isGreen);
         scores.put(Grade.MOMENT, score(Grade.MOMENT, outcome, isCoreGreen));
 
-        var state = outcome.isDoubtful() ? Grade.State.RUN_AGAIN : isCoreGreen ? Grade.State.CORE_GREEN : Grade.State.INCOMPLETE;
+        var state = state(outcome, isCoreGreen);
         return new Grade(origin, lab.folder(), state, scores, stretchSteps(lab), failures(outcome, core), notes(submission),
             copies(submission));
+    }
+
+    private static Grade.State state(Outcome outcome, boolean isCoreGreen) {
+        if (outcome.isDoubtful()) {
+            return Grade.State.RUN_AGAIN;
+        }
+        return isCoreGreen ? Grade.State.CORE_GREEN : Grade.State.INCOMPLETE;
     }
 
     static List<Integer> stretchSteps(CourseLab lab) {
@@ -109,7 +116,7 @@ record Exam(CourseLab lab, AnswerKey key, Map<String, String> extra, List<Outcom
 
     private Stream<String> note(String text, Predicate<Integer> which) {
         var steps = steps().filter(which).map(String::valueOf).toList();
-        return steps.isEmpty() ? Stream.empty()
-            : Stream.of("%s: %s %s.".formatted(text, steps.size() == 1 ? "step" : "steps", String.join(", ", steps)));
+        var noun = steps.size() == 1 ? "step" : "steps";
+        return steps.isEmpty() ? Stream.empty() : Stream.of("%s: %s %s.".formatted(text, noun, String.join(", ", steps)));
     }
 }

@@ -23,8 +23,8 @@ record Imports(Term term, boolean withOptional, Terminal terminal) {
         if (export.kind() == Export.Kind.NONE) {
             return;
         }
-        var labs = export.kind() == Export.Kind.MOODLE_WORKSHEET
-            ? labsOfWorksheet(isNewRoster ? graded : List.of()) : term.labs();
+        List<String> likelyLabs = isNewRoster ? graded : List.of();
+        var labs = export.kind() == Export.Kind.MOODLE_WORKSHEET ? labsOfWorksheet(likelyLabs) : term.labs();
         for (var lab : term.labs()) {
             if (labs.contains(lab)) {
                 write(lab, out);

@@ -43,8 +43,15 @@ final class Names {
      * one of them is known.
      */
     static List<String> in(String text, Predicate<String> isKnown) {
-        return isKnown.test(text) ? List.of(text) : parts(text, "(?i)[&+/;|]| (and|und|et) ").flatMap(part ->
-            !isKnown.test(part) && parts(part, ",").anyMatch(isKnown) ? parts(part, ",") : Stream.of(part)).toList();
+        if (isKnown.test(text)) {
+            return List.of(text);
+        }
+        return parts(text, "(?i)[&+/;|]| (and|und|et) ").flatMap(part -> splitAtCommas(part, isKnown)).toList();
+    }
+
+    /** Splits only if that finds somebody, because one name can have a comma, too. */
+    private static Stream<String> splitAtCommas(String text, Predicate<String> isKnown) {
+        return !isKnown.test(text) && parts(text, ",").anyMatch(isKnown) ? parts(text, ",") : Stream.of(text);
     }
 
     private static Stream<String> parts(String text, String separator) {

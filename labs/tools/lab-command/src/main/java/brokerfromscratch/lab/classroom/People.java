@@ -116,8 +116,14 @@ final class People {
         if (seen.isEmpty() && !isCanvas(origin)) {
             others.add(Roster.Person.named(name));
         }
-        return new Match(List.of(seen.isEmpty() ? name : seen.get(0).shown()), false, roster.isEmpty() ? ""
-            : roster.named(name).size() > 1 ? "Several people in the roster have this name." : "Not in the roster.");
+        return new Match(List.of(seen.isEmpty() ? name : seen.get(0).shown()), false, whyUnknown(name));
+    }
+
+    private String whyUnknown(String name) {
+        if (roster.isEmpty()) {
+            return "";
+        }
+        return roster.named(name).size() > 1 ? "Several people in the roster have this name." : "Not in the roster.";
     }
 
     /** The id stays when somebody changes their name between two downloads. */

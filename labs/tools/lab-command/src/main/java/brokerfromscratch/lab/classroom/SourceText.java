@@ -29,7 +29,11 @@ final class SourceText {
         var isPublic = false;
         for (int i = 0; i + 1 < tokens.size(); i++) {
             var token = tokens.get(i);
-            depth += token.equals("{") ? 1 : token.equals("}") ? -1 : 0;
+            if (token.equals("{")) {
+                depth++;
+            } else if (token.equals("}")) {
+                depth--;
+            }
             isPublic = depth == 0 && (isPublic || token.equals("public"));
             if (depth == 0 && DECLARATIONS.contains(token) && tokens.get(i + 1).matches("[\\p{L}_$][\\p{L}\\p{N}_$]{0,99}")
                     && !(i > 0 && tokens.get(i - 1).equals("."))) {

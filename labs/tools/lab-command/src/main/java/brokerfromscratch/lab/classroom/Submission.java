@@ -69,8 +69,9 @@ record Submission(String file, Sender sender, CoverSheet sheet, CourseLab lab, W
 
     /** Returns the name that the platform has, or else that in a hand-in file, or else that of the file or folder. */
     String who() {
-        return TextFiles.inOneLine(!sender.name().isEmpty() ? sender.name() : !sheet.name().isEmpty() ? sheet.name()
-            : file.replaceAll("(?i)^hand-in-\\d\\d-(?!\\.)|\\.(zip|java|tar\\.gz|7z|rar)$", ""), LONGEST_NAME);
+        var given = sender.name().isEmpty() ? sheet.name() : sender.name();
+        var fromFile = file.replaceAll("(?i)^hand-in-\\d\\d-(?!\\.)|\\.(zip|java|tar\\.gz|7z|rar)$", "");
+        return TextFiles.inOneLine(given.isEmpty() ? fromFile : given, LONGEST_NAME);
     }
 
     /** Returns {@code 02-segments}, or an empty text. */

@@ -85,10 +85,17 @@ final class Unpacking {
         try {
             return part.read(name);
         } catch (Exception e) {
-            var why = e instanceof LabException ? e.getMessage() : e instanceof ZipException
-                ? "it is not a zip file, or it is damaged (" + e.getMessage() + ")" : "it cannot be read (" + e + ")";
-            return List.of(Submission.rejected(name, CoverSheet.NONE, null, why));
+            return List.of(Submission.rejected(name, CoverSheet.NONE, null, whyUnreadable(e)));
         }
+    }
+
+    private static String whyUnreadable(Exception e) {
+        if (e instanceof LabException) {
+            return e.getMessage();
+        } else if (e instanceof ZipException) {
+            return "it is not a zip file, or it is damaged (" + e.getMessage() + ")";
+        }
+        return "it cannot be read (" + e + ")";
     }
 
     private List<Submission> inZip(Listing.Content content, String name, int depth) throws IOException {
@@ -131,7 +138,10 @@ final class Unpacking {
 
     private static String only(Listing listing) {
         var names = listing.names();
-        return names.isEmpty() ? "" : names.stream().limit(FILES_IN_A_REASON).map(StarterFiles::simple)
+        if (names.isEmpty()) {
+            return "";
+        }
+        return names.stream().limit(FILES_IN_A_REASON).map(StarterFiles::simple)
             .collect(Collectors.joining(", ", ", only ", names.size() > FILES_IN_A_REASON ? " and more" : ""));
     }
 

@@ -83,8 +83,11 @@ public final class LayerLab extends CourseLab {
     }
 
     private static String more(List<OpenTodo> todos) {
-        return todos.size() < 2 ? "" : " (and %d more %s of this step)".formatted(todos.size() - 1,
-            todos.size() == 2 ? "place" : "places");
+        return switch (todos.size()) {
+            case 0, 1 -> "";
+            case 2 -> " (and 1 more place of this step)";
+            default -> " (and %d more places of this step)".formatted(todos.size() - 1);
+        };
     }
 
     private Path fileOf(LabFile.Step step) {
@@ -128,9 +131,15 @@ public final class LayerLab extends CourseLab {
 
     private static void show(LessonRegion region, LearnerContext context) {
         context.terminal().say("");
-        context.terminal().say("%s, %s", StarterFiles.simple(region.file()),
-            region.isWholeMembers() ? "to add" : region.member() == null ? region.todo() : "the end of " + region.member());
+        context.terminal().say("%s, %s", StarterFiles.simple(region.file()), placeInFile(region));
         context.terminal().say("%s", region.text().stripTrailing());
+    }
+
+    private static String placeInFile(LessonRegion region) {
+        if (region.isWholeMembers()) {
+            return "to add";
+        }
+        return region.member() == null ? region.todo() : "the end of " + region.member();
     }
 
     @Override

@@ -80,6 +80,9 @@ final class CallLog {
             .collect(Collectors.joining(", "));
         var idle = methods.stream().map(WrittenMethods.Method::name).filter(name -> !countByName.containsKey(name))
             .map(name -> name.replace(".<init>", "'s constructor")).collect(Collectors.joining(", "));
-        return called.isEmpty() ? "no call" : idle.isEmpty() ? called : called + "; not called: " + idle;
+        if (called.isEmpty()) {
+            return "no call";
+        }
+        return idle.isEmpty() ? called : called + "; not called: " + idle;
     }
 }

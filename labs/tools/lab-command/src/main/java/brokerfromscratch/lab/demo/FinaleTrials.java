@@ -40,7 +40,8 @@ record FinaleTrials(int exitCode, StoryPart story) {
         var events = new ArrayList<StoryPart.Event>();
         for (var line : Files.readAllLines(file)) {
             var fields = line.split("\t", 2);
-            var label = !fields[0].isEmpty() ? "lab " + fields[0] : exitCode == 1 ? "BROKEN" : "stopped";
+            var ending = exitCode == 1 ? "BROKEN" : "stopped";
+            var label = fields[0].isEmpty() ? ending : "lab " + fields[0];
             var continues = !events.isEmpty() && events.get(events.size() - 1).label().equals(label);
             events.add(StoryPart.Event.of(label, (continues ? events.remove(events.size() - 1).text() + " " : "") + fields[1]));
         }

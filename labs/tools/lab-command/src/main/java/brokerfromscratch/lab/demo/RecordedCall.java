@@ -44,8 +44,11 @@ record RecordedCall(Instant ended, int broker, String type, String method, Strin
     List<String> inCode(int width) {
         var head = method.equals("<init>") ? "new " + type : name();
         var call = head + "(" + (head.length() + arguments.length() + 2 > width ? "..." : arguments) + ")";
-        var outcome = result.isEmpty() ? "" : (threw() ? " " : " -> ") + result.replaceAll(UUID, "...");
-        return call.length() + outcome.length() <= width ? List.of(call + outcome)
-            : List.of(call, outcome.length() < width ? " " + outcome : " " + outcome.substring(0, width - 4) + "...");
+        var arrow = threw() ? " " : " -> ";
+        var outcome = result.isEmpty() ? "" : arrow + result.replaceAll(UUID, "...");
+        if (call.length() + outcome.length() <= width) {
+            return List.of(call + outcome);
+        }
+        return List.of(call, outcome.length() < width ? " " + outcome : " " + outcome.substring(0, width - 4) + "...");
     }
 }

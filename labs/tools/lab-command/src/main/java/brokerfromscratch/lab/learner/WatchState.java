@@ -110,8 +110,12 @@ final class WatchState {
     }
 
     private String verdict() {
-        return standing.report().problem() != null ? "no check could run" : standing.isDone() ? "the lab is done"
-            : standing.step().map(step -> "step " + step.number() + " is open").orElse("the moment is open");
+        if (standing.report().problem() != null) {
+            return "no check could run";
+        } else if (standing.isDone()) {
+            return "the lab is done";
+        }
+        return standing.step().map(step -> "step " + step.number() + " is open").orElse("the moment is open");
     }
 
     void momentPrints(String line) {

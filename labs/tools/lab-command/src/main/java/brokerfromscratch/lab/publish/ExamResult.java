@@ -28,8 +28,11 @@ record ExamResult(String verdict, List<String> lines, Optional<Picture> picture)
 
     static ExamResult read(int exitCode, Path folder) throws IOException {
         if (exitCode != 0) {
-            return without(exitCode == 1 ? "My broker has not passed it." : exitCode == NotJudged.EXIT_CODE
-                ? "It was not judged, because the computer was busy." : "It was stopped before its end.");
+            return without(switch (exitCode) {
+                case 1 -> "My broker has not passed it.";
+                case NotJudged.EXIT_CODE -> "It was not judged, because the computer was busy.";
+                default -> "It was stopped before its end.";
+            });
         }
         var printed = folder.resolve("result.txt");
         var lines = Files.exists(printed) ? Files.readAllLines(printed) : List.<String>of();

@@ -121,8 +121,10 @@ final class PublishedFolder {
         var text = Files.exists(root.resolve(README)) ? Files.readString(root.resolve(README), ISO_8859_1) : "";
         var begin = text.lastIndexOf(BEGIN);
         var end = text.indexOf(END, begin);
-        return begin < 0 || end < 0 ? new Parts(text.isEmpty() ? "" : text + "\n\n", "", "\n")
-            : new Parts(text.substring(0, begin), text.substring(begin, end + END.length()), text.substring(end + END.length()));
+        if (begin < 0 || end < 0) {
+            return new Parts(text.isEmpty() ? "" : text + "\n\n", "", "\n");
+        }
+        return new Parts(text.substring(0, begin), text.substring(begin, end + END.length()), text.substring(end + END.length()));
     }
 
     private List<String> outdated(Collection<String> places, Map<String, byte[]> files) throws IOException {

@@ -122,7 +122,11 @@ public final class FullScreen implements AutoCloseable {
     public int key(long waitMs) throws IOException {
         var first = terminal.reader().read(waitMs);
         if (first != ESCAPE) {
-            return first == NonBlockingReader.READ_EXPIRED ? NONE : first == NonBlockingReader.EOF ? CTRL_C : first;
+            return switch (first) {
+                case NonBlockingReader.READ_EXPIRED -> NONE;
+                case NonBlockingReader.EOF -> CTRL_C;
+                default -> first;
+            };
         }
         var sequence = "";
         while (!sequence.matches(".+[A-Za-z~]") && terminal.reader().peek(SEQUENCE_MS) >= 0) {

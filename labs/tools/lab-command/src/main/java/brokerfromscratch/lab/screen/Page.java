@@ -31,9 +31,16 @@ public record Page(String title, List<String> text, int opensAt, int scrolled) {
     public List<Line> lines(Window window, String status) {
         var rows = rows(text, window);
         var top = top(window);
-        var place = top < lastTop(window) ? "more below" : top > 0 ? "the end" : "";
+        var place = place(top, window);
         var heading = Line.between(Tone.STRONG, title, place, window.width());
         return window.frame(heading, rows.subList(top, rows.size()), status, KEYS);
+    }
+
+    private String place(int top, Window window) {
+        if (top < lastTop(window)) {
+            return "more below";
+        }
+        return top > 0 ? "the end" : "";
     }
 
     private int top(Window window) {

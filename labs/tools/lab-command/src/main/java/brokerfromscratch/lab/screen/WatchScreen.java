@@ -157,10 +157,16 @@ public final class WatchScreen {
 
     private void step(LabFile.Step step) {
         var marks = standing.marks(step.number());
-        var count = report.isInDoubt(step.number()) ? "the examples pass" : marks.isEmpty() ? "" : "%s  %d of %d".formatted(
-            marks.stream().map(mark -> mark(holds(mark))).collect(Collectors.joining(" ")),
-            marks.stream().filter(WatchScreen::holds).count(), marks.size());
+        var count = report.isInDoubt(step.number()) ? "the examples pass" : tally(marks);
         body.add(Line.between(Tone.PLAIN, "Step %d: %s".formatted(step.number(), step.title()), count, window.width()));
+    }
+
+    private String tally(List<RequirementMark> marks) {
+        if (marks.isEmpty()) {
+            return "";
+        }
+        var signs = marks.stream().map(mark -> mark(holds(mark))).collect(Collectors.joining(" "));
+        return "%s  %d of %d".formatted(signs, marks.stream().filter(WatchScreen::holds).count(), marks.size());
     }
 
     private static boolean holds(RequirementMark mark) {
