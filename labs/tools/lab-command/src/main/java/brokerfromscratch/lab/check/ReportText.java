@@ -90,6 +90,14 @@ public sealed class ReportText {
         return text.lines;
     }
 
+    /** Returns the first failure of code that is not the learner's, and so without advice. Without one, it returns the report. */
+    public static List<String> firstFailure(LabReport report, Path home, boolean symbols) {
+        var text = report.judge().text(report, home, symbols);
+        var first = text.firstOpen();
+        first.ifPresent(text::whatHappened);
+        return first.isPresent() ? text.lines : of(text, report, false, true);
+    }
+
     // ---- if no check could run ----
 
     private void problem(Problem problem) {
@@ -189,6 +197,14 @@ public sealed class ReportText {
     }
 
     private void inFull(CheckResult check) {
+        whatHappened(check);
+        if (check.status() == Status.FAILED) {
+            labelled("check      ", check.name());
+        }
+        help(check);
+    }
+
+    private void whatHappened(CheckResult check) {
         var title = check.breaksAnother() ? lab.step(check.step()).title() : check.title();
         lines.add(heading((check.isOfEarlierLab() ? "" : check.isMoment() ? "The moment  "
             : check.isReview() ? "Code review of step " + check.step() + "  " : "Step " + check.step() + "  ") + title));
@@ -201,10 +217,6 @@ public sealed class ReportText {
             musts.text(check.broken()).ifPresent(must -> wrapped("rule       ", must));
         }
         printed(check);
-        if (check.status() == Status.FAILED) {
-            labelled("check      ", check.name());
-        }
-        help(check);
     }
 
     private void failure(CheckResult check) {

@@ -124,8 +124,7 @@ public final class OwnBrokerLab extends CourseLab {
         var work = home().resolve("target/lab/break");
         try (var engine = CheckEngine.open(repository())) {
             var report = engine.check(job.withSources(oursBefore().writeTo(work.resolve("sources"))).withWork(work));
-            ReportText.of(report, home(), false, true, terminal.showsBlocks()).stream()
-                .takeWhile(line -> !line.matches("  (check {6}|stuck\\?).*")).forEach(line -> terminal.say("%s", line));
+            ReportText.firstFailure(report, home(), terminal.showsBlocks()).forEach(line -> terminal.say("%s", line));
         }
         return 0;
     }
