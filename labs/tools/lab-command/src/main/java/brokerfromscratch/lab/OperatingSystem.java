@@ -1,6 +1,5 @@
 package brokerfromscratch.lab;
 
-import java.io.File;
 import java.util.Locale;
 
 /** Differences between Windows and other systems. */
@@ -34,10 +33,5 @@ public final class OperatingSystem {
     /** The command that stops the process whose id follows. */
     public static String stopCommand() {
         return WINDOWS ? "taskkill /F /PID" : "kill";
-    }
-
-    /** The file that is always empty. */
-    public static File nullDevice() {
-        return new File(WINDOWS ? "NUL" : "/dev/null");
     }
 }

@@ -10,7 +10,6 @@ import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.steps.LabFile;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The learner's place in the course: on one screen for {@code lab} alone, or with all labs. */
 public final class CourseOverview {
@@ -63,7 +62,7 @@ public final class CourseOverview {
         var done = labs.stream().filter(lab -> context.progress().lab(lab).isFinished()).count();
         var here = context.progress().current().filter(labs::contains).isPresent();
         context.terminal().say("%s", "%s %-32s %-24s %s".formatted(here ? "->" : "  ", part.title(),
-            labs.isEmpty() ? "planned" : String.join(" ", labs), done == 0 ? "" : done + " of " + labs.size() + " done")
+            String.join(" ", labs), done == 0 ? "" : done + " of " + labs.size() + " done")
             .stripTrailing());
     }
 
@@ -79,28 +78,18 @@ public final class CourseOverview {
         context.terminal().say("%s", Paragraph.indented("", unbroken));
     }
 
-    /** @param all prints a line for each planned lab, too; otherwise, those of a part share one */
-    public static void show(boolean all) {
-        show(LearnerContext.ofThisCommand(), all);
+    /** Prints each lab, and each chapter without one. */
+    public static void show() {
+        show(LearnerContext.ofThisCommand());
     }
 
-    static void show(LearnerContext context, boolean all) {
+    static void show(LearnerContext context) {
         for (var part : context.course().parts()) {
-            show(part, context, all);
+            context.terminal().say("%s", part.title());
+            part.labs().stream().filter(lab -> lab.exists() || lab.isChapterOnly()).forEach(lab -> show(lab, context));
         }
         context.terminal().say("");
         sayNextStep(context);
-    }
-
-    private static void show(Course.Part part, LearnerContext context, boolean all) {
-        context.terminal().say("%s", part.title());
-        var planned = part.labs().stream().filter(lab -> !lab.exists() && !lab.isChapterOnly()).toList();
-        part.labs().stream().filter(lab -> all || !planned.contains(lab)).forEach(lab -> show(lab, context));
-        if (!all && !planned.isEmpty()) {
-            var names = planned.stream().map(lab -> lab.lab() + Paragraph.NO_BREAK + lab.name())
-                .collect(Collectors.joining(", "));
-            context.terminal().say("%s", Paragraph.indented("     ", "planned: " + names));
-        }
     }
 
     private static void show(CourseLab lab, LearnerContext context) {
@@ -109,10 +98,6 @@ public final class CourseOverview {
             context.terminal().say("   %s %-17s a chapter without a lab: %s", lab.lab(), lab.name(),
                 LearnerContext.type("book", lab.lab()));
             context.terminal().say("%s", Paragraph.indented("      ", lab.learn()));
-            return;
-        }
-        if (!lab.exists()) {
-            context.terminal().say("   %s %-17s planned", lab.lab(), lab.name());
             return;
         }
         var file = lab.file();

@@ -182,8 +182,8 @@ final class Lab implements Callable<Integer> {
     }
 
     @Command(hidden = true, description = "Shows the whole course and your progress, as lab --all does.")
-    private int list(@Option(names = "--all", description = "Print a line for each planned lab, too.") boolean all) {
-        CourseOverview.show(all);
+    private int list(@Option(names = "--all", description = "Changes nothing; earlier releases needed it.") boolean all) {
+        CourseOverview.show();
         return 0;
     }
 

@@ -143,7 +143,7 @@ final class SmallCourse {
     /** What {@code lab --all} prints. */
     String overview() {
         var out = new ByteArrayOutputStream();
-        CourseOverview.show(LearnerContext.at(repository, Terminal.into(new PrintStream(out, true, StandardCharsets.UTF_8))), false);
+        CourseOverview.show(LearnerContext.at(repository, Terminal.into(new PrintStream(out, true, StandardCharsets.UTF_8))));
         return out.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n");
     }
 

@@ -57,12 +57,12 @@ class WayTest {
     }
 
     @Test
-    @DisplayName("shows each part, what is planned, the place and the steps that are done")
+    @DisplayName("shows each part, the place and the steps that are done")
     void list() throws Exception {
         course.progress().started("02");
         course.progress().checked(course.lab().file(), Map.of(1, true));
 
-        assertThat(course.overview()).contains("VII. Production", "planned: 00 event-loop, 01 records, 03 partition-log",
+        assertThat(course.overview()).contains("VII. Production",
             "-> 02 segments           30 min   1 of 3 steps", "a file that only grows",
             "You are in lab 02-segments. Next is step 2: Read.", "lab hint 02 2");
     }
