@@ -142,7 +142,7 @@ public final class CallLog {
         return (self == null ? className : receiver(self, className)) + "." + method;
     }
 
-    /** A record gets a line of its own, which is repeated if its content has changed. */
+    /** Returns the text before a call's dot. A record is shown as a variable, with an assignment whenever its content changes. */
     private String receiver(Object self, String className) {
         if (!(self instanceof Record)) {
             return text(self);

@@ -11,6 +11,6 @@ import java.lang.annotation.Target;
 @Target(ElementType.PARAMETER)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface From {
-    /** Inclusive. */
+    /** Returns the smallest value that is allowed. */
     long value();
 }

@@ -83,7 +83,7 @@ public final class RandomCalls {
         }
     }
 
-    /** {@code lab check} shows what the learner's code prints, and that should belong to the case that it shows. */
+    /** Discards what the learner's code prints during a search, so that {@code lab check} shows only the output of one case. */
     static <T> T quietly(Supplier<T> search) {
         if (System.getProperty("lab.check") == null) {
             return search.get();

@@ -11,6 +11,6 @@ import java.lang.annotation.Target;
 @Target(ElementType.PARAMETER)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface UpTo {
-    /** Inclusive. */
+    /** Returns the largest value that is allowed. */
     long value();
 }

@@ -105,7 +105,7 @@ final class Timeline {
         return shown;
     }
 
-    /** Each broker logs each change of the metadata. */
+    /** Returns the lines without stack frames. A line that several brokers log at about the same time is kept only once. */
     private List<Line> withoutEchoes() {
         var kept = new ArrayList<Line>();
         var places = new HashMap<String, Integer>();

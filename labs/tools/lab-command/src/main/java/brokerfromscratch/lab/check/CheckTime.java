@@ -38,7 +38,10 @@ final class CheckTime {
         return System.nanoTime() - began > 2 * (nanos + PERIOD_NANOS);
     }
 
-    /** A process that has used most of the CPU time that it could get was calculating. */
+    /**
+     * Returns the time that counts. For a process that was mostly calculating, that is its CPU time. For one that was mostly
+     * waiting, it is the elapsed time, multiplied by the share of a core that it could have had.
+     */
     static long counted(long passedNanos, long cpuNanos, double shareOfCore) {
         var possible = (long) (passedNanos * shareOfCore);
         return cpuNanos > possible / 2 ? cpuNanos : possible;

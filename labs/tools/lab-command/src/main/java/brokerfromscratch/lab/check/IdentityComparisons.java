@@ -81,7 +81,7 @@ final class IdentityComparisons extends TreePathScanner<Void, Void> {
         return super.visitBinary(binary, none);
     }
 
-    /** A comparison with {@code this} is how an {@code equals} begins. */
+    /** Returns true for an object other than {@code this}, because an {@code equals} rightly begins with {@code this == o}. */
     private boolean isObject(ExpressionTree operand) {
         var type = typeOf(operand);
         return type != null && (type.getKind() == TypeKind.DECLARED || type.getKind() == TypeKind.TYPEVAR)

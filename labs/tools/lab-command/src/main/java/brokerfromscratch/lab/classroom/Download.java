@@ -60,7 +60,7 @@ record Download(Map<String, Upload> uploads, Listing rest) {
         return all.stream().map(each -> each.lab() == null ? each.in(usual) : each).toList();
     }
 
-    /** A file that cannot be read was probably meant for the same lab as most others. */
+    /** Returns the lab of most submissions. A file that cannot be read was probably meant for that one. */
     private static Optional<CourseLab> usualLab(List<Submission> all) {
         return all.stream().map(Submission::lab).filter(Objects::nonNull)
             .collect(Collectors.groupingBy(lab -> lab, Collectors.counting())).entrySet().stream()

@@ -35,7 +35,7 @@ record Exam(CourseLab lab, AnswerKey key, Map<String, String> extra, List<Outcom
         return new Exam(lab, key, extra, outcome.checks(), examiner);
     }
 
-    /** A file that is missing is replaced by its starter, never by the finished one. */
+    /** Runs the checks on a submission. For a file that was not handed in, they use the starter, so it earns no points. */
     Grade grade(Submission submission, Grade.Origin origin) throws IOException {
         var sources = new TreeMap<>(lab.starters().texts());
         sources.putAll(submission.written());
@@ -97,7 +97,7 @@ record Exam(CourseLab lab, AnswerKey key, Map<String, String> extra, List<Outcom
             .flatMap(notes -> notes).toList();
     }
 
-    /** Code can be the same by chance, so the instructor decides about copies. */
+    /** Collects signs of copied code. They cost no points, because code can be the same by chance; the instructor decides. */
     private Grade.Copies copies(Submission submission) {
         var own = new OwnCode(known(submission));
         var fingerprints = new TreeMap<String, String>();

@@ -42,7 +42,7 @@ final class Feedback {
         return FOLDER + "/" + files.get(person);
     }
 
-    /** Some file systems ignore case, and some systems cannot write accents into the name of a file. */
+    /** Returns an unused file name. It differs from the others in more than case, and has accents only if the system allows. */
     private String newFile(String name) {
         var stem = PREFIX + TextFiles.forFileName(name);
         try {

@@ -87,7 +87,10 @@ final class GradeBook {
         return new Term(all, roster);
     }
 
-    /** A row for a stray or damaged file is made again by each run, so it disappears with its file. */
+    /**
+     * Returns true if a new grade takes the place of an old one. The row of a stray or damaged file is replaced by any new
+     * grade from its folder, because the run adds that row again if the file is still there.
+     */
     private static boolean replaces(Grade grade, Grade old) {
         var isSameFolder = grade.origin().folder().equals(old.origin().folder());
         var isSameFile = grade.origin().file().equals(old.origin().file());
@@ -103,7 +106,7 @@ final class GradeBook {
         return Objects.equals(grade.origin().hash(), old.origin().hash());
     }
 
-    /** A run that is interrupted takes no points from a submission that has not changed. */
+    /** Returns the earlier grade of an unchanged submission if its new run was not completed, so that no points are lost. */
     private Grade orEarlier(Grade grade) {
         return grade.state() != Grade.State.RUN_AGAIN ? grade : earlier.stream()
             .filter(old -> old.state() != Grade.State.RUN_AGAIN && !old.scores().isEmpty() && isUnchanged(grade, old)

@@ -129,7 +129,7 @@ public final class GradeCommand implements Callable<Integer> {
             + "choose another folder with --out").formatted(out, cause), cause);
     }
 
-    /** A table without a book is from a version that had none. It may have labs that are not graded now. */
+    /** Copies a table from a release without the grade book, because it may have labs that the new table lacks. */
     private void keepOlderTable(Terminal terminal) throws IOException {
         var copy = out.resolve("grades-before.csv");
         if (Files.exists(out.resolve(GradeTable.CSV)) && !Files.exists(out.resolve(GradeBook.FOLDER)) && !Files.exists(copy)) {

@@ -34,7 +34,10 @@ record Imports(Term term, boolean withOptional, Terminal terminal) {
         }
     }
 
-    /** A worksheet belongs to one assignment. Its numbers show to which, unless teams have handed in. */
+    /**
+     * Returns the labs whose submissions have the worksheet's participant numbers, which Moodle gives out for each assignment.
+     * The submissions of teams have no such numbers; then it returns {@code otherwise}.
+     */
     private List<String> labsOfWorksheet(List<String> otherwise) {
         var found = term.rows().stream().filter(row -> row.people().stream()
                 .anyMatch(person -> term.roster().export().hasParticipant(person, row.grade().origin().sender())))
@@ -62,7 +65,7 @@ record Imports(Term term, boolean withOptional, Terminal terminal) {
         }
     }
 
-    /** A result that must be run again is not final. */
+    /** Returns the score to import; nothing if the submission must be run again. */
     private Optional<Grade.Score> score(String person, String lab) {
         return term.counted(person, lab).map(Term.Row::grade).filter(grade -> grade.state() != Grade.State.RUN_AGAIN)
             .flatMap(withOptional ? Grade::total : Grade::core);

@@ -80,7 +80,7 @@ record Pairs(NameIndex roster, NameIndex others) {
         return first(Stream.of(inRoster(name), others.named(name), others.partlyNamed(name)));
     }
 
-    /** An alias decides between namesakes. */
+    /** Returns the people whom a name can mean. A match with an alias comes first, and one with a part of a name last. */
     private List<Roster.Person> inRoster(String name) {
         var named = roster.named(name);
         var withAlias = named.stream().filter(person -> person.aliases().contains(name)).toList();

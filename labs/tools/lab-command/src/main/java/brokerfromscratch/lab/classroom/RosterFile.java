@@ -108,7 +108,7 @@ final class RosterFile {
         return writtenName(row).isEmpty() ? mark(row).orElse("") : writtenName(row);
     }
 
-    /** In several languages, the word for name means the other part if there is a column for one part. */
+    /** Returns a person's full name. The column "name" may hold only a part: beside "Vorname", "Name" is the last name. */
     private String writtenName(List<String> row) {
         var first = sheet.has(Column.FIRST) ? Column.FIRST : Column.NAME;
         var last = sheet.has(Column.LAST) ? Column.LAST : Column.NAME;

@@ -60,7 +60,10 @@ final class Term {
         return people.of(grade.origin()).people();
     }
 
-    /** A platform knows who has sent a file, so such a person gets one row. Otherwise the name is all that we have. */
+    /**
+     * Adds the rows for the grades under one name. Those that are known to be from the same person as the best one share its
+     * row. The others get their own rows, because they may be from a namesake.
+     */
     private void addRows(List<Grade> ofOneName) {
         var best = Collections.max(ofOneName, Comparator.comparingInt(Grade::rank));
         var shown = ofOneName.stream().filter(grade -> grade == best || !isSamePerson(grade, best)).toList();

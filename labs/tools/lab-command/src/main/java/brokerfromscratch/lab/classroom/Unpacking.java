@@ -166,7 +166,7 @@ final class Unpacking {
         return parts;
     }
 
-    /** A folder or a zip file can also contain a class that somebody has put together by hand. */
+    /** Returns a new object, with its own limits, for a part that may be another person's submission. */
     private Unpacking forPart(int depth) {
         return isOnePerson || depth > 1 ? this : new Unpacking(reader, work);
     }

@@ -154,7 +154,7 @@ final class PublishedFolder {
         return hash(Files.readAllBytes(root.resolve(name)));
     }
 
-    /** Git may change the ends of lines, which is no change by the learner. */
+    /** Returns a hash that ignores carriage returns, because Git may add or remove them. */
     private static String hash(byte[] content) {
         return UUID.nameUUIDFromBytes(new String(content, ISO_8859_1).replace("\r", "").getBytes(ISO_8859_1)).toString();
     }

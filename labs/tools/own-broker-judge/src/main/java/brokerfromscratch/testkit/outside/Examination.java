@@ -128,7 +128,10 @@ final class Examination {
         }
     }
 
-    /** A wait in vain counts only if it happens twice. If that is before the first move, the links may be the cause. */
+    /**
+     * Plays a schedule, and repeats it once if it gets stuck. If the first schedule gets stuck twice before any move, the nodes
+     * may not work behind our links, so it is played without them.
+     */
     private Result play(String name, List<Move> all) {
         var schedule = needsDirectConnections ? withoutLinks(all) : all;
         var result = timed(name, schedule);
@@ -219,7 +222,9 @@ final class Examination {
         return exitCode;
     }
 
-    /** Each try takes many seconds. The cause is usually near the end, so the last moves alone come first. */
+    /**
+     * Shortens the failing schedule. Each try is slow, and the cause is usually near the end, so it tries the last moves first.
+     */
     private void shorten() {
         var all = shortest.moves();
         var length = 2;
@@ -241,7 +246,7 @@ final class Examination {
         return fails;
     }
 
-    /** No node runs any more, so only other programs can slow this wait down. */
+    /** Returns true if other programs keep the computer busy, because {@link Patience} then extends a wait. No node may run. */
     private static boolean isBusy() {
         var began = System.nanoTime();
         Patience.atMost(Duration.ofSeconds(3), () -> false);

@@ -165,7 +165,7 @@ final class History {
 
     // ---- the verdict ----
 
-    /** What comes after the first violation is only its consequence. */
+    /** Keeps only the first violation, because later ones are usually its consequences. */
     private void violated(String what, String expected, String got, String why) {
         if (violation == null) {
             violation = new CheckFailure(what, expected, got, why);

@@ -140,7 +140,7 @@ final class Transcript {
             .filter(line -> !line.exchange.isClosed).map(Line::inWords);
     }
 
-    /** Each connection of a stock client begins with it. */
+    /** Returns true for the ApiVersions with which each connection of a stock client begins. */
     private static boolean isGreeting(Line line) {
         return line.exchange != null && line.exchange.api() == ApiKeys.API_VERSIONS && line.exchange.isAnswered()
             && !line.exchange.header.clientId().equals(Wiretap.CLIENT);

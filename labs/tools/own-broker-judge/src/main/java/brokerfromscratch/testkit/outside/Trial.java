@@ -190,13 +190,16 @@ final class Trial {
         history.remains(known, workload.readAll(this::watch));
     }
 
-    /** A late message can damage a journal while the node still has all records in its memory. */
+    /** Makes all nodes read their journals again. A running node answers from memory, which can hide a damaged journal. */
     private void restartAll() {
         add("All nodes are killed, and start.");
         brokers.restartAll();
     }
 
-    /** Nodes with damaged journals are often just stuck. A loss is the better verdict, because no slow computer explains it. */
+    /**
+     * Restarts the nodes of a stuck run, and looks for lost records. A slow computer can also make a run stuck, but it cannot
+     * lose a record. So a loss, if there is one, replaces the verdict.
+     */
     private Result lookForLoss(Result stuck) {
         try {
             if (away().isEmpty()) {

@@ -76,7 +76,7 @@ final class Wire {
         }
     }
 
-    /** A request does not get into the transcript if the node has refused or closed the connection before its end. */
+    /** Returns a request's exchange from the transcript. It adds one if the connection ended before the request was complete. */
     private Exchange inTranscript(int node, RequestHeader header, ApiMessage request) {
         var transcript = brokers.transcript();
         Patience.atMost(Duration.ofSeconds(2), () -> {

@@ -103,7 +103,7 @@ final class Workload {
         return lastError;
     }
 
-    /** Call this before a node is paused or cut off. */
+    /** Notes that a node may get out of date. Call this before it is paused or cut off. */
     void willMissNews(int node) {
         everAway.add(node);
     }
@@ -253,7 +253,7 @@ final class Workload {
         } while (--left > 0 && round.get() == inRound && !isStopped);
     }
 
-    /** A consumer is closed in another thread, so its own one must have ended by then. */
+    /** Repeats work with a consumer. Stopping waits for that thread, because another one then closes the consumer. */
     private void repeatWith(Consumer<String, String> consumer, String name, Runnable work) {
         var ended = repeat(name, work);
         stoppers.add(() -> {
