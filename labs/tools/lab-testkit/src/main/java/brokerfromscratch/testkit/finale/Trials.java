@@ -57,13 +57,13 @@ public final class Trials {
     private void play(String name, Path folder) throws Exception {
         Consumer<String> story = sentence -> tell(name, sentence);
         switch (name) {
-            case "02" -> new PartitionTrials().tornTail(story);
-            case "06" -> new PartitionTrials().waitingFetch(story);
-            case "07" -> new GroupTrial().play(story);
-            case "13" -> new PartitionTrials().missingFollower(story);
-            case "17" -> ElectionTrial.play(story);
-            case "20" -> new PartitionTrials().lostResponses(story);
-            case "voyage" -> Voyage.sail(folder, this::tell);
+            case "02" -> new PartitionScenarios().tornTail(story);
+            case "06" -> new PartitionScenarios().waitingFetch(story);
+            case "07" -> new GroupScenario().play(story);
+            case "13" -> new PartitionScenarios().missingFollower(story);
+            case "17" -> ElectionScenario.play(story);
+            case "20" -> new PartitionScenarios().lostResponses(story);
+            case "voyage" -> PipelineScenario.sail(folder, this::tell);
             default -> { }
         }
     }

@@ -19,7 +19,7 @@ import minibroker.simulator.Simulation;
  * Elections on a slow network, where two candidates often compete. Only the voters of the brokers run, and no winner announces
  * itself, so the others go on asking. Voter 3 has an outdated log, and restarts after each request.
  */
-final class ElectionTrial {
+final class ElectionScenario {
     private static final int SEEDS = 100;
     private static final int DURATION_MS = 20_000;
     private static final int TICK_MS = 10;
@@ -33,7 +33,7 @@ final class ElectionTrial {
     private final Map<Integer, Set<Integer>> candidatesByEpoch = new TreeMap<>();
     private final Map<Integer, Integer> winnerByEpoch = new TreeMap<>();
 
-    private ElectionTrial(long seed) {
+    private ElectionScenario(long seed) {
         simulation = new Simulation(seed);
         random = new SplittableRandom(seed);
         IDS.forEach(id -> start(id, logEnd(id).epoch(), QuorumState.NOBODY));
@@ -41,7 +41,7 @@ final class ElectionTrial {
 
     static void play(Consumer<String> story) {
         story.accept("Three voters hold elections on a slow network. One has an outdated log, and keeps restarting.");
-        var contested = LongStream.rangeClosed(1, SEEDS).map(seed -> new ElectionTrial(seed).run()).sum();
+        var contested = LongStream.rangeClosed(1, SEEDS).map(seed -> new ElectionScenario(seed).run()).sum();
         story.accept("In %d runs, %d epochs had two candidates, and none had two winners.".formatted(SEEDS, contested));
     }
 

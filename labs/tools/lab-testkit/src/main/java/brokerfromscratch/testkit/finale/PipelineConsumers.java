@@ -22,26 +22,26 @@ import workbook.schemas.Registry;
 import workbook.tables.ReadingsApplication;
 
 /** The consumers of lab 10. They know only the old schema, and have their own instance of the registry. */
-final class Shore implements AutoCloseable {
+final class PipelineConsumers implements AutoCloseable {
     private final Clients clients;
     private final Registry registry;
     private final Consumer<String, Reading> monitor;
     private final Producer<String, String> forwarder;
     private final List<Reading> forwarded = new ArrayList<>();
 
-    Shore(Clients clients, String brokers) {
+    PipelineConsumers(Clients clients, String brokers) {
         this.clients = clients;
         registry = new Registry(brokers);
         forwarder = clients.producer();
         monitor = consumer("monitor");
-        monitor.subscribe(List.of(Ship.UPLINK.topic()));
+        monitor.subscribe(List.of(PipelineProducer.UPLINK.topic()));
     }
 
     private Consumer<String, Reading> consumer(String group) {
         var settings = new HashMap<>(Monitor.settings());
         settings.put("group.id", group);
         return clients.consumer(settings, (topic, value) -> {
-            var record = Framing.read(value, Ship.OLD, id -> Avro.parse(registry.schema(id)));
+            var record = Framing.read(value, PipelineProducer.OLD, id -> Avro.parse(registry.schema(id)));
             return new Reading(record.get("container").toString(), (Long) record.get("timeMs"), (Integer) record.get("celsius"));
         });
     }
@@ -59,7 +59,7 @@ final class Shore implements AutoCloseable {
             } catch (CancellationException planned) {
                 return false;
             }
-            return !monitor.assignment().isEmpty() && monitor.position(Ship.UPLINK) >= end;
+            return !monitor.assignment().isEmpty() && monitor.position(PipelineProducer.UPLINK) >= end;
         });
     }
 
@@ -79,11 +79,11 @@ final class Shore implements AutoCloseable {
     }
 
     long endOffset() {
-        return monitor.endOffsets(List.of(Ship.UPLINK)).get(Ship.UPLINK);
+        return monitor.endOffsets(List.of(PipelineProducer.UPLINK)).get(PipelineProducer.UPLINK);
     }
 
     long committedOffset() {
-        var committed = monitor.committed(Set.of(Ship.UPLINK)).get(Ship.UPLINK);
+        var committed = monitor.committed(Set.of(PipelineProducer.UPLINK)).get(PipelineProducer.UPLINK);
         return committed == null ? 0 : committed.offset();
     }
 
@@ -91,14 +91,14 @@ final class Shore implements AutoCloseable {
     long countInDatabase() throws SQLException {
         var end = endOffset();
         var consumer = consumer("totals");
-        consumer.assign(List.of(Ship.UPLINK));
+        consumer.assign(List.of(PipelineProducer.UPLINK));
         try (var database = Database.open("jdbc:h2:mem:voyage")) {
             new Totals(database).resume(consumer, consumer.assignment());
             BrokerTopics.await("the last reading in the database", () -> {
                 var records = consumer.poll(Monitor.POLL);
                 new Totals(database).store(records);
                 new Totals(database).store(records);
-                return consumer.position(Ship.UPLINK) >= end;
+                return consumer.position(PipelineProducer.UPLINK) >= end;
             });
             return database.totals().values().stream().mapToLong(total -> total).sum();
         }

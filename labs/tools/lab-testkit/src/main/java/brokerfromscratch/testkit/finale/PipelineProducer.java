@@ -25,7 +25,7 @@ import workbook.schemas.Framing;
 import workbook.schemas.Registry;
 
 /** A ship with one container. The gateway of lab 10 sends its readings, in the format of lab 40. */
-final class Ship {
+final class PipelineProducer {
     /** Labs 10 and 23 both call their topic {@code readings}, but its values differ. So the ships write to this one. */
     static final TopicPartition UPLINK = new TopicPartition("uplink", 0);
     static final String SUBJECT = UPLINK.topic() + "-value";
@@ -41,7 +41,7 @@ final class Ship {
     private final Schema schema;
     private final int schemaId;
 
-    Ship(String container, Schema schema, Registry registry, String brokers) {
+    PipelineProducer(String container, Schema schema, Registry registry, String brokers) {
         this.container = container;
         this.brokers = brokers;
         this.schema = schema;

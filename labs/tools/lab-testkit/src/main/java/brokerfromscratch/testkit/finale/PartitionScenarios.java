@@ -19,7 +19,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchResponse;
 
 /** Failures of one replicated partition, at moments that a kill of a real process would hit only by luck. */
-final class PartitionTrials {
+final class PartitionScenarios {
     private static final String SEGMENT = PARTITION + "/00000000000000000000.log";
     private static final int FETCH_VERSION = 12;
 
@@ -29,7 +29,7 @@ final class PartitionTrials {
     private final List<String> sent = new ArrayList<>();
 
     /** Begins with one record, which all replicas have. */
-    PartitionTrials() {
+    PartitionScenarios() {
         send(1);
         awaitAcknowledgements();
         simulation.runFor(1_000);

@@ -43,7 +43,7 @@ import workbook.tables.ReadingsApplication;
  *   lab 10      lab 40                    └──▶ Totals, lab 10               lab 23         └──▶ ChangelogTable, lab 12
  * </pre>
  */
-final class Voyage {
+final class PipelineScenario {
     private static final String APPLICATION = "fleet";
     private static final int LEADER = 1;
     private static final int WARM = -3;                     // only one reading has this temperature
@@ -56,7 +56,7 @@ final class Voyage {
     private final BiConsumer<String, String> story;
     private final CompletableFuture<Throwable> streamsFailure = new CompletableFuture<>();
 
-    private Voyage(BrokerCluster cluster, Clients clients, BiConsumer<String, String> story) {
+    private PipelineScenario(BrokerCluster cluster, Clients clients, BiConsumer<String, String> story) {
         this.cluster = cluster;
         this.clients = clients;
         this.story = story;
@@ -68,29 +68,29 @@ final class Voyage {
             .link(Listener.REMOTE).with(Map.of("group.initial.rebalance.delay.ms", "0", "log.retention.ms", "-1",
                 "offsets.topic.num.partitions", "1", "transaction.state.log.num.partitions", "1"));
         try (var cluster = plan.start(); var clients = Clients.of(cluster)) {
-            new Voyage(cluster, clients, story).play(folder);
+            new PipelineScenario(cluster, clients, story).play(folder);
         }
     }
 
     private void play(Path folder) throws Exception {
-        for (var topic : List.of(Ship.UPLINK.topic(), READINGS, CONTAINERS, AVERAGES, REPORTS, ALARMS)) {
+        for (var topic : List.of(PipelineProducer.UPLINK.topic(), READINGS, CONTAINERS, AVERAGES, REPORTS, ALARMS)) {
             clients.createTopic(topic, 1, List.of(LEADER, 2, 3));
         }
         clients.producer().send(new ProducerRecord<>(CONTAINERS, null, 0L, "c-2", "fish -15.0")).get();
         try (var streams = windows(folder); var registry = new Registry(cluster.bootstrapServers());
-                var shore = new Shore(clients, cluster.bootstrapServers());
+                var consumers = new PipelineConsumers(clients, cluster.bootstrapServers());
                 var topics = new BrokerTopics(cluster.bootstrapServers())) {
             streams.start();
-            var punctual = new Ship("c-1", Ship.OLD, registry, cluster.bootstrapServers());
-            var late = new Ship("c-2", Ship.NEW, registry, cluster.addresses(Listener.REMOTE));
+            var punctual = new PipelineProducer("c-1", PipelineProducer.OLD, registry, cluster.bootstrapServers());
+            var late = new PipelineProducer("c-2", PipelineProducer.NEW, registry, cluster.addresses(Listener.REMOTE));
             refuseBreakingSchema(registry);
             punctual.measure(TEN, -18, -19, -20, -18, -18);
-            deliver(punctual, shore, topics);
+            deliver(punctual, consumers, topics);
             loseConnection(late);
-            killDuringUpload(late, shore);
+            killDuringUpload(late, consumers);
             punctual.measure(ELEVEN.plus(GRACE).plus(Duration.ofHours(2)), -18);        // closes both hours
-            deliver(punctual, shore, topics);
-            judgeOffsets(shore);
+            deliver(punctual, consumers, topics);
+            judgeOffsets(consumers);
             judgeWindows(topics);
             judgeTable(topics);
         }
@@ -110,15 +110,16 @@ final class Voyage {
 
     private void refuseBreakingSchema(Registry registry) {
         story.accept("40", "The ship of container c-2 has a newer schema than the monitor on shore.");
-        var problems = registry.problems(Ship.SUBJECT, Registry.LATEST, new SchemaText(Ship.BREAKING.toString()));
+        var problems = registry.problems(PipelineProducer.SUBJECT, Registry.LATEST,
+            new SchemaText(PipelineProducer.BREAKING.toString()));
         require(!problems.isEmpty(), "The registry would also accept a schema that cannot read the existing records.");
         story.accept("40", "The registry accepted it, but not one that adds a field without a default.");
     }
 
     /** Returns when the windows have processed all readings of a ship. */
-    private void deliver(Ship ship, Shore shore, BrokerTopics topics) {
+    private void deliver(PipelineProducer ship, PipelineConsumers consumers, BrokerTopics topics) {
         ship.upload(reading -> { });
-        shore.forwardAll(reading -> false);
+        consumers.forwardAll(reading -> false);
         var admin = clients.admin();
         BrokerTopics.await("the windows' last reading", () -> {
             require(!streamsFailure.isDone(), "The program of lab 23 has stopped: %s", streamsFailure.getNow(null));
@@ -127,7 +128,7 @@ final class Voyage {
         });
     }
 
-    private void loseConnection(Ship ship) throws InterruptedException {
+    private void loseConnection(PipelineProducer ship) throws InterruptedException {
         story.accept("10", "That ship has no connection when c-2 warms up to %d degrees at 10:20.".formatted(WARM));
         cluster.links(Listener.REMOTE).forEach(Link::cut);
         ship.measure(TEN, -18, WARM, -9, -18, -18, -18);
@@ -138,7 +139,7 @@ final class Voyage {
         story.accept("10", "The gateway kept all %d readings.".formatted(pending.size()));
     }
 
-    private void killDuringUpload(Ship ship, Shore shore) {
+    private void killDuringUpload(PipelineProducer ship, PipelineConsumers consumers) {
         ship.upload(reading -> {
             if (reading.celsius() == WARM && cluster.broker(LEADER).isRunning()) {
                 cluster.kill(LEADER);
@@ -146,19 +147,19 @@ final class Voyage {
             }
         });
         story.accept("10", "On shore, the monitor's work fails once, at the warm reading.");
-        shore.forwardAll(reading -> reading.celsius() == WARM);
-        var got = shore.forwarded().stream().filter(reading -> reading.container().equals("c-2")).toList();
+        consumers.forwardAll(reading -> reading.celsius() == WARM);
+        var got = consumers.forwarded().stream().filter(reading -> reading.container().equals("c-2")).toList();
         require(got.containsAll(ship.measured()), "The ship has measured %s, but the monitor (labs 10 and 40) has read %s.",
             ship.measured().stream().map(Reading::celsius).toList(), got.stream().map(Reading::celsius).toList());
         story.accept("40", "The monitor tried again, and read each temperature correctly with its old schema.");
     }
 
-    private void judgeOffsets(Shore shore) throws SQLException {
+    private void judgeOffsets(PipelineConsumers consumers) throws SQLException {
         story.accept("10", "The database gets each poll twice.");
-        var end = shore.endOffset();
-        var counted = shore.countInDatabase();
+        var end = consumers.endOffset();
+        var counted = consumers.countInDatabase();
         require(counted == end, "The topic has %d readings, but the database has counted %d.", end, counted);
-        var committed = shore.committedOffset();
+        var committed = consumers.committedOffset();
         require(committed == end, "The monitor has committed offset %d instead of %d.", committed, end);
         story.accept("10", "It counted each of the %d records once, and the monitor committed offset %1$d.".formatted(end));
     }

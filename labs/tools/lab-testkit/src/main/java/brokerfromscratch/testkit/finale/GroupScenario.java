@@ -23,7 +23,7 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
 
 /** A group gets a second member, and loses it again. Its requests are sent one by one, so each response can be judged. */
-final class GroupTrial {
+final class GroupScenario {
     private static final String GROUP = "monitors";
     private static final int SESSION_MS = 10_000;
     private static final int JOIN_VERSION = 3;              // the last one in which a new member needs only one request
