@@ -35,12 +35,12 @@ public final class Brokers {
 
     private final BrokerCluster cluster;
     private final Network network;                  // null if the nodes reach each other directly
-    private final Map<Integer, Program> programs = new TreeMap<>();
+    private final Map<Integer, JudgedNode> programs = new TreeMap<>();
     private final Map<Integer, Integer> advertisedPorts = new TreeMap<>();
-    private final Transcript transcript = new Transcript(new Referee(advertisedPorts));
+    private final Transcript transcript = new Transcript(new ResponseValidator(advertisedPorts));
     private final List<Runnable> closers = new ArrayList<>();
-    private final Thread cleanUp = new Thread(() -> programs.values().forEach(Program::kill), "ending");
-    private volatile Greeting greeting;             // null until the first nodes listen
+    private final Thread cleanUp = new Thread(() -> programs.values().forEach(JudgedNode::kill), "ending");
+    private volatile AdvertisedVersions advertisedVersions;             // null until the first nodes listen
 
     Brokers(int count) {
         this(count, null, plan -> plan);
@@ -53,14 +53,15 @@ public final class Brokers {
 
     private Brokers(int count, Network network, UnaryOperator<ClusterPlan> more) {
         this.network = network;
-        var plan = more.apply(new ClusterPlan(count, (id, folder, settings) -> new Program(folder, settings, this::becomesTrue)));
+        var plan = more.apply(
+            new ClusterPlan(count, (id, folder, settings) -> new JudgedNode(folder, settings, this::becomesTrue)));
         try {
             cluster = plan.with(SETTINGS).with(count == 1 ? ALONE : IN_A_CLUSTER).link(Listener.CLIENTS, this::wiretap).build();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         for (var node : cluster.brokerIds()) {
-            programs.put(node, (Program) cluster.node(node));
+            programs.put(node, (JudgedNode) cluster.node(node));
             advertisedPorts.put(node, cluster.links(Listener.CLIENTS).get(node - 1).port());
         }
         Runtime.getRuntime().addShutdownHook(cleanUp);
@@ -83,7 +84,7 @@ public final class Brokers {
     public void start(List<Integer> nodes) {
         nodes.forEach(this::launch);
         nodes.forEach(cluster::awaitReady);
-        greeting();                                 // now, because later the nodes may be unable to answer
+        advertisedVersions();                                 // now, because later the nodes may be unable to answer
     }
 
     /** Starts a node without waiting for it, because some brokers listen only when they have found a majority. */
@@ -190,7 +191,7 @@ public final class Brokers {
     }
 
     private Duration patience() {
-        var factor = System.getProperty(Program.COMMAND) == null ? 1 : FACTOR_FOR_COMMANDS;
+        var factor = System.getProperty(JudgedNode.COMMAND) == null ? 1 : FACTOR_FOR_COMMANDS;
         return Duration.ofSeconds(factor * (programs.size() == 1 ? SECONDS_ALONE : SECONDS_IN_A_CLUSTER));
     }
 
@@ -204,7 +205,7 @@ public final class Brokers {
 
     /** Fails if a program has ended or has sent a wrong response. */
     void watch() {
-        programs.values().forEach(Program::watch);
+        programs.values().forEach(JudgedNode::watch);
         transcript.watch();
     }
 
@@ -218,11 +219,11 @@ public final class Brokers {
         return advertisedPorts.get(node);
     }
 
-    Greeting greeting() {
-        if (greeting == null) {
-            greeting = Greeting.of(this);
+    AdvertisedVersions advertisedVersions() {
+        if (advertisedVersions == null) {
+            advertisedVersions = AdvertisedVersions.of(this);
         }
-        return greeting;
+        return advertisedVersions;
     }
 
     Transcript transcript() {

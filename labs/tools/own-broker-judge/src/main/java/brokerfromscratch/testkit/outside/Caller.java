@@ -27,7 +27,7 @@ public final class Caller {
     private static final String ONLY_OFFERED = "Like a client, the checks send only what you offer.";
 
     private final Brokers brokers;
-    private final Wire wire;
+    private final RequestSender sender;
     private Exchange last;
     private int refusals;
 
@@ -37,7 +37,7 @@ public final class Caller {
 
     Caller(Brokers brokers, String clientId) {
         this.brokers = brokers;
-        this.wire = new Wire(brokers, clientId);
+        this.sender = new RequestSender(brokers, clientId);
     }
 
     // ---- versions ----
@@ -53,17 +53,17 @@ public final class Caller {
 
     /** Returns the versions of a request that the broker offers, and that the checks can send. */
     public List<Integer> offeredVersions(ApiKeys api) {
-        return brokers.greeting().versions(api, ONLY_OFFERED);
+        return brokers.advertisedVersions().versions(api, ONLY_OFFERED);
     }
 
     /** Fails unless the broker offers each of these requests in a version that is {@link Needed}. */
     public void expectOffered(String why, ApiKeys... apis) {
-        List.of(apis).forEach(api -> brokers.greeting().versions(api, why));
+        List.of(apis).forEach(api -> brokers.advertisedVersions().versions(api, why));
     }
 
     /** Fails unless the broker offers exactly this version. */
     public void expectOffered(ApiKeys api, int version, String why) {
-        brokers.greeting().require(api, version, why);
+        brokers.advertisedVersions().require(api, version, why);
     }
 
     // ---- requests that any node may answer ----
@@ -89,7 +89,7 @@ public final class Caller {
 
     private Exchange tryNext(ApiMessage request, int version) {
         var nodes = brokers.awake();
-        var answer = finish(wire.send(nodes.get(refusals % nodes.size()), version, IN_ONE_PIECE, List.of(request)).get(0),
+        var answer = finish(sender.send(nodes.get(refusals % nodes.size()), version, IN_ONE_PIECE, List.of(request)).get(0),
             MUST_ANSWER);
         refusals += answer.isAnswered() && isFinal(answer) ? 0 : 1;
         return answer;
@@ -124,7 +124,7 @@ public final class Caller {
     public Optional<Exchange> tryNode(int node, ApiMessage request, Duration time) {
         var exchange = send(node, request);
         brokers.happensWithin(time, () -> exchange.isAnswered() || exchange.isClosed);
-        wire.hangUp(exchange);
+        sender.hangUp(exchange);
         last = exchange;
         return Optional.of(exchange).filter(Exchange::isAnswered);
     }
@@ -136,17 +136,17 @@ public final class Caller {
 
     /** Sends several requests of one kind on one connection, without waiting between them. */
     public List<Exchange> sendTogether(int node, ApiMessage... requests) {
-        return wire.send(node, version(requests[0]), IN_ONE_PIECE, List.of(requests));
+        return sender.send(node, version(requests[0]), IN_ONE_PIECE, List.of(requests));
     }
 
     /** Sends a request in small pieces, as a network may deliver it. */
     public Exchange sendInPieces(int node, ApiMessage request, int pieceBytes) {
-        return wire.send(node, version(request), pieceBytes, List.of(request)).get(0);
+        return sender.send(node, version(request), pieceBytes, List.of(request)).get(0);
     }
 
     /** Sends bytes that are no complete request, and closes the connection. */
     public void sendAndHangUp(int node, byte[] bytes) {
-        wire.sendAndHangUp(node, bytes);
+        sender.sendAndHangUp(node, bytes);
     }
 
     /** Waits for the response to a request that was sent. {@code why} says what a broker must do for it. */
@@ -158,14 +158,14 @@ public final class Caller {
 
     /** Closes the connection of a request that was sent. */
     void hangUp(Exchange exchange) {
-        wire.hangUp(exchange);
+        sender.hangUp(exchange);
     }
 
     private Exchange finish(Exchange exchange, String why) {
         last = exchange;
         blaming(() -> brokers.await("the answer to " + exchange.api().name, "a response",
             () -> exchange.isAnswered() || exchange.isClosed, () -> exchange.instead, why));
-        wire.hangUp(exchange);
+        sender.hangUp(exchange);
         return exchange;
     }
 

@@ -2,8 +2,8 @@ package brokerfromscratch.testkit.outside;
 
 import brokerfromscratch.recording.MovingPicture;
 import brokerfromscratch.testkit.Patience;
-import brokerfromscratch.testkit.outside.Trial.Result;
-import brokerfromscratch.testkit.outside.Trial.Verdict;
+import brokerfromscratch.testkit.outside.ScheduleRun.Result;
+import brokerfromscratch.testkit.outside.ScheduleRun.Verdict;
 import brokerfromscratch.testkit.story.Shrinker;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -23,7 +23,7 @@ import org.apache.kafka.common.utils.Utils;
 
 /**
  * The examination at the end of lab 38, in the manner of Jepsen: it plays random schedules of {@link Move}s, each in a
- * {@link Trial}, and shortens the first one that fails. A seed decides the moves, but not the timing of real processes.
+ * {@link ScheduleRun}, and shortens the first one that fails. A seed decides the moves, but not the timing of real processes.
  *
  * <p>It leaves in its folder what it has printed ({@code result.txt}), a picture of the last schedule if all pass
  * ({@code recording.svg}), and the nodes of the one that fails (below {@code nodes}).
@@ -71,9 +71,9 @@ final class Examination {
      */
     public static void main(String[] arguments) {
         if (!System.getenv().getOrDefault("OWN_COMMAND", "").isEmpty()) {
-            System.setProperty(Program.COMMAND, System.getenv("OWN_COMMAND"));
+            System.setProperty(JudgedNode.COMMAND, System.getenv("OWN_COMMAND"));
         }
-        var examination = new Examination(Trial::of, Examination::isBusy, System.out, System.getenv("OWN_TYPED"),
+        var examination = new Examination(ScheduleRun::of, Examination::isBusy, System.out, System.getenv("OWN_TYPED"),
             Path.of(System.getProperty("exam.folder")));
         var schedule = System.getProperty("exam.schedule");
         System.exit(schedule != null ? examination.repeat(schedule)

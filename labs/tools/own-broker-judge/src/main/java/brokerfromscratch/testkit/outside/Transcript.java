@@ -29,15 +29,15 @@ final class Transcript {
         }
     }
 
-    private final Referee referee;
+    private final ResponseValidator validator;
     private final LinkedList<Line> lines = new LinkedList<>();
     private final Map<String, Line> lastOfClient = new TreeMap<>();
     private Exchange blamed;
     private CheckFailure failure;
-    private boolean hasReferee = true;
+    private boolean isValidating = true;
 
-    Transcript(Referee referee) {
-        this.referee = referee;
+    Transcript(ResponseValidator validator) {
+        this.validator = validator;
     }
 
     synchronized void add(Exchange exchange) {
@@ -62,14 +62,14 @@ final class Transcript {
     }
 
     /** From now on, only bytes that are no response are wrong. The {@link Examination} has its own rules. */
-    synchronized void dismissReferee() {
-        hasReferee = false;
+    synchronized void stopValidating() {
+        isValidating = false;
     }
 
     synchronized void answered(Exchange exchange, AbstractResponse response) {
         try {
-            if (hasReferee) {
-                referee.judge(exchange, response);
+            if (isValidating) {
+                validator.judge(exchange, response);
             }
         } catch (CheckFailure wrong) {
             wrong(exchange, wrong);
@@ -118,7 +118,7 @@ final class Transcript {
             if (isBlamed) {
                 words.set(1, "WRONG" + words.get(1).substring("WRONG".length()));
             }
-            if (isBlamed || !isGreeting(line)) {
+            if (isBlamed || !isVersionHandshake(line)) {
                 shown.removeIf(earlier -> line.exchange != null && earlier.equals(words));
                 shown.add(words);
             }
@@ -141,7 +141,7 @@ final class Transcript {
     }
 
     /** Returns true for the ApiVersions with which each connection of a stock client begins. */
-    private static boolean isGreeting(Line line) {
+    private static boolean isVersionHandshake(Line line) {
         return line.exchange != null && line.exchange.api() == ApiKeys.API_VERSIONS && line.exchange.isAnswered()
             && !line.exchange.header.clientId().equals(Wiretap.CLIENT);
     }

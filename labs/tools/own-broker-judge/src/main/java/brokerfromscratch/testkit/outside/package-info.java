@@ -2,18 +2,18 @@
  * Judges a broker from outside, for labs 31 to 38. Nothing here knows a class of the program that it judges.
  *
  * <pre>
- *   StockClients, Ledger ─┐                     ┌─▶ Program 1
- *                         ├─▶ a Link for each ──┼─▶ Program 2        Brokers starts, kills and pauses them
- *   Caller ───────────────┘        │            └─▶ Program 3
+ *   StockClients, Ledger ─┐                     ┌─▶ JudgedNode 1
+ *                         ├─▶ a Link for each ──┼─▶ JudgedNode 2     Brokers starts, kills and pauses them
+ *   Caller ───────────────┘        │            └─▶ JudgedNode 3
  *                                  ▼
- *                    Wiretap ─▶ Transcript ─▶ Referee                finds the first wrong response
+ *                    Wiretap ─▶ Transcript ─▶ ResponseValidator      finds the first wrong response
  * </pre>
  *
- * A Caller chooses each version from those that are Needed, and that the program has offered in the Greeting.
+ * A Caller chooses each version from those that are Needed, and among the program's AdvertisedVersions.
  * The programs advertise the ports of the links, so each request and response is seen. A client that gets a wrong response often
- * just hangs. Therefore each wait of a check ends as soon as the referee has found one, or a program has ended.
+ * just hangs. Therefore each wait of a check ends as soon as the validator has found one, or a program has ended.
  *
- * <p>The Examination of lab 38 plays schedules of Moves, each in a Trial. There, the clients are a Workload, and the History
- * judges in place of the referee. The nodes reach each other through the Network, which moves can cut.
+ * <p>The Examination of lab 38 plays schedules of Moves, each in a ScheduleRun. There, the clients are a Workload, and the
+ * History judges in place of the validator. The nodes reach each other through the Network, which moves can cut.
  */
 package brokerfromscratch.testkit.outside;

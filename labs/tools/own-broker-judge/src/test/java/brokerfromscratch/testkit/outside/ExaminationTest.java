@@ -3,8 +3,8 @@ package brokerfromscratch.testkit.outside;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.recording.Outages;
-import brokerfromscratch.testkit.outside.Trial.Result;
-import brokerfromscratch.testkit.outside.Trial.Verdict;
+import brokerfromscratch.testkit.outside.ScheduleRun.Result;
+import brokerfromscratch.testkit.outside.ScheduleRun.Verdict;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.opentest4j.TestAbortedException;
 
 /** One node of the program that is judged. Its command line gets one more word: the file with its settings. */
-final class Program implements Node {
+final class JudgedNode implements Node {
     /** The words of the command, one in each line. Without it, the class {@code ownbroker.Main} on this class path is judged. */
     static final String COMMAND = "own.command";
     private static final long MAX_PRINTED_BYTES = 20_000_000;
@@ -33,7 +33,7 @@ final class Program implements Node {
     private final Path folder;
     private final IntFunction<NodeSettings> settings;
     private final Predicate<BooleanSupplier> becomesTrue;
-    private final Output output;
+    private final NodeOutput output;
     private volatile long printedBytes;
     private volatile Process process;               // null while it is meant to be down
     private volatile int port;
@@ -41,11 +41,11 @@ final class Program implements Node {
     private Pause pause;
 
     /** @param becomesTrue waits for a condition, and returns false if that takes too long */
-    Program(Path folder, IntFunction<NodeSettings> settings, Predicate<BooleanSupplier> becomesTrue) {
+    JudgedNode(Path folder, IntFunction<NodeSettings> settings, Predicate<BooleanSupplier> becomesTrue) {
         this.folder = folder;
         this.settings = settings;
         this.becomesTrue = becomesTrue;
-        this.output = new Output(folder.resolve("output.txt"));
+        this.output = new NodeOutput(folder.resolve("output.txt"));
     }
 
     @Override
@@ -188,7 +188,7 @@ final class Program implements Node {
         }
     }
 
-    Output output() {
+    NodeOutput output() {
         return output;
     }
 

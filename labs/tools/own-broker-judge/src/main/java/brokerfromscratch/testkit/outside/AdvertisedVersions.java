@@ -9,11 +9,11 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** The first response to ApiVersions in a check. It holds for all nodes and all starts, because they are the same program. */
-record Greeting(Exchange exchange, Transcript transcript) {
+record AdvertisedVersions(Exchange exchange, Transcript transcript) {
     /** Asks in version 0, the only one that can be sent without knowing the broker. */
-    static Greeting of(Brokers brokers) {
+    static AdvertisedVersions of(Brokers brokers) {
         var caller = new Caller(brokers, Wiretap.CLIENT + "-greeting");
-        return new Greeting(caller.expectError("the error in the response to ApiVersions in version 0",
+        return new AdvertisedVersions(caller.expectError("the error in the response to ApiVersions in version 0",
             caller.ask(new ApiVersionsRequestData(), 0), Errors.NONE, "Each broker knows version 0."), brokers.transcript());
     }
 

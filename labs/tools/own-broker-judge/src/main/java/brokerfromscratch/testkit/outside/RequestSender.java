@@ -17,7 +17,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.RequestHeader;
 
 /** Sends what a {@link Caller} asks, each time on a new {@link RawConnection}. The responses are taken from the transcript. */
-final class Wire {
+final class RequestSender {
     /** These ids are larger than those of stock clients, and larger than any length of a frame. */
     private static final AtomicInteger IDS = new AtomicInteger(1_000_000_000);
     private static final Duration BETWEEN_PIECES = Duration.ofMillis(20);
@@ -26,7 +26,7 @@ final class Wire {
     private final String clientId;
     private final Map<Exchange, RawConnection> byLastRequest = new HashMap<>();
 
-    Wire(Brokers brokers, String clientId) {
+    RequestSender(Brokers brokers, String clientId) {
         this.brokers = brokers;
         this.clientId = clientId;
         brokers.atTheEnd(() -> List.copyOf(byLastRequest.keySet()).forEach(this::hangUp));

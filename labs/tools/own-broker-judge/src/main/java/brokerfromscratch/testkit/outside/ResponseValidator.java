@@ -25,7 +25,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.AbstractResponse;
 
 /** Rules that each response of each correct broker obeys, whichever client has asked. A client does not report a breach. */
-final class Referee {
+final class ResponseValidator {
     private static final Set<ApiKeys> OF_GROUPS = EnumSet.of(ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP, ApiKeys.HEARTBEAT,
         ApiKeys.LEAVE_GROUP, ApiKeys.OFFSET_COMMIT, ApiKeys.OFFSET_FETCH);
     private static final int FIRST_VERSION_WITH_TOPIC_IDS = 13;
@@ -34,7 +34,7 @@ final class Referee {
     private final Map<Integer, Integer> leaderByTerm = new HashMap<>();
 
     /** @param advertisedPorts by node */
-    Referee(Map<Integer, Integer> advertisedPorts) {
+    ResponseValidator(Map<Integer, Integer> advertisedPorts) {
         this.advertisedPorts = advertisedPorts;
     }
 

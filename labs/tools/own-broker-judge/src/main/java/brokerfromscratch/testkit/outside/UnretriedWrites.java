@@ -16,7 +16,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 
 /** Single writes to one node. Nobody repeats them, so a leader that cannot commit them keeps a journal of its own. */
-final class Visitors {
+final class UnretriedWrites {
     private final Caller caller;
     private final History history;
     private final Map<Exchange, Reading> waiting = new HashMap<>();
@@ -24,7 +24,7 @@ final class Visitors {
     private int count;
     private boolean wasServedBehindCut;
 
-    Visitors(Caller caller, History history) {
+    UnretriedWrites(Caller caller, History history) {
         this.caller = caller;
         this.history = history;
     }
@@ -46,7 +46,7 @@ final class Visitors {
         }
     }
 
-    /** Tells the history of new acknowledgements. A visitor can get its answer many moves later. */
+    /** Tells the history of new acknowledgements. A write can get its answer many moves later. */
     void collect() {
         for (var exchange : waiting.keySet().stream().filter(each -> each.isAnswered() || each.isClosed).toList()) {
             var reading = waiting.remove(exchange);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** What one node has printed in all of its starts: everything in a file, and the end in memory. Thread-safe. */
-final class Output {
+final class NodeOutput {
     private static final int KEPT_LINES = 100;
     private static final int KEPT_CHARACTERS_OF_A_LINE = 2_000;
     private static final int KEPT_FRAMES = 2;
@@ -22,7 +22,7 @@ final class Output {
     private final StringBuilder unfinished = new StringBuilder();
     private int framesInARow;
 
-    Output(Path file) {
+    NodeOutput(Path file) {
         this.file = file;
     }
 

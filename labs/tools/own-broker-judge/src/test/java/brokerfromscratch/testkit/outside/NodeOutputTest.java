@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The output of a node")
-class OutputTest {
+class NodeOutputTest {
     private static final String FRAME = "\tat ownbroker.Log.read(Log.java:7)";
 
     @TempDir
@@ -33,8 +33,8 @@ class OutputTest {
         assertThat(output.last(2)).containsExactly("Oops: outer", FRAME, "Caused by: Oops: inner", FRAME, "half a li");
     }
 
-    private Output of(String text) {
-        var output = new Output(folder.resolve("output.txt"));
+    private NodeOutput of(String text) {
+        var output = new NodeOutput(folder.resolve("output.txt"));
         output.add(text.getBytes(StandardCharsets.UTF_8));
         return output;
     }

@@ -26,7 +26,7 @@ import org.opentest4j.TestAbortedException;
  *
  * <p>No node starts during a cut or a delay, because Kafka ends its process if it cannot register with its controller.
  */
-final class Trial {
+final class ScheduleRun {
     private static final List<Integer> NODES = List.of(1, 2, 3);
     private static final Duration FOR_A_MAJORITY = Duration.ofSeconds(10);
     private static final Duration FOR_A_LEADER_ALONE = Duration.ofMillis(1_200);
@@ -34,8 +34,8 @@ final class Trial {
     private static final Duration FOR_THE_REST_OF_A_CUT = Duration.ofSeconds(6);
     private static final Duration FOR_ONE_MESSAGE = Duration.ofMillis(150);
     private static final Duration DELAY = Duration.ofMillis(300);
-    private static final int VISITORS = 40;
-    private static final int VISITORS_AT_A_CUT = 4;
+    private static final int WRITES_TO_LONE_NODE = 40;
+    private static final int WRITES_AT_A_CUT = 4;
 
     /** A schedule is STUCK if a wait was in vain. Unlike WRONG, that can be the fault of the computer. */
     enum Verdict { PASSED, WRONG, STUCK }
@@ -57,7 +57,7 @@ final class Trial {
     private final Caller caller;
     private final History history = new History();
     private final Workload workload;
-    private final Visitors visitors;
+    private final UnretriedWrites unretried;
     private final List<Move> played = new ArrayList<>();
     private final List<String> story = new ArrayList<>();
     private final Set<Integer> paused = new TreeSet<>();
@@ -67,21 +67,21 @@ final class Trial {
     private String drawn = "";                      // the line of the story, as far as the last picture has told it
     private boolean couldPause = true;
 
-    private Trial(Path folder, Network network) {
+    private ScheduleRun(Path folder, Network network) {
         this.folder = folder;
         this.network = network;
         brokers = new Brokers(folder, network);
         caller = new Caller(brokers);
         workload = new Workload(brokers, history);
-        visitors = new Visitors(caller, history);
-        brokers.transcript().dismissReferee();
+        unretried = new UnretriedWrites(caller, history);
+        brokers.transcript().stopValidating();
     }
 
     /** Plays a schedule, and leaves the files of the nodes in a folder. Only if a move needs links are there any. */
     static Result of(List<Move> schedule, Path folder) {
-        Trial trial;
+        ScheduleRun trial;
         try {
-            trial = new Trial(folder, schedule.stream().anyMatch(Move::needsLinks) ? new Network(NODES.size()) : null);
+            trial = new ScheduleRun(folder, schedule.stream().anyMatch(Move::needsLinks) ? new Network(NODES.size()) : null);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -128,8 +128,8 @@ final class Trial {
         takeAway(move, move.victims(leader, present()), leader);
         draw();
         if (move.leavesLeaderAlone()) {
-            add("Node %d is alone, and gets %d more writes.".formatted(leader, VISITORS));
-            visitors.send(leader, VISITORS, false);
+            add("Node %d is alone, and gets %d more writes.".formatted(leader, WRITES_TO_LONE_NODE));
+            unretried.send(leader, WRITES_TO_LONE_NODE, false);
             observe(FOR_A_LEADER_ALONE);
         } else {
             observe(move == Move.PAUSE_ALL ? LONGER_THAN_A_TIMEOUT : Duration.ZERO);
@@ -160,9 +160,9 @@ final class Trial {
         observe(LONGER_THAN_A_TIMEOUT);
         workload.nextRound();
         Patience.atMost(FOR_THE_REST_OF_A_CUT,
-            watching(() -> workload.missing().isEmpty() && !(cut.mutes() && visitors.wasServedBehindCut())));
-        present().forEach(node -> visitors.send(node, VISITORS_AT_A_CUT, false));
-        Patience.atMost(FOR_A_LEADER_ALONE, watching(() -> present().stream().noneMatch(visitors::waitFor)));
+            watching(() -> workload.missing().isEmpty() && !(cut.mutes() && unretried.wasServedBehindCut())));
+        present().forEach(node -> unretried.send(node, WRITES_AT_A_CUT, false));
+        Patience.atMost(FOR_A_LEADER_ALONE, watching(() -> present().stream().noneMatch(unretried::waitFor)));
     }
 
     private void finish() {
@@ -272,10 +272,10 @@ final class Trial {
     private void cutOff(int node, Move move) {
         workload.willMissNews(node);
         change(node, false, true);
-        visitors.send(node, VISITORS_AT_A_CUT, false);
+        unretried.send(node, WRITES_AT_A_CUT, false);
         observe(FOR_ONE_MESSAGE);
         change(node, move.mutes(), !move.mutes());
-        visitors.send(node, VISITORS_AT_A_CUT, move.mutes());
+        unretried.send(node, WRITES_AT_A_CUT, move.mutes());
         observe(FOR_ONE_MESSAGE);
         change(node, move.mutes(), move.deafens());
     }
@@ -312,7 +312,7 @@ final class Trial {
         for (var node : nodes.stream().filter(this::isCutOff).toList()) {
             add("The cut of node %d ends, and the held messages arrive.".formatted(node));
             brokers.note("the cut of broker " + node + " ends");
-            visitors.cutEnds(node);
+            unretried.cutEnds(node);
             change(node, false, false);
         }
         if (!sleepers.isEmpty()) {
@@ -350,7 +350,7 @@ final class Trial {
 
     /** Fails if something has happened that no slow computer explains. */
     private void watch() {
-        visitors.collect();
+        unretried.collect();
         history.violation().ifPresent(violation -> {
             throw violation;
         });
@@ -415,7 +415,7 @@ final class Trial {
     }
 
     private Result result(Verdict verdict, List<String> details) {
-        return new Result(verdict, List.copyOf(played), List.copyOf(story), details, couldPause, visitors.wasServedBehindCut(),
+        return new Result(verdict, List.copyOf(played), List.copyOf(story), details, couldPause, unretried.wasServedBehindCut(),
             folder, outages);
     }
 }
