@@ -41,7 +41,7 @@ final class Console implements AutoCloseable {
     }
 
     private final Events events = new Events();
-    private final Losses losses = new Losses(events);
+    private final LossDetector losses = new LossDetector(events);
     private final Map<Integer, BrokerProcess> processes = new TreeMap<>();
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(5);
     private final Deque<AutoCloseable> parts = new ConcurrentLinkedDeque<>();
@@ -56,7 +56,7 @@ final class Console implements AutoCloseable {
     private Clients clients;
     private Topics topics;
     private Monitors monitors;
-    private PastWatch past;                                          // null unless the cluster is our own, or an incident's
+    private GraphWatch past;                                          // null unless the cluster is our own, or an incident's
 
     /** Starts three brokers with two topics: one for a steady producer, and a quiet one for the user's lines. */
     void start(Path folder, Function<Path, List<String>> command, Path brokerJar)
@@ -88,8 +88,8 @@ final class Console implements AutoCloseable {
         });
     }
 
-    void watchPast(PastWatch.Source source) {
-        past = new PastWatch(source, events);
+    void watchPast(GraphWatch.Source source) {
+        past = new GraphWatch(source, events);
         repeat(past::look, Recorder.INTERVAL_MS);
     }
 

@@ -35,7 +35,7 @@ public final class ConsoleMain {
             if (arguments[1].equals("connect")) {
                 console.connect(arguments[2], Login.of(System.getenv().getOrDefault("LAB_CONSOLE_LOGIN", "")));
                 if (arguments.length > 3) {
-                    console.watchPast(PastWatch.of(Path.of(arguments[3])));
+                    console.watchPast(GraphWatch.of(Path.of(arguments[3])));
                     tab = "#tab=graphs";
                 }
             } else {

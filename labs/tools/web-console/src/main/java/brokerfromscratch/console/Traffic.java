@@ -29,7 +29,7 @@ final class Traffic implements AutoCloseable {
     private final String acks;
     private final KafkaProducer<String, String> producer;
     private final Events events;
-    private final Losses losses;
+    private final LossDetector losses;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private long turns;
 
@@ -39,7 +39,7 @@ final class Traffic implements AutoCloseable {
     private long longestWaitMs;                                      // since the last event about a wait
     private Class<?> lastFailure;
 
-    Traffic(String topic, String acks, Clients clients, Supplier<Cluster> cluster, Events events, Losses losses) {
+    Traffic(String topic, String acks, Clients clients, Supplier<Cluster> cluster, Events events, LossDetector losses) {
         this.topic = topic;
         this.acks = acks;
         this.producer = clients.producer(acks, Integer.MAX_VALUE);

@@ -3,7 +3,7 @@
  *
  * <pre>
  *            server-sent events   ClusterWatch, ControllerWatch, GroupWatch, RecordFeed    look at the cluster
- *   browser ◀─────────────────┐   Changes, Losses, Events, PastWatch                       say what has happened
+ *   browser ◀─────────────────┐   Changes, LossDetector, Events, GraphWatch                say what has happened
  *      │                      │
  *      └──── POST ────▶ WebServer ─▶ Traffic, Monitors, Topics                             use the cluster
  *                                    BrokerProcess                                         breaks it

@@ -32,7 +32,7 @@ class EventsTest {
         var past = new Past(List.of(), List.of(), List.of(new Past.Mark(nowMs - 90_000, "Broker 3 now leads readings [0]."),
             new Past.Mark(nowMs - 30_000, "Topic readings: retention.ms=1."),
             new Past.Mark(nowMs + 30_000, "Broker 2 now leads readings [0].")), List.of());
-        var watch = new PastWatch(() -> past, events);
+        var watch = new GraphWatch(() -> past, events);
         events.mark(0, "Broker 2 now leads readings-0.");
 
         watch.look();

@@ -17,7 +17,7 @@ public final class CallLog {
     private static final LoggedCall INTERNAL = LoggedCall.line("", 0);
 
     private final Lessons lessons;
-    private final Values values;
+    private final ValueFormatter values;
     private final String callsClass;
     private final List<Part> parts = new ArrayList<>();
     private final Deque<LoggedCall> running = new ArrayDeque<>();
@@ -31,7 +31,7 @@ public final class CallLog {
     CallLog(Lessons lessons, Class<?> callsClass) {
         this.lessons = lessons;
         var shown = callsClass.getAnnotation(Shown.class);
-        this.values = new Values(lessons, shown == null ? List.of() : List.of(shown.value()));
+        this.values = new ValueFormatter(lessons, shown == null ? List.of() : List.of(shown.value()));
         this.callsClass = Lessons.outermost(callsClass.getName());
     }
 
@@ -147,12 +147,12 @@ public final class CallLog {
         if (!(self instanceof Record)) {
             return text(self);
         }
-        var line = Values.variable(className) + " = " + text(self);
+        var line = ValueFormatter.variable(className) + " = " + text(self);
         if (!line.equals(assigned)) {
             assigned = line;
             add(LoggedCall.line(line, depth()));
         }
-        return Values.variable(className);
+        return ValueFormatter.variable(className);
     }
 
     private int depth() {

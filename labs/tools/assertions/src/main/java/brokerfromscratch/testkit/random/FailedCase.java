@@ -69,7 +69,7 @@ record FailedCase(Class<?> type, Lessons lessons, Difference found,
     }
 
     private boolean failsWithNewClasses(List<Call> calls) {
-        return RandomCalls.quietly(() -> judge.apply(calls, new Playback(SecondCopy.fresh(type))::play)).isPresent();
+        return RandomCalls.quietly(() -> judge.apply(calls, new Playback(FreshClassLoader.fresh(type))::play)).isPresent();
     }
 
     /** Names no cause if the case passes now and then, because the order of a hash table can change from run to run. */

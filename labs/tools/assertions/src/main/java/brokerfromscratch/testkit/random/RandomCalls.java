@@ -30,7 +30,7 @@ public final class RandomCalls {
     private RandomCalls(Class<?> type, boolean compares) {
         this.type = type;
         this.learner = new Playback(type);
-        this.finished = compares ? new Playback(SecondCopy.finished(type)) : null;
+        this.finished = compares ? new Playback(FreshClassLoader.finished(type)) : null;
     }
 
     /** Fails if a call has another outcome with the learner's classes than with the finished ones. */
@@ -68,7 +68,7 @@ public final class RandomCalls {
 
     /** Returns the class with the same name in a new class loader, in which no static field of this project was used yet. */
     public static Class<?> withNewClasses(Class<?> type) {
-        return SecondCopy.fresh(type);
+        return FreshClassLoader.fresh(type);
     }
 
     private void run(int cases) {

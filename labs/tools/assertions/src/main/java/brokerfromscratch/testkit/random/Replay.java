@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** A case that was played with new classes of the learner, as in a new JVM, and the calls that have reached these classes. */
-record Replay(List<Playback.Outcome> outcomes, CallLog log, SecondCopy classes) {
+record Replay(List<Playback.Outcome> outcomes, CallLog log, FreshClassLoader classes) {
     /** Of more calls from one line of a case, the middle is left out. */
     private static final int MOST_CALLS = 11;
 
     static Replay of(Class<?> type, Lessons lessons, List<Call> calls) {
         var log = new CallLog(lessons, type);
-        var classes = SecondCopy.logging(lessons);
+        var classes = FreshClassLoader.logging(lessons);
         var playback = new Playback(classes.copyOf(type));
         return new Replay(log.during(() -> playback.play(calls)), log, classes);
     }

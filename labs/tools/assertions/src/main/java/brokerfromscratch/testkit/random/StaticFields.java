@@ -18,10 +18,10 @@ final class StaticFields {
      * @param used   a {@code Calls} class that has played the cases
      * @param played has loaded the classes that the failing case needs
      */
-    static List<String> suspects(Class<?> used, SecondCopy played, Lessons lessons) {
+    static List<String> suspects(Class<?> used, FreshClassLoader played, Lessons lessons) {
         var changed = new ArrayList<String>();
         var changeable = new ArrayList<String>();
-        var unused = SecondCopy.fresh(used).getClassLoader();
+        var unused = FreshClassLoader.fresh(used).getClassLoader();
         for (var type : played.learnersClasses()) {
             for (var field : type.getDeclaredFields()) {
                 if (Modifier.isStatic(field.getModifiers()) && !field.isSynthetic()) {
@@ -40,7 +40,7 @@ final class StaticFields {
     }
 
     private static String text(Object value, Lessons lessons) {
-        return new Values(lessons, List.of()).of(value);
+        return new ValueFormatter(lessons, List.of()).of(value);
     }
 
     /** The text of a constant can differ between two class loaders, for example in the order of a set. */

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** The certificate of the gateway expired yesterday, and a restart has ended the connections that were older. */
-final class ExpiredCertificate extends Secured {
+final class ExpiredCertificate extends SecuredIncident {
     @Override
     public void stage(Scene scene) throws Exception {
         var certificates = runSecured(scene);

@@ -7,7 +7,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** An application may read its topic, but the ACL for its group is gone. */
-final class MissingAcl extends Secured {
+final class MissingAcl extends SecuredIncident {
     @Override
     public void stage(Scene scene) throws Exception {
         runSecured(scene);

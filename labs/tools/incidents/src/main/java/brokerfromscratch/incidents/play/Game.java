@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /** An incident while it is played: it answers the commands of the reader's second terminal. */
-final class Game implements Mailbox.Commands {
+final class Game implements CommandFiles.Commands {
     static final List<String> COMMANDS =
         List.of("status", "metrics", "logs", "timeline", "stop", "start", "restart", "hint", "check", "debrief");
     private static final int LOG_LINES = 20;
@@ -43,13 +43,13 @@ final class Game implements Mailbox.Commands {
 
     private final Incident incident;
     private final Scene scene;
-    private final Story story;
+    private final StoryPrinter story;
     private final Repository repository;
     private final long beganNanos = System.nanoTime();
     private final AtomicInteger hintsSeen = new AtomicInteger();
     private final AtomicLong repairedAfterMinutes = new AtomicLong();            // 0 while the verdict is red
 
-    Game(Incident incident, Scene scene, Story story, Repository repository) {
+    Game(Incident incident, Scene scene, StoryPrinter story, Repository repository) {
         this.incident = incident;
         this.scene = scene;
         this.story = story;
@@ -110,7 +110,7 @@ final class Game implements Mailbox.Commands {
     private void metrics(List<String> words, Terminal terminal) throws InterruptedException {
         var table = new MetricsTable(Measurements.of(scene), terminal);
         if (words.isEmpty()) {
-            new Trend(scene.past(), terminal).print();
+            new TextGraphs(scene.past(), terminal).print();
             table.dashboard();
         } else {
             table.search(words);

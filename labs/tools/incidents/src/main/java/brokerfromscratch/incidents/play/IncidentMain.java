@@ -32,7 +32,7 @@ public final class IncidentMain {
 
     private final Repository repository = Repository.ofThisCommand();
     private final IncidentFolder folder = IncidentFolder.of(repository);
-    private final Mailbox mailbox = new Mailbox(folder.path().resolve(".commands"));
+    private final CommandFiles commandFiles = new CommandFiles(folder.path().resolve(".commands"));
     private final long seed = Long.getLong("incident.seed", ThreadLocalRandom.current().nextLong(1, 10_000));
 
     private IncidentMain() {}
@@ -40,7 +40,7 @@ public final class IncidentMain {
     public static void main(String[] arguments) {
         Locale.setDefault(Locale.ROOT);
         BrokerCleanup.exitWithParent();
-        System.exit(Mailbox.run(new IncidentMain()::run, List.of(arguments), Terminal.ofThisProcess()));
+        System.exit(CommandFiles.run(new IncidentMain()::run, List.of(arguments), Terminal.ofThisProcess()));
     }
 
     private int run(List<String> words, Terminal terminal) throws Exception {
@@ -80,11 +80,11 @@ public final class IncidentMain {
         return Catalogue.chosenBy(seed, levels.isEmpty() ? Catalogue.LEVELS : levels);
     }
 
-    private Story story(Incident incident, boolean isSurprise) {
-        return new Story(Texts.of(incident), Names.of(seed), repository.show(folder.path()), isSurprise);
+    private StoryPrinter story(Incident incident, boolean isSurprise) {
+        return new StoryPrinter(Texts.of(incident), Names.of(seed), repository.show(folder.path()), isSurprise);
     }
 
-    private static void allTexts(Story story, Terminal terminal) {
+    private static void allTexts(StoryPrinter story, Terminal terminal) {
         story.report(terminal);
         for (int number = 1; number <= story.texts().hints().size(); number++) {
             terminal.say("");
@@ -99,7 +99,7 @@ public final class IncidentMain {
             throw new LabException(folder.isInUse() ? "the incident is still starting. Wait for its report in the other terminal"
                 : "no incident is running. Start one in another terminal, for example: " + LAB + " incident rotterdam");
         }
-        return mailbox.send(words, terminal, folder::isInUse);
+        return commandFiles.send(words, terminal, folder::isInUse);
     }
 
     private void play(Incident incident, boolean isSurprise, Terminal terminal) throws Exception {
@@ -113,7 +113,7 @@ public final class IncidentMain {
             terminal.say("");
             game.welcome(terminal);
             while (game.age().compareTo(LONGEST_GAME) < 0) {
-                mailbox.serve(game);
+                commandFiles.serve(game);
             }
             terminal.say("The incident has ended after %d hours.", LONGEST_GAME.toHours());
         }

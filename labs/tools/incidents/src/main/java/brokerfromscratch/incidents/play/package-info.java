@@ -4,7 +4,7 @@
  * <pre>
  *   first terminal:   IncidentMain ──▶ Game ──▶ Scene, Verdict
  *                                       ▲
- *   second terminal:  IncidentMain ──▶ Mailbox (files in target/incident)
+ *   second terminal:  IncidentMain ──▶ CommandFiles (in target/incident)
  * </pre>
  */
 package brokerfromscratch.incidents.play;

@@ -38,7 +38,7 @@ public record Verdict(List<Finding> findings, List<String> costs, List<String> s
 
     /** Watches until all findings hold, or until {@link #LONGEST_WATCH} is over. */
     public static Verdict of(Scene scene, Rules rules) throws InterruptedException {
-        var flow = new Flow(scene);
+        var flow = new FlowWatch(scene);
         var began = System.nanoTime();
         while (true) {
             var verdict = look(scene, rules, flow);
@@ -49,7 +49,7 @@ public record Verdict(List<Finding> findings, List<String> costs, List<String> s
         }
     }
 
-    private static Verdict look(Scene scene, Rules rules, Flow flow) throws InterruptedException {
+    private static Verdict look(Scene scene, Rules rules, FlowWatch flow) throws InterruptedException {
         if (!scene.hasQuorum()) {
             return red(List.of(new Finding(false, "Fewer than two brokers run.")));
         }
@@ -58,8 +58,8 @@ public record Verdict(List<Finding> findings, List<String> costs, List<String> s
             findings.addAll(rules.findings(scene));
             flow.look(findings::add);
             if (findings.stream().allMatch(Finding::holds)) {
-                var remains = new Remains(scene);
-                return new Verdict(findings, Costs.of(scene, rules, remains.leaderless()), remains.all());
+                var remains = new RemainingProblems(scene);
+                return new Verdict(findings, RepairCosts.of(scene, rules, remains.leaderless()), remains.all());
             }
         } catch (ExecutionException | KafkaException e) {
             findings.add(unanswered(e.getCause() == null ? e : e.getCause()));

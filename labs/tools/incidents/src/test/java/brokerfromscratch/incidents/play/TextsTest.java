@@ -23,7 +23,7 @@ class TextsTest {
     @DisplayName("each incident has a report, three hints and a debrief, and all their placeholders are known")
     void complete() {
         assertThat(all).allSatisfy(texts -> {
-            var story = new Story(texts, Names.of(1), "folder", false);
+            var story = new StoryPrinter(texts, Names.of(1), "folder", false);
             assertThat(texts).hasNoNullFieldsOrProperties();
             assertThat(texts.hints()).hasSize(3);
             if (texts.level().equals("hard")) {
@@ -46,7 +46,7 @@ class TextsTest {
     void surpriseReport() {
         assertThat(all.stream().map(texts -> {
             var printed = new ByteArrayOutputStream();
-            new Story(texts, Names.of(1), "folder", true).report(Terminal.into(new PrintStream(printed)));
+            new StoryPrinter(texts, Names.of(1), "folder", true).report(Terminal.into(new PrintStream(printed)));
             return printed.toString();
         }).distinct()).singleElement().asString().contains("seed 1");
     }

@@ -8,11 +8,11 @@ import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class FlowTest {
+class FlowWatchTest {
     @Test
     @DisplayName("a partition that stands still is found, although another one has caught up by more")
     void stuckPartition() {
-        var growth = Flow.growthByMember(lag(0, 900, "a", 5, 10, "a"), lag(910, 910, "a", 5, 20, "a"),
+        var growth = FlowWatch.growthByMember(lag(0, 900, "a", 5, 10, "a"), lag(910, 910, "a", 5, 20, "a"),
             lag(915, 915, "a", 5, 25, "a"));
 
         assertThat(growth).isEqualTo(Map.of("a", 15L));
@@ -23,7 +23,7 @@ class FlowTest {
     void oneAfterTheOther() {
         var now = lag(500, 910, "a", 0, 910, "a");
 
-        assertThat(Flow.growthByMember(lag(0, 900, "a", 0, 900, "a"), now, now)).isEqualTo(Map.of("a", -480L));
+        assertThat(FlowWatch.growthByMember(lag(0, 900, "a", 0, 900, "a"), now, now)).isEqualTo(Map.of("a", -480L));
     }
 
     @Test
@@ -31,7 +31,7 @@ class FlowTest {
     void slowMember() {
         var now = lag(500, 910, "a", 20, 960, "b");
 
-        assertThat(Flow.growthByMember(lag(0, 900, "a", 0, 900, "b"), now, now)).isEqualTo(Map.of("a", -490L, "b", 40L));
+        assertThat(FlowWatch.growthByMember(lag(0, 900, "a", 0, 900, "b"), now, now)).isEqualTo(Map.of("a", -490L, "b", 40L));
     }
 
     private static Lag lag(long committed0, long end0, String member0, long committed1, long end1, String member1) {

@@ -10,13 +10,13 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class TrendTest {
+class TextGraphsTest {
     @Test
     @DisplayName("a row tells a gap from 0, and 0 from a little, also in a terminal that has only ASCII")
     void bars() {
         var terminal = new Terminal(System.out, StandardCharsets.US_ASCII);
-        var trend = new Trend(new Past(List.of(0L, 10L, 20L, 30L, 40L), List.of(), List.of(), List.of()), terminal);
+        var trend = new TextGraphs(new Past(List.of(0L, 10L, 20L, 30L, 40L), List.of(), List.of(), List.of()), terminal);
 
-        assertThat(Trend.suitedTo(terminal, trend.bars(Arrays.asList(0L, 1L, null, 400L, 800L), 800))).isEqualTo("_. -#");
+        assertThat(TextGraphs.suitedTo(terminal, trend.bars(Arrays.asList(0L, 1L, null, 400L, 800L), 800))).isEqualTo("_. -#");
     }
 }

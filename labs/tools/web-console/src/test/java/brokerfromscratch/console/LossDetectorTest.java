@@ -12,11 +12,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Readings that were acknowledged")
-class LossesTest {
+class LossDetectorTest {
     private static final TopicPartition PARTITION = new TopicPartition("readings", 0);
 
     private final Events events = new Events();
-    private final Losses losses = new Losses(events);
+    private final LossDetector losses = new LossDetector(events);
 
     @BeforeEach
     void acknowledge() {

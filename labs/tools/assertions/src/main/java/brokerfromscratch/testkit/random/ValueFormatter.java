@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Writes arguments and results for a reader. An object of the learner's gets the name of a variable. */
-final class Values {
+final class ValueFormatter {
     private static final int MOST_ELEMENTS = 8;
     private static final int MOST_BYTES = 24;
     private static final int LONGEST_TEXT = 200;
@@ -31,7 +31,7 @@ final class Values {
     private boolean hasHidden;
 
     /** @param shown see {@link Shown} */
-    Values(Lessons lessons, List<String> shown) {
+    ValueFormatter(Lessons lessons, List<String> shown) {
         this.lessons = lessons;
         this.shown = shown;
     }
@@ -90,7 +90,7 @@ final class Values {
     private boolean isVariable(Object value) {
         var type = value.getClass();
         return !type.isRecord() && !(value instanceof Enum) && !type.getName().contains("$") && !type.isArray()
-            && type.getClassLoader() instanceof SecondCopy
+            && type.getClassLoader() instanceof FreshClassLoader
             && (lessons.isLearners(type.getName()) || lessons.isLearners(type.getSuperclass().getName()));
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Prints the alerts, the graphs and the marks of the console as text. All rows have the same axis. */
-record Trend(Past past, Terminal terminal) {
+record TextGraphs(Past past, Terminal terminal) {
     /** From 0 to the highest value of a graph. The second row is for terminals that lack the first. */
     static final String BARS = "_\u2581\u2582\u2583\u2584\u2585\u2586\u2587\u2588";
     static final String PLAIN_BARS = "_.,:-=+*#";
@@ -40,7 +40,7 @@ record Trend(Past past, Terminal terminal) {
 
     private void graph(Past.Graph graph) {
         terminal.say(graph.title());
-        var top = graph.lines().values().stream().mapToLong(Trend::highest).max().orElse(0);
+        var top = graph.lines().values().stream().mapToLong(TextGraphs::highest).max().orElse(0);
         graph.lines().forEach((name, values) -> {
             var now = values.get(values.size() - 1);
             row("  " + name, bars(values, top), now == null ? "-" : "%,d".formatted(now), "%,d".formatted(highest(values)));

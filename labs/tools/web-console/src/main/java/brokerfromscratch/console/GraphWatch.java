@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Fetches the graphs and alerts, and adds their marks to the events. One thread calls {@link #look}; any may read. */
-final class PastWatch {
+final class GraphWatch {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     interface Source {
@@ -22,7 +22,7 @@ final class PastWatch {
     private List<Past.Mark> added = List.of();
     private volatile Past latest = Past.NONE;
 
-    PastWatch(Source source, Events events) {
+    GraphWatch(Source source, Events events) {
         this.source = source;
         this.events = events;
     }

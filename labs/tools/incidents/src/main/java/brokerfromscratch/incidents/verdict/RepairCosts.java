@@ -10,13 +10,13 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.TopicPartition;
 
 /** Counts what a repair has lost, and names the guarantees that it has given up. */
-final class Costs {
+final class RepairCosts {
     private final Scene scene;
     private final BitSet acknowledged;
     private final List<Stored> stored;
     private final List<String> costs = new ArrayList<>();
 
-    private Costs(Scene scene, List<TopicPartition> leaderless) {
+    private RepairCosts(Scene scene, List<TopicPartition> leaderless) {
         this.scene = scene;
         this.acknowledged = scene.fleet().acknowledged();       // first, so that all of them are written before we read
         this.acknowledged.andNot(scene.fleet().acknowledgedBy(leaderless));
@@ -26,7 +26,7 @@ final class Costs {
     /** @param leaderless their readings cannot be read now, but they may be on a disk, so they do not count as lost */
     static List<String> of(Scene scene, Verdict.Rules rules, List<TopicPartition> leaderless)
             throws InterruptedException, ExecutionException {
-        var count = new Costs(scene, leaderless);
+        var count = new RepairCosts(scene, leaderless);
         count.lostReadings(rules.readingsExpire());
         for (var subscriber : scene.subscribers()) {
             count.missedBy(subscriber);

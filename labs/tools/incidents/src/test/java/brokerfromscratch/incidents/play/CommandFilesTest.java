@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
-class MailboxTest {
+class CommandFilesTest {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final Terminal terminal = Terminal.into(new PrintStream(printed, true, UTF_8));
 
@@ -27,11 +27,11 @@ class MailboxTest {
     @Test
     @DisplayName("the second terminal gets the output and the exit code of its command, also of a wrong one")
     void roundTrip() throws Exception {
-        var mailbox = new Mailbox(folder);
-        var exitCode = new FutureTask<>(() -> mailbox.send(List.of("logs", "100% caf\u00e9"), terminal, () -> true));
+        var commandFiles = new CommandFiles(folder);
+        var exitCode = new FutureTask<>(() -> commandFiles.send(List.of("logs", "100% caf\u00e9"), terminal, () -> true));
         new Thread(exitCode).start();
         while (!exitCode.isDone()) {
-            mailbox.serve((words, out) -> {
+            commandFiles.serve((words, out) -> {
                 out.say(words.get(1));
                 throw new WrongUse("no such name");
             });
@@ -44,7 +44,7 @@ class MailboxTest {
     @Test
     @DisplayName("a command does not wait for an incident that has ended")
     void ended() {
-        assertThatThrownBy(() -> new Mailbox(folder).send(List.of("check"), terminal, () -> false))
+        assertThatThrownBy(() -> new CommandFiles(folder).send(List.of("check"), terminal, () -> false))
             .hasMessage("the incident has ended");
     }
 }

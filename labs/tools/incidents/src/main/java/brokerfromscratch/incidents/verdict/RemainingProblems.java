@@ -11,14 +11,14 @@ import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.common.TopicPartition;
 
 /** Finds what is still wrong with a cluster although readings flow. It looks at all topics, because a repair may avoid one. */
-final class Remains {
+final class RemainingProblems {
     private static final int ANSWER_MS = 5_000;
 
     private final Scene scene;
     private final List<TopicPartition> leaderless = new ArrayList<>();
     private final List<TopicPartition> underReplicated = new ArrayList<>();
 
-    Remains(Scene scene) throws InterruptedException, ExecutionException {
+    RemainingProblems(Scene scene) throws InterruptedException, ExecutionException {
         this.scene = scene;
         var names = scene.admin().listTopics(new ListTopicsOptions().listInternal(true)).names().get();
         scene.admin().describeTopics(names).allTopicNames().get().forEach((topic, description) -> {

@@ -13,14 +13,14 @@ import java.util.function.Consumer;
  * Watches whether readings flow from the ships to all subscribers. A backlog need not be gone, because the reader should not
  * wait for that: it is enough that it shrinks.
  */
-final class Flow {
+final class FlowWatch {
     private static final long SHORTEST_WATCH_MS = 8_000;      // a group that was just moved to the end falls behind in this time
     private static final long ON_TIME_MS = 2_000;
 
     private final Scene scene;
     private final Map<Subscriber, TreeMap<Long, Lag>> lagsByTime = new HashMap<>();
 
-    Flow(Scene scene) {
+    FlowWatch(Scene scene) {
         this.scene = scene;
     }
 

@@ -11,7 +11,7 @@ import java.util.HashMap;
  *
  * @param isSurprise true if only the debrief may tell which incident it is
  */
-record Story(Texts texts, Names names, String folder, boolean isSurprise) {
+record StoryPrinter(Texts texts, Names names, String folder, boolean isSurprise) {
     private static final String REPORT_OF_SURPRISE = """
         Sorry to wake you. The day shift has left a note that something is wrong with {topic},
         or with the cluster, but not what, and I cannot reach them. Look at the alerts and the graphs.

@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
  *   folder/123/exit      the exit code; the last file to appear
  * </pre>
  */
-record Mailbox(Path folder) {
+record CommandFiles(Path folder) {
     private static final long LOOK_EVERY_MS = 100;
 
     interface Commands {
@@ -45,7 +45,7 @@ record Mailbox(Path folder) {
             }
             var text = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
             var complete = text.lastIndexOf('\n') + 1;
-            text.substring(printed, complete).lines().forEach(line -> terminal.say(Trend.suitedTo(terminal, line)));
+            text.substring(printed, complete).lines().forEach(line -> terminal.say(TextGraphs.suitedTo(terminal, line)));
             printed = complete;
         }
         var exitCode = Integer.parseInt(Files.readString(letter.resolve("exit")).strip());

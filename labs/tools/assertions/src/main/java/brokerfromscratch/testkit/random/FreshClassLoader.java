@@ -13,17 +13,17 @@ import java.util.regex.Pattern;
  * one on the class path, so the last class file with each name is the finished one. This loader shares the JDK, third-party
  * libraries, and the classes with which checks report.
  */
-final class SecondCopy extends ClassLoader {
+final class FreshClassLoader extends ClassLoader {
     private static final Pattern LOADED_AGAIN = Pattern.compile(
         "(minibroker|ministreams|wordcount|workbook)\\..*|brokerfromscratch\\.(?!testkit\\.(check|random)\\.).*");
-    private static final SecondCopy FINISHED = new SecondCopy(true, null);
+    private static final FreshClassLoader FINISHED = new FreshClassLoader(true, null);
 
     private final boolean isFinished;
     private final Lessons logged;                       // null if no class is rewritten
     private final List<Class<?>> learnersClasses = new ArrayList<>();
 
-    private SecondCopy(boolean isFinished, Lessons logged) {
-        super("second copy", SecondCopy.class.getClassLoader());
+    private FreshClassLoader(boolean isFinished, Lessons logged) {
+        super("second copy", FreshClassLoader.class.getClassLoader());
         this.isFinished = isFinished;
         this.logged = logged;
     }
@@ -35,12 +35,12 @@ final class SecondCopy extends ClassLoader {
 
     /** Returns the class with the same name that uses the learner's code, as in a new JVM: its static fields are unused. */
     static Class<?> fresh(Class<?> type) {
-        return new SecondCopy(false, null).copyOf(type);
+        return new FreshClassLoader(false, null).copyOf(type);
     }
 
     /** Returns a loader like that of {@link #fresh}, in which the learner's classes report their calls to {@link CallLog}. */
-    static SecondCopy logging(Lessons lessons) {
-        return new SecondCopy(false, lessons);
+    static FreshClassLoader logging(Lessons lessons) {
+        return new FreshClassLoader(false, lessons);
     }
 
     /** Returns those that a {@link #logging} loader has loaded so far. */
@@ -51,7 +51,7 @@ final class SecondCopy extends ClassLoader {
     Class<?> copyOf(Class<?> type) {
         // In an unknown package, the learner's code would be compared with itself.
         if (!LOADED_AGAIN.matcher(type.getName()).matches() && !type.getPackageName().equals(getClass().getPackageName())) {
-            throw new IllegalStateException("broken invariant: SecondCopy does not know the package of " + type);
+            throw new IllegalStateException("broken invariant: FreshClassLoader does not know the package of " + type);
         }
         try {
             return loadClass(type.getName());

@@ -31,7 +31,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** An incident on a cluster with mutual TLS and ACLs. A repair that opens more than it must has a cost. */
-abstract class Secured implements Incident {
+abstract class SecuredIncident implements Incident {
     private static final String KEY = "ssl.keystore.location";
     private static final Map<String, String> PROTECTION = Map.of(
         "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
@@ -132,7 +132,7 @@ abstract class Secured implements Incident {
 
     private static List<String> wideAcls(Scene scene) throws InterruptedException, ExecutionException {
         try {
-            return scene.admin().describeAcls(AclBindingFilter.ANY).values().get().stream().filter(Secured::isWide)
+            return scene.admin().describeAcls(AclBindingFilter.ANY).values().get().stream().filter(SecuredIncident::isWide)
                 .map(acl -> "An ACL allows more than is needed: %s may %s %s %s.".formatted(acl.entry().principal(),
                     acl.entry().operation(), acl.pattern().resourceType(), acl.pattern().name())).sorted().toList();
         } catch (ExecutionException e) {

@@ -16,7 +16,7 @@ import org.apache.kafka.common.TopicPartition;
  *   the new leader acknowledges                    100             so three readings are lost
  * </pre>
  */
-final class Losses {
+final class LossDetector {
     private static final int REMEMBERED = 10_000;                    // of one partition
 
     /** A log can look too short for a moment, because the console asks for its end only now and then. */
@@ -32,7 +32,7 @@ final class Losses {
     private final Map<TopicPartition, ShortLog> shortLogs = new HashMap<>();
     private final Map<String, Long> lost = new HashMap<>();
 
-    Losses(Events events) {
+    LossDetector(Events events) {
         this.events = events;
     }
 
