@@ -20,26 +20,26 @@ import java.util.stream.Collectors;
  * @param uploads by the folder of the download and the label of the sender
  * @param rest    the files that belong to nobody
  */
-record Download(Map<String, Upload> uploads, Listing rest) {
+record Download(Map<String, Upload> uploads, FileListing rest) {
 
     /** All files of one person. */
-    record Upload(Sender sender, Listing files) {}
+    record Upload(Sender sender, FileListing files) {}
 
     /** A few files can look like those of Canvas by chance. So they count only if they are at least half of all. */
-    static Download in(Listing listing) {
-        var download = new Download(new TreeMap<>(), Listing.empty());
+    static Download in(FileListing listing) {
+        var download = new Download(new TreeMap<>(), FileListing.empty());
         listing.files().forEach(download::add);
         var isMoodle = download.uploads.values().stream().anyMatch(each -> each.sender.platform() == Sender.Platform.MOODLE);
         return isMoodle || download.rest.names().size() * 2 <= listing.names().size() ? download
             : new Download(Map.of(), listing);
     }
 
-    private void add(String path, Listing.Content content) {
+    private void add(String path, FileListing.Content content) {
         var start = 0;
         for (var part : path.split("/")) {
             var sender = Sender.of(part).orElse(null);
             if (sender != null) {
-                uploads.computeIfAbsent(path.substring(0, start) + sender.label(), any -> new Upload(sender, Listing.empty()))
+                uploads.computeIfAbsent(path.substring(0, start) + sender.label(), any -> new Upload(sender, FileListing.empty()))
                     .files().files().put(path.substring(start), content);
                 return;
             }
@@ -52,7 +52,7 @@ record Download(Map<String, Upload> uploads, Listing rest) {
      * @param prefix  for the column {@code file}
      * @param reading returns what is in the files of one person
      */
-    List<Submission> submissions(String prefix, Function<Listing, List<Submission>> reading) {
+    List<Submission> submissions(String prefix, Function<FileListing, List<Submission>> reading) {
         var all = new ArrayList<Submission>();
         uploads.forEach((path, upload) ->
             oneForEachLab(reading.apply(upload.files)).forEach(each -> all.add(each.from(upload.sender, prefix + path))));

@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.classroom;
 
-import static brokerfromscratch.lab.classroom.Cells.each;
-import static brokerfromscratch.lab.classroom.Cells.html;
+import static brokerfromscratch.lab.classroom.TableEscapes.each;
+import static brokerfromscratch.lab.classroom.TableEscapes.html;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ final class Feedback {
         }
         for (var row : term.rows().stream().filter(Term.Row::isUncertain).toList()) {
             TextFiles.write(folder.resolve(newFile(row.grade().lab() + " " + row.grade().origin().file())),
-                Cells.page("Feedback for " + row.name(), heading(row.grade().lab()) + section(row)));
+                TableEscapes.page("Feedback for " + row.name(), heading(row.grade().lab()) + section(row)));
         }
     }
 
@@ -78,7 +78,7 @@ final class Feedback {
         var rows = term.rowsOf(person);
         var labs = Stream.concat(term.labs().stream(), rows.stream().map(row -> row.grade().lab())).distinct().toList();
         var total = rows.stream().anyMatch(Term.Row::isUncertain) ? "" : total(person);
-        return Cells.page("Feedback for " + person, "<p>" + total + RULES + "</p>\n" + each(labs, lab -> heading(lab)
+        return TableEscapes.page("Feedback for " + person, "<p>" + total + RULES + "</p>\n" + each(labs, lab -> heading(lab)
             + term.counted(person, lab).filter(row -> row.grade().state() != Grade.State.MISSING)
                 .map(row -> !row.isUncertain() ? section(row)
                     : "<p>Several files have your name. Each has a page of its own.</p>\n")
@@ -100,7 +100,7 @@ final class Feedback {
         var grade = row.grade();
         var steps = each(GradeTable.steps(List.of(row)), step -> "<tr><th scope=\"row\">%s</th>%s<td>%s</td></tr>\n"
             .formatted(GradeTable.title(step) + (grade.stretch().contains(step) ? "<small>optional</small>" : ""),
-                Cells.cell(grade.scores().get(step)), html(grade.scores().get(step).title())));
+                TableEscapes.cell(grade.scores().get(step)), html(grade.scores().get(step).title())));
         var remarks = Stream.concat(grade.failures().stream(), grade.notes().stream()).toList();
         return "<p><b>%s</b><small>%s</small></p>\n<table class=\"steps\">\n%s</table>\n<ul>\n%s</ul>\n".formatted(
             grade.scores().isEmpty() ? grade.result() : grade.inParts(),

@@ -69,10 +69,11 @@ public final class GradeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         var repository = Repository.ofThisCommand();
-        return grade(repository, Terminal.ofThisProcess(), Examiner.Engines.of(repository));
+        return grade(repository, Terminal.ofThisProcess(), SubmissionRunner.Engines.of(repository));
     }
 
-    int grade(Repository repository, Terminal terminal, Examiner.Engines engines) throws IOException, InterruptedException {
+    int grade(Repository repository, Terminal terminal, SubmissionRunner.Engines engines)
+            throws IOException, InterruptedException {
         if (jobs < 1) {
             throw new WrongUse("--jobs must be at least 1, but it was " + jobs);
         }
@@ -85,20 +86,20 @@ public final class GradeCommand implements Callable<Integer> {
         var sent = inbox.sent(ours(repository));
         var book = new GradeBook(out, name -> stretchSteps(course, name));
         var work = workFolder(repository);
-        var examiner = new Examiner(engines, work, savedOutcomes());
+        var runner = new SubmissionRunner(engines, work, savedOutcomes());
         keepOlderTable(terminal);
         if (people != null) {
             book.use(people);
             terminal.say("People in the roster: %d", people.people().size());
             people.remarks().forEach(remark -> terminal.say("  %s", remark));
         }
-        Runtime.getRuntime().addShutdownHook(new Thread(examiner::stop));
+        Runtime.getRuntime().addShutdownHook(new Thread(runner::stop));
         terminal.say("%s%nYou can stop with Ctrl-C. The same command then continues.%n", WARNING.formatted());
         try {
             var submissions = inbox.read(sent, course, only, work.resolve("unpacked"));
-            var exams = exams(submissions, extra, examiner, terminal);
+            var scorers = scorers(submissions, extra, runner, terminal);
             var grades = new Grading(submissions, inbox.folder().toString(), terminal, run -> save(book, run, false))
-                .run(exams, jobs);
+                .run(scorers, jobs);
             return summary(grades, save(book, grades, true), repository, terminal);
         } finally {
             Folders.deleteIfPossible(work);
@@ -107,7 +108,7 @@ public final class GradeCommand implements Callable<Integer> {
 
     private static List<Integer> stretchSteps(Course course, String folderOfLab) {
         return course.labs().stream().filter(each -> each.folder().equals(folderOfLab) && each.exists()).findFirst()
-            .map(Exam::stretchSteps).orElse(List.of());
+            .map(LabScorer::stretchSteps).orElse(List.of());
     }
 
     private Term save(GradeBook book, List<Grade> run, boolean withFeedback) {
@@ -169,15 +170,15 @@ public final class GradeCommand implements Callable<Integer> {
         return Folders.empty(all.resolve(String.valueOf(ProcessHandle.current().pid())));
     }
 
-    private static Map<CourseLab, Exam> exams(List<Submission> submissions, ExtraChecks extra, Examiner examiner,
+    private static Map<CourseLab, LabScorer> scorers(List<Submission> submissions, ExtraChecks extra, SubmissionRunner runner,
             Terminal terminal) throws IOException {
-        var exams = new HashMap<CourseLab, Exam>();
+        var scorers = new HashMap<CourseLab, LabScorer>();
         for (var lab : submissions.stream().filter(each -> each.rejection() == null).map(Submission::lab).distinct().toList()) {
-            exams.put(lab, Exam.of(lab, extra.of(lab), examiner));
-            terminal.say("Lab %s has %d points%s.", lab.folder(), exams.get(lab).plan().size(),
+            scorers.put(lab, LabScorer.of(lab, extra.of(lab), runner));
+            terminal.say("Lab %s has %d points%s.", lab.folder(), scorers.get(lab).plan().size(),
                 extra.of(lab).isEmpty() ? "" : ", with your checks");
         }
-        return exams;
+        return scorers;
     }
 
     private int summary(List<Grade> grades, Term term, Repository repository, Terminal terminal) {

@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.classroom;
 
-import static brokerfromscratch.lab.classroom.Cells.each;
-import static brokerfromscratch.lab.classroom.Cells.html;
+import static brokerfromscratch.lab.classroom.TableEscapes.each;
+import static brokerfromscratch.lab.classroom.TableEscapes.html;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ record GradeTable(Term term, Feedback feedback) {
         columns.put("notes", Term.Row::notes);
         putPoints(columns, "core points", row -> row.grade().core());
         putPoints(columns, "optional points", row -> row.grade().optional());
-        return Cells.csv(term.rows(), columns);
+        return TableEscapes.csv(term.rows(), columns);
     }
 
     private static <T> void putPoints(Map<String, Function<T, Object>> columns, String title,
@@ -68,7 +68,7 @@ record GradeTable(Term term, Feedback feedback) {
         columns.put("core percent", person -> term.sum(person, Grade::core).percent());
         columns.put("copies", person -> notesOf(person, Term.Row::copies));
         columns.put("notes", person -> notesOf(person, term::arrival));
-        return Cells.csv(term.everybody(), columns);
+        return TableEscapes.csv(term.everybody(), columns);
     }
 
     private String labsIn(List<String> labs, String person, List<Grade.State> states) {
@@ -80,7 +80,7 @@ record GradeTable(Term term, Feedback feedback) {
     private String page() throws IOException {
         var byLab = term.rows().stream()
             .collect(Collectors.groupingBy(row -> row.grade().lab(), LinkedHashMap::new, Collectors.toList()));
-        return Cells.page("Grades", """
+        return TableEscapes.page("Grades", """
             <p>%s For a spreadsheet: <a href="%s">%2$s</a> and <a href="%s">%3$s</a>.
             This page is only for you. A name in the totals leads to the page that you can hand back.</p>
             """.formatted(Feedback.RULES, CSV, TOTALS) + totals() + each(byLab.values(), GradeTable::table) + remarks());
@@ -115,7 +115,7 @@ record GradeTable(Term term, Feedback feedback) {
             """.formatted(feedback.pageOf(person), html(person), core.points(), core.percent(),
             term.sum(person, Grade::optional).points(), term.points(person), copies.isEmpty() ? "" : " <mark>same code</mark>",
             each(labs, lab -> term.counted(person, lab).map(Term.Row::grade).map(grade ->
-                grade.core().map(Cells::cell).orElse("<td>" + grade.result() + "</td>")).orElse("<td>missing</td>")),
+                grade.core().map(TableEscapes::cell).orElse("<td>" + grade.result() + "</td>")).orElse("<td>missing</td>")),
             html(copies), html(notesOf(person, term::arrival)));
     }
 
@@ -148,7 +148,7 @@ record GradeTable(Term term, Feedback feedback) {
               %s<td>%s<small>%s</small></td></tr>
             """.formatted(html(row.name()), html(grade.origin().file()), html(grade.origin().time()), grade.state().inWords(),
             grade.core().map(Grade.Score::inWords).orElse(""), grade.optional().map(Grade.Score::inWords).orElse(""),
-            each(steps, step -> grade.score(step).map(Cells::cell).orElse("<td></td>")),
+            each(steps, step -> grade.score(step).map(TableEscapes::cell).orElse("<td></td>")),
             html(grade.firstFailure()), html(row.notes()));
     }
 

@@ -34,12 +34,12 @@ final class Grading {
         }
     }
 
-    List<Grade> run(Map<CourseLab, Exam> exams, int jobs) throws InterruptedException {
+    List<Grade> run(Map<CourseLab, LabScorer> scorers, int jobs) throws InterruptedException {
         saving.accept(grades);
         var threads = Executors.newFixedThreadPool(jobs);
         try {
             var running = IntStream.range(0, submissions.size())
-                .mapToObj(index -> threads.submit(() -> enter(index, grade(index, exams)))).toList();
+                .mapToObj(index -> threads.submit(() -> enter(index, grade(index, scorers)))).toList();
             for (var each : running) {
                 each.get();
             }
@@ -51,10 +51,10 @@ final class Grading {
         }
     }
 
-    private Grade grade(int index, Map<CourseLab, Exam> exams) {
+    private Grade grade(int index, Map<CourseLab, LabScorer> scorers) {
         var submission = submissions.get(index);
         try {
-            return submission.rejection() == null ? exams.get(submission.lab()).grade(submission, origins.get(index))
+            return submission.rejection() == null ? scorers.get(submission.lab()).grade(submission, origins.get(index))
                 : without(index, Grade.State.NOT_GRADED, submission.rejection());
         } catch (IOException | RuntimeException e) {                // the others are graded all the same
             return without(index, Grade.State.RUN_AGAIN, e instanceof LabException ? e.getMessage() : e.toString());

@@ -95,6 +95,6 @@ record ImportFile(String name, List<List<Object>> rows, String summary) {
 
     /** It has no byte order mark, which a CSV parser can take for a part of the first title. */
     String csv() {
-        return Cells.each(rows, row -> Cells.line(row.stream()));
+        return TableEscapes.each(rows, row -> TableEscapes.line(row.stream()));
     }
 }

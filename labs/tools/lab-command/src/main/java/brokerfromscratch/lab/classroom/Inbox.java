@@ -61,9 +61,9 @@ record Inbox(Path folder, Path single) {
         var reader = new SubmissionReader(course, only);
         var unpacked = sent.stream().filter(Inbox::isFromPlatform).map(Inbox::name).collect(Collectors.toSet());
         var found = new ArrayList<List<Submission>>();
-        found.add(new Unpacking(reader, Folders.empty(work)).of(Download.in(Listing.of(folder, unpacked::contains)), ""));
+        found.add(new Unpacker(reader, Folders.empty(work)).of(Download.in(FileListing.of(folder, unpacked::contains)), ""));
         for (var each : sent.stream().filter(path -> !isFromPlatform(path)).toList()) {
-            found.add(new Unpacking(reader, Folders.empty(work)).of(each));
+            found.add(new Unpacker(reader, Folders.empty(work)).of(each));
         }
         if (found.stream().flatMap(List::stream).anyMatch(each -> each.rejection() == null)) {
             found.removeIf(Inbox::isDownloadOfAnotherLab);

@@ -22,7 +22,7 @@ final class Term {
     private static final Comparator<Object> BY_NAME = Collator.getInstance(Locale.ROOT);
 
     private final Roster roster;
-    private final People people;
+    private final AuthorMatcher people;
     private final List<Row> rows = new ArrayList<>();
     private final Map<String, List<Row>> byPerson = new TreeMap<>(Comparator.<String, String>comparing(name -> name, BY_NAME)
         .thenComparing(Comparator.naturalOrder()));
@@ -42,7 +42,7 @@ final class Term {
 
     Term(List<Grade> grades, Roster roster) {
         this.roster = roster;
-        this.people = new People(roster, grades);
+        this.people = new AuthorMatcher(roster, grades);
         this.withMostChecks = grades.stream().collect(Collectors.toMap(Grade::lab, grade -> grade,
             BinaryOperator.maxBy(Comparator.comparingInt(grade -> grade.total().orElse(Grade.Score.ZERO).maxPoints()))));
         grades.forEach(grade -> grade.copies().fingerprints().values().forEach(print ->

@@ -2,9 +2,9 @@
  * Collects and grades the work of a class: {@code lab hand-in} and {@code lab grade}.
  *
  * <pre>
- *   the Inbox --Unpacking, Download--&gt; a SmallClone for each person --SubmissionReader--&gt; a Submission for each lab
- *             --Examiner--&gt; an Outcome, which is saved --Exam--&gt; a Grade in the GradeBook
- *   the GradeBook and its Roster --People, Pairs--&gt; a Term --&gt; the GradeTable, Feedback for each person,
+ *   the Inbox --Unpacker, Download--&gt; a SmallClone for each person --SubmissionReader--&gt; a Submission for each lab
+ *             --SubmissionRunner--&gt; an Outcome, which is saved --LabScorer--&gt; a Grade in the GradeBook
+ *   the GradeBook and its Roster --AuthorMatcher, PartnerMatcher--&gt; a Term --&gt; the GradeTable, Feedback for each person,
  *             and, if the roster is a platform's Export, an ImportFile for each lab
  * </pre>
  *

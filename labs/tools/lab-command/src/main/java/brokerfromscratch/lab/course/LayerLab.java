@@ -41,7 +41,7 @@ public final class LayerLab extends CourseLab {
         if (withOurs) {
             throw new WrongUse("--ours is for labs 32 to 38. In the others, our code stands in anyway");
         }
-        var opening = new Opening(this, context);
+        var opening = new LabStart(this, context);
         opening.begin();
         if (stepOrNull != null) {
             fillInStepsBefore(file.step(stepOrNull).number(), context);

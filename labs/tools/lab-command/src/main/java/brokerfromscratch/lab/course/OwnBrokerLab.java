@@ -44,7 +44,7 @@ public final class OwnBrokerLab extends CourseLab {
         if (withOurs) {
             beginWithOurs(context.terminal());
         }
-        var opening = new Opening(this, context);
+        var opening = new LabStart(this, context);
         opening.begin();
         opening.tell(step -> repository().show(sources().resolve("Main.java")));
         offerOurs(context.terminal());

@@ -60,7 +60,7 @@ public final class RunCommand implements Callable<Integer> {
     private boolean mine;
 
     @Mixin
-    private Coordination coordination = new Coordination();
+    private ZooKeeperOptions coordination = new ZooKeeperOptions();
 
     @Mixin
     private MetricsOption metrics = new MetricsOption();
@@ -116,7 +116,7 @@ public final class RunCommand implements Callable<Integer> {
             return coordination.run(repository, directory(data != null ? data : repository.zooKeeperData()), port, command);
         }
         var directory = directory(data != null ? data : brokers == 1 ? repository.runData() : repository.clusterData());
-        Coordination.requireNoZooKeeper(directory);
+        ZooKeeperOptions.requireNoZooKeeper(directory);
         if (brokers > 1) {
             var cluster = BrokerCluster.ofThree(directory, port, command);
             registry.start(repository, cluster.bootstrapServers(), learnersClasses);

@@ -33,7 +33,7 @@ final class SiteOptions {
         return apache;
     }
 
-    void check(Coordination coordination) {
+    void check(ZooKeeperOptions coordination) {
         if (sites != 1 && sites != 2) {
             throw new WrongUse("--sites must be 1 or 2, but was " + sites);
         }

@@ -138,7 +138,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     private static JobListener listener(Terminal terminal, CourseLab lab, Progress progress) {
-        return new StepByStep(progress, terminal) {
+        return new LiveProgress(progress, terminal) {
             @Override
             public void momentBegins(LabReport soFar) {
                 var lines = ReportText.beforeMoment(soFar, lab.home(), terminal.showsBlocks());

@@ -83,7 +83,7 @@ public final class WatchCommand implements Callable<Integer> {
     /** Prints each report, until the process is ended. */
     private void print(CourseLab lab, Supplier<CheckJob> jobs, CheckEngine engine, Repository repository, Terminal terminal)
             throws InterruptedException {
-        var watch = new Watch(engine, jobs, new StepByStep(Progress.of(repository), terminal),
+        var watch = new Watch(engine, jobs, new LiveProgress(Progress.of(repository), terminal),
             result -> show(result, lab, repository, terminal));
         terminal.say("Checking %s whenever you save. In a second terminal: %s hint %s. Ctrl-C stops this.", lab.folder(),
             OperatingSystem.labCommand(), lab.lab());

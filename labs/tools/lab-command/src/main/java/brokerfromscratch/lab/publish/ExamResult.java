@@ -4,7 +4,7 @@ import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.course.LearnerContext;
-import brokerfromscratch.lab.publish.Filming.Picture;
+import brokerfromscratch.lab.publish.ScriptRecorder.Picture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

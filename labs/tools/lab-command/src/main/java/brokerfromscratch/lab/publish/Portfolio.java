@@ -65,7 +65,7 @@ public final class Portfolio {
         folder.requireUnchanged(places, files);
         var scratch = Files.createTempDirectory(
             Files.createDirectories(context.repository().root().resolve("target/lab/publish")), "run-");
-        var filming = new Filming(context.repository(), context.terminal(), scratch.resolve("filming"));
+        var filming = new ScriptRecorder(context.repository(), context.terminal(), scratch.resolve("filming"));
         var sections = new ArrayList<Section>();
         for (var work : works) {
             sections.add(examine(work, engine, filming, scratch.resolve(work.lab().lab())));
@@ -76,16 +76,16 @@ public final class Portfolio {
         }
     }
 
-    private List<Work> works(CourseLab namedOrNull) throws IOException {
+    private List<LabSnapshot> works(CourseLab namedOrNull) throws IOException {
         var labs = new ArrayList<CourseLab>(context.course().layerLabs());
         labs.add(0, ownBrokerLab(namedOrNull));
-        var works = new ArrayList<Work>();
+        var works = new ArrayList<LabSnapshot>();
         for (var lab : labs.stream().filter(CourseLab::exists).toList()) {
-            var inClone = Work.read(lab, lab.sourceRoot());
-            var inFolder = Work.read(lab, root.resolve(Work.placeOf(lab)));
+            var inClone = LabSnapshot.read(lab, lab.sourceRoot());
+            var inFolder = LabSnapshot.read(lab, root.resolve(LabSnapshot.placeOf(lab)));
             if ((namedOrNull == null || lab.equals(namedOrNull)) && !inClone.written().isEmpty()) {
                 works.add(inClone);
-                places.add(Work.placeOf(lab));
+                places.add(LabSnapshot.placeOf(lab));
                 files.putAll(inClone.files());
             } else if (folder.labs().contains(lab.lab()) && !inFolder.sources().isEmpty()) {
                 works.add(inFolder);
@@ -95,7 +95,7 @@ public final class Portfolio {
             throw new LabException("there is nothing to publish yet: you have written no code in "
                 + (namedOrNull == null ? "any lab" : "lab " + namedOrNull.lab()));
         }
-        works.forEach(work -> places.add(Work.recordingOf(work.lab())));
+        works.forEach(work -> places.add(LabSnapshot.recordingOf(work.lab())));
         return works;
     }
 
@@ -105,13 +105,13 @@ public final class Portfolio {
             return namedOrNull;
         }
         var labs = context.course().ownBrokerLabs();
-        var isUpdated = namedOrNull == null && !Work.read(labs.get(0), labs.get(0).sourceRoot()).written().isEmpty();
+        var isUpdated = namedOrNull == null && !LabSnapshot.read(labs.get(0), labs.get(0).sourceRoot()).written().isEmpty();
         return labs.stream()
             .filter(lab -> folder.labs().contains(lab.lab()) || isUpdated && context.progress().lab(lab.lab()).isStarted())
             .reduce((earlier, later) -> later).orElse(labs.get(0));
     }
 
-    private Section examine(Work work, CheckEngine engine, Filming filming, Path scratch)
+    private Section examine(LabSnapshot work, CheckEngine engine, ScriptRecorder filming, Path scratch)
             throws IOException, InterruptedException {
         context.terminal().say("Checking lab %s%s ...", work.lab().folder(), work.isOwnBroker() ? " and those before it" : "");
         var job = work.lab().check().withSources(work.copyTo(scratch.resolve("sources"))).withWork(scratch.resolve("work"));
@@ -122,9 +122,9 @@ public final class Portfolio {
         var isGreen = report.isCoreGreen() && !report.isMomentRed();
         context.terminal().say("  %s%s", Readme.result(report).replaceAll("^\\W+", ""),
             isGreen ? "" : ". For details: " + LearnerContext.type("check", job.lab().lab()));
-        var origin = new Origin(work, context.progress());
+        var origin = new SolutionUse(work, context.progress());
         if (work.lab() instanceof LayerLab lab) {
-            var picture = report.problem() != null ? Optional.<Filming.Picture>empty()
+            var picture = report.problem() != null ? Optional.<ScriptRecorder.Picture>empty()
                 : filming.of(lab, job.sources(), step -> report.isGreen(step) && origin.isLearners(step));
             return new Section(work, report, origin, picture, Optional.empty());
         }
@@ -141,7 +141,7 @@ public final class Portfolio {
         var offered = new TreeMap<>(Map.of(Readme.LICENCE, Files.readAllBytes(repository.root().resolve("LICENSE"))));
         for (var section : sections) {
             var lab = section.work().lab();
-            section.picture().ifPresent(picture -> files.put(Work.recordingOf(lab), picture.svg().getBytes(UTF_8)));
+            section.picture().ifPresent(picture -> files.put(LabSnapshot.recordingOf(lab), picture.svg().getBytes(UTF_8)));
             offered.putAll(lab instanceof OwnBrokerLab own ? ProjectFiles.of(own) : Map.of());
         }
         folder.replace(places, files, repository.learner().resolve("aside/published/" + LocalDate.now()))
@@ -163,7 +163,7 @@ public final class Portfolio {
     }
 
     /** Sources are published as they were checked, so only the learner can remove a line such as an IDE's "Created by". */
-    private void warnOfNames(Work work) {
+    private void warnOfNames(LabSnapshot work) {
         var starters = work.lab().starters().texts();
         work.written().forEach((file, text) -> text.lines().filter(privacy::isIn)
             .filter(line -> !starters.getOrDefault(file, "").contains(line)).findFirst().ifPresent(line ->

@@ -7,7 +7,7 @@ import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.demo.PassedFinale;
 import brokerfromscratch.lab.demo.StoryPart;
-import brokerfromscratch.lab.publish.Filming.Picture;
+import brokerfromscratch.lab.publish.ScriptRecorder.Picture;
 import brokerfromscratch.lab.steps.LabFile;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -33,7 +33,8 @@ final class Readme {
     private final Privacy privacy;
 
     /** All that was found out about a lab in this run. */
-    record Section(Work work, LabReport report, Origin origin, Optional<Picture> picture, Optional<ExamResult> exam) {}
+    record Section(LabSnapshot work, LabReport report, SolutionUse origin, Optional<Picture> picture,
+        Optional<ExamResult> exam) {}
 
     Readme(Course course, Privacy privacy) {
         this.course = course;
@@ -101,7 +102,8 @@ final class Readme {
         for (var section : sections) {
             var hasRemark = section.work().isOwnBroker() && !section.origin().ofProject(course).isEmpty()
                 || section.report().lab().steps().stream().anyMatch(step -> !section.origin().ofStep(step.number()).isEmpty());
-            text.append("| [%s](%s) | %s | %s%s |\n".formatted(escaped(heading(section)), Work.placeOf(section.work().lab()),
+            text.append("| [%s](%s) | %s | %s%s |\n".formatted(escaped(heading(section)),
+                LabSnapshot.placeOf(section.work().lab()),
                 mine(section.report().lab().learn()), result(section.report()),
                 hasRemark ? "; see the remarks on the course's solution" : ""));
         }
@@ -121,10 +123,10 @@ final class Readme {
                 String.join(" ", section.origin().ofProject(course)));
         } else {
             paragraph("The subject: %s. [The sources](%s/%s) are for edition %d of this lab.",
-                mine(section.report().lab().learn()), Work.placeOf(lab), lab.folderOfPackage(),
+                mine(section.report().lab().learn()), LabSnapshot.placeOf(lab), lab.folderOfPackage(),
                 section.report().lab().edition());
         }
-        section.picture().ifPresent(picture -> picture(picture, Work.recordingOf(lab)));
+        section.picture().ifPresent(picture -> picture(picture, LabSnapshot.recordingOf(lab)));
         section.exam().ifPresent(this::exam);
         if (section.report().problem() != null) {
             paragraph("No check has run, because these sources do not compile with the course yet.");

@@ -104,7 +104,7 @@ class GradeTest {
             .hasMessageContaining("must end with Check");
     }
 
-    private static int grade(Examiner.Engines engines) throws Exception {
+    private static int grade(SubmissionRunner.Engines engines) throws Exception {
         return CommandLine.populateCommand(new GradeCommand(), path("sent"), "--checks", path("extra"), "--jobs", "1")
             .grade(small.repository(), TERMINAL, engines);
     }

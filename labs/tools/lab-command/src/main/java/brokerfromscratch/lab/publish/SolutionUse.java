@@ -10,15 +10,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells where the course's solution was used in a lab, from the saved progress and from the sources themselves. */
-final class Origin {
+final class SolutionUse {
     /** Shorter lines are the same in everybody's code. */
     private static final int SHORTEST_LINE = 20;
 
-    private final Work work;
+    private final LabSnapshot work;
     private final Progress progress;
     private final Map<String, String> written;
 
-    Origin(Work work, Progress progress) {
+    SolutionUse(LabSnapshot work, Progress progress) {
         this.work = work;
         this.progress = progress;
         this.written = work.written();
@@ -44,8 +44,8 @@ final class Origin {
     /** Returns sentences about Part VIII's project. Only its lines show whether {@code lab start --ours} has filled it in. */
     List<String> ofProject(Course course) {
         var sentences = new ArrayList<String>();
-        var ours = work.lab().answerKey().free(Set.of()).flatMap(Origin::lines).collect(Collectors.toSet());
-        var all = written.values().stream().flatMap(Origin::lines).toList();
+        var ours = work.lab().answerKey().free(Set.of()).flatMap(SolutionUse::lines).collect(Collectors.toSet());
+        var all = written.values().stream().flatMap(SolutionUse::lines).toList();
         var same = all.stream().filter(ours::contains).count();
         if (same * 4 > all.size()) {
             sentences.add("%d%% of its longer lines are also in the course's solution.".formatted(100 * same / all.size()));

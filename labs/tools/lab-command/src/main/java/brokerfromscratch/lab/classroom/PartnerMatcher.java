@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param others the people who are not in the roster
  */
-record Pairs(NameIndex roster, NameIndex others) {
+record PartnerMatcher(NameIndex roster, NameIndex others) {
     private static final int LONGEST_NAMES = 200;
 
     boolean isPair(Grade.Origin origin) {
@@ -42,7 +42,7 @@ record Pairs(NameIndex roster, NameIndex others) {
     }
 
     /** @param sender has no people if the file is not from a platform */
-    People.Match match(Grade.Origin origin, People.Match sender) {
+    AuthorMatcher.Match match(Grade.Origin origin, AuthorMatcher.Match sender) {
         var partners = new ArrayList<>(names(origin));
         var own = nameOfSender(origin, sender);
         own.ifPresent(partners::remove);
@@ -58,11 +58,11 @@ record Pairs(NameIndex roster, NameIndex others) {
         partners.stream().filter(name -> !roster.isEmpty() && inRoster(name).size() != 1).forEach(name -> notes.add(
             "%s fits %s in the roster: write it into the column Alias of the right person.".formatted(name,
                 inRoster(name).isEmpty() ? "nobody" : "several people")));
-        return new People.Match(List.copyOf(people), true, String.join(" ", notes).strip());
+        return new AuthorMatcher.Match(List.copyOf(people), true, String.join(" ", notes).strip());
     }
 
     /** Returns the name that fits the sender best. Canvas has no blanks in its names, and puts the first name last. */
-    private Optional<String> nameOfSender(Grade.Origin origin, People.Match sender) {
+    private Optional<String> nameOfSender(Grade.Origin origin, AuthorMatcher.Match sender) {
         var sent = origin.sender().name();
         return Stream.<Predicate<String>>of(
                 name -> Names.isSame(name, sent) || sender.people().contains(shown(name)),

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("What a participant has sent")
-class UnpackingTest {
+class UnpackerTest {
     private static final String FILE = SmallClass.SOURCES + "Step1.java";
     private static final String TEXT = SmallClass.source(1, "return 1; // caf\u00e9");
     private static final Map<String, String> WRITTEN = Map.of("minibroker/segment/Step1.java", TEXT);
@@ -97,7 +97,7 @@ class UnpackingTest {
     }
 
     private Submission read() {
-        var found = new Unpacking(new SubmissionReader(Course.of(small.repository()), null), folder).of(folder.resolve("sent"));
+        var found = new Unpacker(new SubmissionReader(Course.of(small.repository()), null), folder).of(folder.resolve("sent"));
         assertThat(found).hasSize(1);
         return found.get(0);
     }

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.util.function.Function;
 
 /** The part of {@code lab start} that is the same for all labs. */
-record Opening(CourseLab lab, LearnerContext context) {
+record LabStart(CourseLab lab, LearnerContext context) {
     void begin() {
         context.progress().started(lab.lab());
     }

@@ -9,12 +9,12 @@ import brokerfromscratch.lab.course.Progress;
  * Tells the learner of labs 31 to 38 what is green while the checks go on. It saves that, too, so that the next run begins with
  * the next step even if this one is cancelled.
  */
-class StepByStep implements JobListener {
+class LiveProgress implements JobListener {
     private final Progress progress;
     private final Terminal terminal;
 
     /** Saves nothing if {@code progress} is null. */
-    StepByStep(Progress progress, Terminal terminal) {
+    LiveProgress(Progress progress, Terminal terminal) {
         this.progress = progress;
         this.terminal = terminal;
     }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options of {@code lab run} that choose ZooKeeper. They must fit what the data folder was used with before. */
-final class Coordination {
+final class ZooKeeperOptions {
     private static final int USUAL_BROKER_PORT = 9092;
 
     private enum Kind { raft, zookeeper }

@@ -20,7 +20,7 @@ import java.util.zip.ZipException;
  *
  * <p>An object counts what it has read. The limits are for one submission, so each person in a download gets a new object.
  */
-final class Unpacking {
+final class Unpacker {
     private static final int MB = 1 << 20;
     private static final int MAX_SOURCE_MB = 1;
     private static final int MAX_ALL_SOURCES_MB = 20;
@@ -51,11 +51,11 @@ final class Unpacking {
         List<Submission> read(String name) throws Exception;
     }
 
-    Unpacking(SubmissionReader reader, Path work) {
+    Unpacker(SubmissionReader reader, Path work) {
         this(reader, work, false);
     }
 
-    private Unpacking(SubmissionReader reader, Path work, boolean isOnePerson) {
+    private Unpacker(SubmissionReader reader, Path work, boolean isOnePerson) {
         this.reader = reader;
         this.ofClone = Pattern.compile(OF_CLONE.formatted(String.join("|", reader.labFolders())));
         this.work = work;
@@ -66,19 +66,19 @@ final class Unpacking {
     List<Submission> of(Path sent) {
         return orRejected(sent.getFileName().toString(), name -> {
             if (Files.isDirectory(sent)) {
-                return in(Listing.of(sent, any -> true), name, 0);
+                return in(FileListing.of(sent, any -> true), name, 0);
             }
             require(Files.isRegularFile(sent), "it is neither a file nor a folder");
             require(Files.size(sent) > 0, "the file is empty");
-            var content = new Listing.OnDisk(sent);
-            return SOURCE.matcher(name).matches() ? in(new Listing(Map.of(name, content)), name, 0) : inZip(content, name, 1);
+            var content = new FileListing.OnDisk(sent);
+            return SOURCE.matcher(name).matches() ? in(new FileListing(Map.of(name, content)), name, 0) : inZip(content, name, 1);
         });
     }
 
     /** Returns the submissions of the people in a download. */
     List<Submission> of(Download download, String prefix) {
         return download.submissions(prefix,
-            upload -> orRejected("", name -> new Unpacking(reader, work, true).in(upload, "", 0)));
+            upload -> orRejected("", name -> new Unpacker(reader, work, true).in(upload, "", 0)));
     }
 
     private static List<Submission> orRejected(String name, Part part) {
@@ -98,18 +98,18 @@ final class Unpacking {
         return "it cannot be read (" + e + ")";
     }
 
-    private List<Submission> inZip(Listing.Content content, String name, int depth) throws IOException {
+    private List<Submission> inZip(FileListing.Content content, String name, int depth) throws IOException {
         require(!OTHER_ARCHIVE.matcher(name).matches(), NO_ZIP);
         require(depth <= MAX_NESTED_ZIPS, "more than " + MAX_NESTED_ZIPS + " zip files are inside each other");
         var copy = Files.createTempFile(work, "sent", ".zip");
-        try (var zip = Listing.open(content instanceof Listing.OnDisk onDisk ? onDisk.file() : copied(content, copy))) {
-            return in(Listing.of(zip), name, depth);
+        try (var zip = FileListing.open(content instanceof FileListing.OnDisk onDisk ? onDisk.file() : copied(content, copy))) {
+            return in(FileListing.of(zip), name, depth);
         } finally {
             Files.delete(copy);
         }
     }
 
-    private Path copied(Listing.Content zip, Path copy) throws IOException {
+    private Path copied(FileListing.Content zip, Path copy) throws IOException {
         try (var in = zip.open(); var out = Files.newOutputStream(copy)) {
             for (var part = in.readNBytes(MB); part.length > 0; part = in.readNBytes(MB)) {
                 zipBytes += part.length;
@@ -121,7 +121,7 @@ final class Unpacking {
         return copy;
     }
 
-    private List<Submission> in(Listing listing, String name, int depth) {
+    private List<Submission> in(FileListing listing, String name, int depth) {
         var download = isOnePerson ? new Download(Map.of(), listing) : Download.in(listing);
         var found = new ArrayList<>(of(download, name + "/"));
         var parts = partsOf(download.rest(), depth);
@@ -136,7 +136,7 @@ final class Unpacking {
         return found;
     }
 
-    private static String only(Listing listing) {
+    private static String only(FileListing listing) {
         var names = listing.names();
         if (names.isEmpty()) {
             return "";
@@ -146,11 +146,11 @@ final class Unpacking {
     }
 
     /** Archives and loose sources count only outside of clones, because a clone has answers and old hand-in files. */
-    private Map<String, Part> partsOf(Listing listing, int depth) {
-        var parts = new TreeMap<String, Part>(Listing.IN_ORDER_OF_UPLOAD);
+    private Map<String, Part> partsOf(FileListing listing, int depth) {
+        var parts = new TreeMap<String, Part>(FileListing.IN_ORDER_OF_UPLOAD);
         var clones = clonesIn(listing);
         clones.forEach((folder, clone) -> parts.put(folder, name -> forPart(depth).copyOf(clone).read(work, name)));
-        var loose = new TreeMap<String, Listing>();
+        var loose = new TreeMap<String, FileListing>();
         for (var path : listing.names().stream().filter(each -> clones.keySet().stream().noneMatch(each::startsWith)).toList()) {
             var content = listing.files().get(path);
             if (OTHER_ARCHIVE.matcher(path).matches()) {
@@ -158,7 +158,7 @@ final class Unpacking {
             } else if (ZIP.matcher(path).matches()) {
                 parts.put(path, name -> forPart(depth).inZip(content, name, depth + 1));
             } else if (SOURCE.matcher(path).matches()) {
-                loose.computeIfAbsent(path.substring(0, path.lastIndexOf('/') + 1), any -> Listing.empty()).files()
+                loose.computeIfAbsent(path.substring(0, path.lastIndexOf('/') + 1), any -> FileListing.empty()).files()
                     .put(path, content);
             }
         }
@@ -167,8 +167,8 @@ final class Unpacking {
     }
 
     /** Returns a new object, with its own limits, for a part that may be another person's submission. */
-    private Unpacking forPart(int depth) {
-        return isOnePerson || depth > 1 ? this : new Unpacking(reader, work);
+    private Unpacker forPart(int depth) {
+        return isOnePerson || depth > 1 ? this : new Unpacker(reader, work);
     }
 
     private static Part failing(Exception failure) {
@@ -178,19 +178,19 @@ final class Unpacking {
     }
 
     /** Returns the files of each clone by its folder. The folder {@code labs} alone will do, or that of one lab. */
-    private Map<String, Listing> clonesIn(Listing listing) {
-        var clones = new TreeMap<String, Listing>();
+    private Map<String, FileListing> clonesIn(FileListing listing) {
+        var clones = new TreeMap<String, FileListing>();
         listing.files().forEach((path, content) -> {
             var found = ofClone.matcher(path);
             if (found.matches()) {
-                clones.computeIfAbsent(found.group("clone"), any -> Listing.empty()).files()
+                clones.computeIfAbsent(found.group("clone"), any -> FileListing.empty()).files()
                     .put(found.group("path").replaceFirst("^\\d", "labs/$0"), content);
             }
         });
         return clones;
     }
 
-    private SmallClone copyOf(Listing listing) throws IOException {
+    private SmallClone copyOf(FileListing listing) throws IOException {
         var clone = new SmallClone(reader);
         for (var file : listing.files().entrySet()) {
             clone.add(file.getKey(), text(file.getKey(), start(file.getValue())));
@@ -199,10 +199,10 @@ final class Unpacking {
     }
 
     /** A text file is a source only if it declares a class. A large one is a log. */
-    private void addLoose(Listing sources, String folder, Map<String, Part> parts) {
+    private void addLoose(FileListing sources, String folder, Map<String, Part> parts) {
         try {
             var clone = new SmallClone(reader);
-            for (var path : sources.names().stream().sorted(Listing.IN_ORDER_OF_UPLOAD).toList()) {
+            for (var path : sources.names().stream().sorted(FileListing.IN_ORDER_OF_UPLOAD).toList()) {
                 var bytes = start(sources.files().get(path));
                 if (bytes.length <= MAX_SOURCE_MB * MB || !path.endsWith(".txt")) {
                     clone.addLoose(StarterFiles.simple(path), text(path, bytes));
@@ -216,7 +216,7 @@ final class Unpacking {
         }
     }
 
-    private static byte[] start(Listing.Content file) throws IOException {
+    private static byte[] start(FileListing.Content file) throws IOException {
         try (var in = file.open()) {
             return in.readNBytes(MAX_SOURCE_MB * MB + 1);
         }

@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes tables in which other people's texts stay texts: they are no formulas in a spreadsheet, and no HTML in a page. */
-final class Cells {
+final class TableEscapes {
     private static final int LONGEST = 2_000;
 
-    private Cells() {}
+    private TableEscapes() {}
 
     /** Without the byte order mark, Excel does not read it as UTF-8. */
     static <T> String csv(Collection<T> rows, Map<String, Function<T, Object>> columns) {
@@ -22,7 +22,7 @@ final class Cells {
     }
 
     static String line(Stream<Object> values) {
-        return values.map(Cells::field).collect(Collectors.joining(",", "", "\r\n"));
+        return values.map(TableEscapes::field).collect(Collectors.joining(",", "", "\r\n"));
     }
 
     /** An apostrophe keeps a spreadsheet from running a text as a formula. A dash alone is Moodle's empty cell. */
@@ -34,7 +34,7 @@ final class Cells {
 
     /** @param body HTML */
     static String page(String title, String body) throws IOException {
-        try (var frame = Cells.class.getResourceAsStream("page.html")) {
+        try (var frame = TableEscapes.class.getResourceAsStream("page.html")) {
             var parts = EditorText.decoded(frame.readAllBytes()).split("\\{\\{\\w+}}");
             return parts[0] + html(title) + parts[1] + "<h1>" + html(title) + "</h1>\n" + body + parts[2];
         }

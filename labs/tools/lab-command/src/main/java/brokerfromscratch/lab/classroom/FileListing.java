@@ -27,10 +27,10 @@ import java.util.zip.ZipFile;
  * @param files by path, with slashes. No path contains {@code ..}. One that ends with a slash is a folder, which may be all that
  *              is left of somebody's upload
  */
-record Listing(Map<String, Content> files) {
+record FileListing(Map<String, Content> files) {
     /** Platforms number the uploads of a file: {@code A.java}, {@code A-9.java}, {@code A-10.java}. */
     static final Comparator<String> IN_ORDER_OF_UPLOAD =
-        Comparator.comparing(Listing::withLongNumbers).thenComparing(Comparator.naturalOrder());
+        Comparator.comparing(FileListing::withLongNumbers).thenComparing(Comparator.naturalOrder());
 
     private static final Pattern NUMBER = Pattern.compile("\\d{1,20}");
     private static final Pattern IGNORED =
@@ -48,8 +48,8 @@ record Listing(Map<String, Content> files) {
         }
     }
 
-    static Listing empty() {
-        return new Listing(new TreeMap<>());
+    static FileListing empty() {
+        return new FileListing(new TreeMap<>());
     }
 
     private static String withLongNumbers(String path) {
@@ -83,7 +83,7 @@ record Listing(Map<String, Content> files) {
      *
      * @param wanted tests the names of what is directly in the folder
      */
-    static Listing of(Path folder, Predicate<String> wanted) throws IOException {
+    static FileListing of(Path folder, Predicate<String> wanted) throws IOException {
         var root = folder.toRealPath();
         var listing = empty();
         Files.walkFileTree(root, new SimpleFileVisitor<>() {
@@ -112,7 +112,7 @@ record Listing(Map<String, Content> files) {
     }
 
     /** Some programs on Windows separate folders by backslashes. */
-    static Listing of(ZipFile zip) {
+    static FileListing of(ZipFile zip) {
         var listing = empty();
         zip.stream().forEach(entry ->
             listing.add(entry.getName().replace('\\', '/').replaceFirst("^\\./", ""), () -> zip.getInputStream(entry)));

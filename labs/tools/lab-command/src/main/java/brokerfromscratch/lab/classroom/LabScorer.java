@@ -22,24 +22,24 @@ import java.util.stream.Stream;
  * @param extra the instructor's own checks
  * @param plan  all checks that earn a point
  */
-record Exam(CourseLab lab, AnswerKey key, Map<String, String> extra, List<Outcome.Check> plan, Examiner examiner) {
+record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra, List<Outcome.Check> plan, SubmissionRunner runner) {
 
     /** Fails if the extra checks do not pass with the finished code, because then they would be unfair to everybody. */
-    static Exam of(CourseLab lab, Map<String, String> extra, Examiner examiner) throws IOException {
+    static LabScorer of(CourseLab lab, Map<String, String> extra, SubmissionRunner runner) throws IOException {
         var key = lab.answerKey();
-        var outcome = examiner.rehearsal(lab, key.finished(), extra);
+        var outcome = runner.rehearsal(lab, key.finished(), extra);
         Optional.ofNullable(outcome.problem()).or(() -> failureIn(outcome, check -> check.status() == Status.FAILED))
             .ifPresent(why -> {
                 throw new LabException("the checks of lab %s fail with the finished code. %s".formatted(lab.folder(), why));
             });
-        return new Exam(lab, key, extra, outcome.checks(), examiner);
+        return new LabScorer(lab, key, extra, outcome.checks(), runner);
     }
 
     /** Runs the checks on a submission. For a file that was not handed in, they use the starter, so it earns no points. */
     Grade grade(Submission submission, Grade.Origin origin) throws IOException {
         var sources = new TreeMap<>(lab.starters().texts());
         sources.putAll(submission.written());
-        var outcome = examiner.outcome(lab, sources, extra);
+        var outcome = runner.outcome(lab, sources, extra);
         var core = steps().filter(step -> lab.file().step(step).kind() == LabFile.Kind.core).toList();
         var scores = new TreeMap<Integer, Grade.Score>();
         steps().forEach(step -> scores.put(step,

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
  * Runs checks on sources, each time in a new process and a new folder. An outcome is saved under a hash of what it depends on,
  * so the next run repeats only what has changed. Any thread may call it.
  */
-final class Examiner {
+final class SubmissionRunner {
     private final Engines engines;
     private final Path work;
     private final Path saved;
@@ -52,7 +52,7 @@ final class Examiner {
         }
     }
 
-    Examiner(Engines engines, Path work, Path saved) {
+    SubmissionRunner(Engines engines, Path work, Path saved) {
         this.engines = engines;
         this.work = work;
         this.saved = saved;
@@ -69,14 +69,14 @@ final class Examiner {
      * @throws NotJudged if there is none, for example because the computer is busy
      */
     Outcome outcome(CourseLab lab, Map<String, String> sources, Map<String, String> extra) throws IOException {
-        return outcome(lab, sources, extra, Set.of(), Examiner::checkAll);
+        return outcome(lab, sources, extra, Set.of(), SubmissionRunner::checkAll);
     }
 
     /** Lists all checks, but runs only the extra ones. */
     Outcome rehearsal(CourseLab lab, Map<String, String> finished, Map<String, String> extra) throws IOException {
         var only = new TreeSet<>(Set.of("nothing"));
         extra.keySet().forEach(path -> only.add(StarterFiles.simple(path).replace(".java", "")));
-        return outcome(lab, finished, extra, only, Examiner::rehearse);
+        return outcome(lab, finished, extra, only, SubmissionRunner::rehearse);
     }
 
     private Outcome outcome(CourseLab lab, Map<String, String> sources, Map<String, String> extra, Set<String> only,

@@ -31,7 +31,7 @@ import javax.tools.ToolProvider;
  * Plays one of the book's scripts with the learner's code. A script fails unless each of its sentences is true, and each method
  * of the learner notes that it was called. So a recording is never one of the finished code alone.
  */
-final class Filming {
+final class ScriptRecorder {
     private static final String BOOK = "book/src/main/java/brokerfromscratch/book";
     private static final String MAIN = "brokerfromscratch.book.scripts.ForReadme";
     private static final int LIMIT_SECONDS = 120;
@@ -51,7 +51,7 @@ final class Filming {
     /** @param methods those of the learner that were called, as {@code Class.method}; none for a whole program of theirs */
     record Picture(String title, String svg, List<String> methods) {}
 
-    Filming(Repository repository, Terminal terminal, Path work) {
+    ScriptRecorder(Repository repository, Terminal terminal, Path work) {
         this.repository = repository;
         this.terminal = terminal;
         this.work = work;

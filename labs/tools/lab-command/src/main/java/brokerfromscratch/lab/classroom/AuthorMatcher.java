@@ -13,10 +13,10 @@ import java.util.Set;
  * <p><b>Invariant:</b> two senders with the same name are never taken for one person. If the roster cannot tell them apart, each
  * one gets the platform's number after the name.
  */
-final class People {
+final class AuthorMatcher {
     private final NameIndex roster = new NameIndex();
     private final NameIndex others = new NameIndex();
-    private final Pairs pairs = new Pairs(roster, others);
+    private final PartnerMatcher pairs = new PartnerMatcher(roster, others);
     private final Set<String> namesakes = new HashSet<>();
     private final Map<String, Grade> firstOfCanvasId = new HashMap<>();
     private final Map<Grade.Origin, Match> matches = new HashMap<>();
@@ -34,7 +34,7 @@ final class People {
         }
     }
 
-    People(Roster known, List<Grade> grades) {
+    AuthorMatcher(Roster known, List<Grade> grades) {
         known.people().forEach(roster::add);
         findNamesakes(grades);
         var ofPairs = grades.stream().map(Grade::origin).filter(pairs::isPair).distinct().toList();

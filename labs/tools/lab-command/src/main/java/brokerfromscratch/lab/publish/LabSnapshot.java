@@ -16,13 +16,13 @@ import java.util.TreeMap;
  *
  * @param sources by their paths below {@code src/main/java}
  */
-record Work(CourseLab lab, Map<String, byte[]> sources) {
-    static Work read(CourseLab lab, Path root) throws IOException {
+record LabSnapshot(CourseLab lab, Map<String, byte[]> sources) {
+    static LabSnapshot read(CourseLab lab, Path root) throws IOException {
         var sources = new TreeMap<String, byte[]>();
         for (var file : MarkedLayer.sourceFiles(root)) {
             sources.put(MarkedLayer.name(root, file), Files.readAllBytes(file));
         }
-        return new Work(lab, sources);
+        return new LabSnapshot(lab, sources);
     }
 
     /** Returns the path of a lab's sources in the published folder. Part VIII is the project of that folder. */
