@@ -17,7 +17,7 @@ public final class CallLog {
     private static final LoggedCall INTERNAL = LoggedCall.line("", 0);
 
     private final Lessons lessons;
-    private final Values values;
+    private final ValueFormatter values;
     private final String callsClass;
     private final List<Part> parts = new ArrayList<>();
     private final Deque<LoggedCall> running = new ArrayDeque<>();
@@ -31,7 +31,7 @@ public final class CallLog {
     CallLog(Lessons lessons, Class<?> callsClass) {
         this.lessons = lessons;
         var shown = callsClass.getAnnotation(Shown.class);
-        this.values = new Values(lessons, shown == null ? List.of() : List.of(shown.value()));
+        this.values = new ValueFormatter(lessons, shown == null ? List.of() : List.of(shown.value()));
         this.callsClass = Lessons.outermost(callsClass.getName());
     }
 
@@ -126,8 +126,7 @@ public final class CallLog {
 
     private LoggedCall call(Object self, String className, String method, Object[] arguments, String names) {
         var simpleName = className.replaceFirst(".*[.$]", "");
-        var head = method.equals("<init>") ? "new " + simpleName
-            : (self == null ? simpleName : receiver(self, simpleName)) + "." + method;
+        var head = head(self, simpleName, method);
         var labels = arguments.length == 0 ? List.<String>of() : List.of(names.split(",", -1));
         var texts = values.those(labels, i -> {
             var text = text(arguments[i]);
@@ -136,17 +135,24 @@ public final class CallLog {
         return new LoggedCall(method, head, texts, lessons.isWritten(className, method), depth());
     }
 
-    /** A record gets a line of its own, which is repeated if its content has changed. */
+    private String head(Object self, String className, String method) {
+        if (method.equals("<init>")) {
+            return "new " + className;
+        }
+        return (self == null ? className : receiver(self, className)) + "." + method;
+    }
+
+    /** Returns the text before a call's dot. A record is shown as a variable, with an assignment whenever its content changes. */
     private String receiver(Object self, String className) {
         if (!(self instanceof Record)) {
             return text(self);
         }
-        var line = Values.variable(className) + " = " + text(self);
+        var line = ValueFormatter.variable(className) + " = " + text(self);
         if (!line.equals(assigned)) {
             assigned = line;
             add(LoggedCall.line(line, depth()));
         }
-        return Values.variable(className);
+        return ValueFormatter.variable(className);
     }
 
     private int depth() {

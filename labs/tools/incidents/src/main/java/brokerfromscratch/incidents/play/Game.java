@@ -4,6 +4,7 @@ import brokerfromscratch.incidents.cases.Incident;
 import brokerfromscratch.incidents.scene.Measurements;
 import brokerfromscratch.incidents.scene.Scene;
 import brokerfromscratch.incidents.scene.Service;
+import brokerfromscratch.incidents.verdict.Finding;
 import brokerfromscratch.incidents.verdict.Verdict;
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.OperatingSystem;
@@ -21,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /** An incident while it is played: it answers the commands of the reader's second terminal. */
-final class Game implements Mailbox.Commands {
+final class Game implements CommandFiles.Commands {
     static final List<String> COMMANDS =
         List.of("status", "metrics", "logs", "timeline", "stop", "start", "restart", "hint", "check", "debrief");
     private static final int LOG_LINES = 20;
@@ -42,13 +43,13 @@ final class Game implements Mailbox.Commands {
 
     private final Incident incident;
     private final Scene scene;
-    private final Story story;
+    private final StoryPrinter story;
     private final Repository repository;
     private final long beganNanos = System.nanoTime();
     private final AtomicInteger hintsSeen = new AtomicInteger();
     private final AtomicLong repairedAfterMinutes = new AtomicLong();            // 0 while the verdict is red
 
-    Game(Incident incident, Scene scene, Story story, Repository repository) {
+    Game(Incident incident, Scene scene, StoryPrinter story, Repository repository) {
         this.incident = incident;
         this.scene = scene;
         this.story = story;
@@ -109,7 +110,7 @@ final class Game implements Mailbox.Commands {
     private void metrics(List<String> words, Terminal terminal) throws InterruptedException {
         var table = new MetricsTable(Measurements.of(scene), terminal);
         if (words.isEmpty()) {
-            new Trend(scene.past(), terminal).print();
+            new TextGraphs(scene.past(), terminal).print();
             table.dashboard();
         } else {
             table.search(words);
@@ -178,8 +179,7 @@ final class Game implements Mailbox.Commands {
         terminal.say("Watching the cluster for up to %d seconds ...", Verdict.LONGEST_WATCH.toSeconds());
         var verdict = Verdict.of(scene, incident);
         terminal.say("");
-        verdict.findings().forEach(finding -> terminal.say("  %-6s %s",
-            finding.holds() ? "ok" : finding.isJudged() ? "NOT OK" : "?", finding.text()));
+        verdict.findings().forEach(finding -> terminal.say("  %-6s %s", label(finding), finding.text()));
         terminal.say("");
         if (!verdict.isJudged()) {
             terminal.say("Not judged: the cluster answers too slowly, perhaps because the computer is busy. Ask again.");
@@ -206,5 +206,12 @@ final class Game implements Mailbox.Commands {
         }
         terminal.say(story.filled("When you want to read what has happened: {lab} incident debrief"));
         return 0;
+    }
+
+    private static String label(Finding finding) {
+        if (finding.holds()) {
+            return "ok";
+        }
+        return finding.isJudged() ? "NOT OK" : "?";
     }
 }

@@ -22,7 +22,7 @@ final class Term {
     private static final Comparator<Object> BY_NAME = Collator.getInstance(Locale.ROOT);
 
     private final Roster roster;
-    private final People people;
+    private final AuthorMatcher people;
     private final List<Row> rows = new ArrayList<>();
     private final Map<String, List<Row>> byPerson = new TreeMap<>(Comparator.<String, String>comparing(name -> name, BY_NAME)
         .thenComparing(Comparator.naturalOrder()));
@@ -42,7 +42,7 @@ final class Term {
 
     Term(List<Grade> grades, Roster roster) {
         this.roster = roster;
-        this.people = new People(roster, grades);
+        this.people = new AuthorMatcher(roster, grades);
         this.withMostChecks = grades.stream().collect(Collectors.toMap(Grade::lab, grade -> grade,
             BinaryOperator.maxBy(Comparator.comparingInt(grade -> grade.total().orElse(Grade.Score.ZERO).maxPoints()))));
         grades.forEach(grade -> grade.copies().fingerprints().values().forEach(print ->
@@ -60,7 +60,10 @@ final class Term {
         return people.of(grade.origin()).people();
     }
 
-    /** A platform knows who has sent a file, so such a person gets one row. Otherwise the name is all that we have. */
+    /**
+     * Adds the rows for the grades under one name. Those that are known to be from the same person as the best one share its
+     * row. The others get their own rows, because they may be from a namesake.
+     */
     private void addRows(List<Grade> ofOneName) {
         var best = Collections.max(ofOneName, Comparator.comparingInt(Grade::rank));
         var shown = ofOneName.stream().filter(grade -> grade == best || !isSamePerson(grade, best)).toList();

@@ -4,7 +4,7 @@ import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.course.LearnerContext;
-import brokerfromscratch.lab.publish.Filming.Picture;
+import brokerfromscratch.lab.publish.ScriptRecorder.Picture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,8 +28,11 @@ record ExamResult(String verdict, List<String> lines, Optional<Picture> picture)
 
     static ExamResult read(int exitCode, Path folder) throws IOException {
         if (exitCode != 0) {
-            return without(exitCode == 1 ? "My broker has not passed it." : exitCode == NotJudged.EXIT_CODE
-                ? "It was not judged, because the computer was busy." : "It was stopped before its end.");
+            return without(switch (exitCode) {
+                case 1 -> "My broker has not passed it.";
+                case NotJudged.EXIT_CODE -> "It was not judged, because the computer was busy.";
+                default -> "It was stopped before its end.";
+            });
         }
         var printed = folder.resolve("result.txt");
         var lines = Files.exists(printed) ? Files.readAllLines(printed) : List.<String>of();

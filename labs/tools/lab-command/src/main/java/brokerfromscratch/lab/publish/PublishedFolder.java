@@ -121,8 +121,10 @@ final class PublishedFolder {
         var text = Files.exists(root.resolve(README)) ? Files.readString(root.resolve(README), ISO_8859_1) : "";
         var begin = text.lastIndexOf(BEGIN);
         var end = text.indexOf(END, begin);
-        return begin < 0 || end < 0 ? new Parts(text.isEmpty() ? "" : text + "\n\n", "", "\n")
-            : new Parts(text.substring(0, begin), text.substring(begin, end + END.length()), text.substring(end + END.length()));
+        if (begin < 0 || end < 0) {
+            return new Parts(text.isEmpty() ? "" : text + "\n\n", "", "\n");
+        }
+        return new Parts(text.substring(0, begin), text.substring(begin, end + END.length()), text.substring(end + END.length()));
     }
 
     private List<String> outdated(Collection<String> places, Map<String, byte[]> files) throws IOException {
@@ -152,7 +154,7 @@ final class PublishedFolder {
         return hash(Files.readAllBytes(root.resolve(name)));
     }
 
-    /** Git may change the ends of lines, which is no change by the learner. */
+    /** Returns a hash that ignores carriage returns, because Git may add or remove them. */
     private static String hash(byte[] content) {
         return UUID.nameUUIDFromBytes(new String(content, ISO_8859_1).replace("\r", "").getBytes(ISO_8859_1)).toString();
     }

@@ -9,6 +9,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.internals.Topic;
@@ -24,34 +25,55 @@ public final class ClientCommands {
 
     /** Returns a new producer. */
     public static KafkaProducer<String, String> producer(String... settings) {
-        return ShellCommands.background()
-            .own(new KafkaProducer<String, String>(Settings.ofProducer(settings)), producer -> producer.close(Duration.ZERO));
+        return Command.call(() -> ShellCommands.background()
+            .own(new KafkaProducer<String, String>(Settings.ofProducer(settings)), producer -> producer.close(Duration.ZERO)));
     }
 
     /** Returns a new producer after {@code initTransactions} and {@code beginTransaction}. */
     public static KafkaProducer<String, String> transaction(String transactionalId, String... settings) {
-        var producer = producer(Stream.concat(Stream.of("transactional.id=" + transactionalId), Stream.of(settings))
-            .toArray(String[]::new));
-        if (!Settings.parse(settings).containsKey("transaction.timeout.ms")) {
-            Screen.sayOnce("the broker aborts a transaction a minute after its first record (transaction.timeout.ms)");
-        }
-        return Wait.during("the transaction coordinator", () -> {
-            producer.initTransactions();
+        return Command.call(() -> {
+            if (Settings.looksLikeOne(transactionalId)) {
+                Screen.say("\"%s\" is used as the transactional.id; settings come after the id", transactionalId);
+            }
+            var producer = producer(Stream.concat(Stream.of("transactional.id=" + transactionalId), Stream.of(settings))
+                .toArray(String[]::new));
+            Wait.running("the transaction coordinator", producer::initTransactions);
             producer.beginTransaction();
+            explainTimeout(Settings.parse(settings).get("transaction.timeout.ms"));
             return producer;
         });
     }
 
+    /** With a short timeout, you probably want to see it expire, and need to know that the broker is not punctual. */
+    private static void explainTimeout(String typedMs) {
+        if (typedMs == null) {
+            Screen.sayOnce("the broker aborts a transaction a minute after its first record (transaction.timeout.ms)");
+        } else if (Long.parseLong(typedMs) <= Duration.ofMinutes(1).toMillis()) {
+            Screen.sayOnce("""
+                the timeout starts with the first record, and a late commit succeeds until the broker looks for timeouts:
+                every %s ms here, every 10 s by default (%s)"""
+                .formatted(ClusterView.brokerSetting(Settings.TRANSACTION_CHECK), Settings.TRANSACTION_CHECK));
+        }
+    }
+
     /** Returns a new consumer, which you poll yourself. */
     public static KafkaConsumer<String, String> consumer(String... settings) {
-        return ShellCommands.background().own(new KafkaConsumer<String, String>(Settings.ofConsumer(settings)),
-            consumer -> consumer.close(CloseOptions.timeout(Duration.ZERO)));
+        return Command.call(() -> ShellCommands.background().own(new KafkaConsumer<String, String>(Settings.ofConsumer(settings)),
+            consumer -> consumer.close(CloseOptions.timeout(Duration.ZERO))));
+    }
+
+    /** Returns a new consumer for a share group, which you poll yourself. */
+    public static KafkaShareConsumer<String, String> shareConsumer(String... settings) {
+        return Command.call(() -> ShellCommands.background()
+            .own(new KafkaShareConsumer<String, String>(Settings.ofConsumer(settings)), worker -> worker.close(Duration.ZERO)));
     }
 
     /** Returns a new Admin client. */
     public static Admin admin(String... settings) {
-        var all = Settings.ofClient("Admin", AdminClientConfig.configNames(), Map.of(), settings);
-        return ShellCommands.background().own(Admin.create(all), admin -> admin.close(Duration.ZERO));
+        return Command.call(() -> {
+            var all = Settings.ofClient("Admin", AdminClientConfig.configNames(), Map.of(), settings);
+            return ShellCommands.background().own(Admin.create(all), admin -> admin.close(Duration.ZERO));
+        });
     }
 
     /**
@@ -61,6 +83,10 @@ public final class ClientCommands {
      * @param topics separated by commas
      */
     public static GroupConsumer member(String name, String group, String topics, String... settings) {
+        return Command.call(() -> startMember(name, group, topics, settings));
+    }
+
+    private static GroupConsumer startMember(String name, String group, String topics, String... settings) {
         var background = ShellCommands.background();
         var subscription = List.of(topics.strip().split("\\s*,\\s*"));
         subscription.forEach(Topic::validate);
@@ -91,16 +117,20 @@ public final class ClientCommands {
 
     /** Waits until the members and topologies have done what they can, and prints what is new. */
     public static void watch() {
+        Command.run(ClientCommands::printNews);
+    }
+
+    private static void printNews() {
         var background = ShellCommands.background();
         if (!background.report()) {
             var state = Stream.concat(background.members.stream().map(String::valueOf), ClusterView.faults().stream()).toList();
-            Screen.say("nothing new: %s", state.isEmpty() ? "no member runs" : String.join("; ", state));
+            Screen.say("nothing new: %s", state.isEmpty() ? "no consumer of member(...) runs" : String.join("; ", state));
         }
     }
 
     /** Lets some seconds pass first, for example until a timeout. */
     public static void watch(int seconds) {
-        Wait.quietly(Duration.ofSeconds(seconds), () -> Optional.of(seconds + " s to pass"));
+        Command.run(() -> Wait.quietly(Duration.ofSeconds(seconds), () -> Optional.of(seconds + " s to pass")));
         watch();
     }
 

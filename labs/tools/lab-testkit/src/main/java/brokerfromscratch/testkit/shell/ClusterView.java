@@ -7,6 +7,7 @@ import brokerfromscratch.testkit.faults.LinkedCluster;
 import brokerfromscratch.testkit.faults.Observer;
 import brokerfromscratch.testkit.story.RequestWords;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,7 +20,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
@@ -40,6 +43,7 @@ import org.apache.kafka.common.requests.ListTransactionsResponse;
 final class ClusterView {
     static final Comparator<TopicPartition> BY_NAME =
         Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
+    private static final Duration REPLICATION_LIMIT = Duration.ofSeconds(10);
     private static final int LIST_OFFSETS_VERSION = 5;
     private static final int DESCRIBE_CONFIGS_VERSION = 4;
 
@@ -111,6 +115,15 @@ final class ClusterView {
         return List.copyOf(newest.values());
     }
 
+    /** Returns the id that tells a topic from a deleted one of the same name; nothing if no broker reports one. */
+    static Optional<Uuid> topicId(String topic) {
+        try {
+            return new Topics(direct()).leaders(topic).keySet().stream().map(TopicIdPartition::topicId).findFirst();
+        } catch (IOException | IllegalStateException noAnswer) {
+            return Optional.empty();
+        }
+    }
+
     static List<TopicPartition> namesOfPartitions(String topic) {
         return partitions(topic).stream().map(each -> new TopicPartition(topic, each.partitionIndex())).toList();
     }
@@ -133,8 +146,15 @@ final class ClusterView {
         });
     }
 
+    static String brokerSetting(String name) {
+        var id = healthy().stream().findFirst().orElse(1);
+        return settings(ConfigResource.Type.BROKER, id.toString()).get(0).get(name);
+    }
+
     static String noSuchTopic(String topic) {
-        if (Topic.isInternal(topic)) {
+        if (topic.equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME)) {
+            return "only Apache Kafka has " + topic + "; our broker keeps that state in " + Topic.GROUP_METADATA_TOPIC_NAME;
+        } else if (Topic.isInternal(topic)) {
             return "there is no topic " + topic + " yet: the broker creates it when a client first needs it";
         }
         var others = healthy().isEmpty() ? Set.of() : topics();
@@ -180,6 +200,27 @@ final class ClusterView {
             .setIsolationLevel(level.id()).setTopics(ListOffsetsRequest.toListOffsetsTopics(Map.of(partition, wanted)));
         var response = DirectRequests.withoutErrors(direct().ask(brokerId, LIST_OFFSETS_VERSION, request));
         return ((ListOffsetsResponseData) response).topics().get(0).partitions().get(0).offset();
+    }
+
+    /** Waits until consumers can see what the leader has now, unless a fault may prevent that. */
+    static void awaitReplication(TopicPartition partition) {
+        var ids = ShellCommands.cluster().brokerIds();
+        var hasCut = ids.stream().anyMatch(one -> ids.stream().anyMatch(other -> one < other && isCut(one, other)));
+        if (faults().isEmpty() && !hasCut) {
+            Wait.quietly(REPLICATION_LIMIT, () -> unreplicated(partition).map(any -> "the followers of " + partition));
+        }
+    }
+
+    /** Returns a sentence if the leader has records above its high watermark. */
+    static Optional<String> unreplicated(TopicPartition partition) {
+        if (ShellCommands.cluster().brokerIds().size() == 1) {
+            return Optional.empty();
+        }
+        long logEndOffset = leader(partition)
+            .map(id -> StateCommands.ends(id, ListOffsetsRequest.DEBUGGING_REPLICA_ID, List.of(partition)).get(partition))
+            .orElse(0L);
+        return offsets(partition).filter(offsets -> offsets.end() < logEndOffset).map(offsets ->
+            "%s: the records from offset %d on are hidden until enough replicas have them".formatted(partition, offsets.end()));
     }
 
     // ---- transactions ----

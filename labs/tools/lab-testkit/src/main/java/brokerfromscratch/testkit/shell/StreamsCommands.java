@@ -7,9 +7,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StoreQueryParameters;
@@ -37,25 +39,31 @@ public final class StreamsCommands {
 
     /** Builds the topology, and runs it. */
     public static KafkaStreams streams(StreamsBuilder builder, String... settings) {
-        var properties = new Properties();
-        properties.putAll(Settings.parse(settings));
-        return streams(builder.build(properties), settings);
+        return Command.call(() -> {
+            var properties = new Properties();
+            properties.putAll(Settings.parse(settings));
+            return streams(builder.build(properties), settings);
+        });
     }
 
     /** Runs a topology, and waits until it has processed its input. Without an {@code application.id}, it gets a new one. */
     public static KafkaStreams streams(Topology topology, String... settings) {
+        return Command.call(() -> start(topology, settings));
+    }
+
+    private static KafkaStreams start(Topology topology, String... settings) {
         var background = ShellCommands.background();
         var name = "app-" + (background.instances.size() + 1);
         var all = new HashMap<>(CHANGED_DEFAULTS);
         all.putAll(FaultCommands.linked().streamsSettings(name));
         all.put("state.dir", all.get("state.dir") + "-" + name);            // two instances cannot share one
-        all.putAll(Settings.parse(settings));
+        all.putAll(Settings.ofStreams(settings));
         Screen.sayOnce("unlike Kafka's defaults: stores in memory, no cache, frequent commits, strings; see help(\"defaults\")");
         createInputs(topology);
         var instance = background.own(new StreamsInstance(topology, new StreamsConfig(all), background.events),
             StreamsInstance::close);
-        background.instances.add(instance);
         instance.streams().start();
+        background.instances.add(instance);
         background.report();
         return instance.streams();
     }
@@ -80,6 +88,10 @@ public final class StreamsCommands {
 
     /** Prints the contents of each store of an instance that {@code streams(...)} has returned. */
     public static void stores(KafkaStreams app) {
+        Command.run(() -> printStores(app));
+    }
+
+    private static void printStores(KafkaStreams app) {
         var instance = ShellCommands.background().instances.stream().filter(each -> each.streams() == app).findFirst()
             .orElseThrow(() -> new IllegalArgumentException("streams(...) has not started this instance on this cluster"));
         ShellCommands.background().report();
@@ -91,6 +103,19 @@ public final class StreamsCommands {
             Screen.say("this topology has no store; a table gets one with Materialized.as(\"name\")");
         } else {
             names.forEach(name -> print(app, name));
+            explainMissingPartitions(instance);
+        }
+    }
+
+    private static void explainMissingPartitions(StreamsInstance instance) {
+        if (ClusterView.healthy().isEmpty()) {
+            return;
+        }
+        var own = instance.partitionsOfThreads().stream().flatMap(Set::stream).toList();
+        var others = own.stream().map(TopicPartition::topic).distinct().sorted()
+            .flatMap(topic -> ClusterView.namesOfPartitions(topic).stream()).filter(each -> !own.contains(each)).toList();
+        if (!others.isEmpty()) {
+            Screen.say("the keys of %s are not shown: an instance answers only for its own active tasks", Screen.list(others));
         }
     }
 

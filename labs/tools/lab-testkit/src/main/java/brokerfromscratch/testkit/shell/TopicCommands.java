@@ -35,6 +35,10 @@ public final class TopicCommands {
 
     /** Returns a row for each partition of each topic but Kafka's own. */
     public static Rows<PartitionRow> topics() {
+        return Command.call(TopicCommands::partitionRows);
+    }
+
+    private static Rows<PartitionRow> partitionRows() {
         var rows = new ArrayList<PartitionRow>();
         for (var topic : ClusterView.topics()) {
             ClusterView.awaitElections(topic);
@@ -45,26 +49,29 @@ public final class TopicCommands {
                     offsets.start(), offsets.end()));
             }
         }
-        return new Rows<>("topics", rows, rows.isEmpty() ? List.of("no topic has been created") : ClusterView.faults());
+        return new Rows<>("topics", rows,
+            rows.isEmpty() ? List.of("there is no topic, apart from Kafka's own") : ClusterView.faults());
     }
 
     /** Prints the settings that apply to a topic. */
     public static void settings(String topic) {
-        if (ClusterView.partitions(topic).isEmpty()) {
-            Screen.say("%s", ClusterView.noSuchTopic(topic));
-        } else {
-            valuesOf(topic).forEach((name, value) -> Screen.say("%s=%s", name, value));
-        }
+        Command.run(() -> {
+            if (ClusterView.partitions(topic).isEmpty()) {
+                Screen.say("%s", ClusterView.noSuchTopic(topic));
+            } else {
+                valuesOf(topic).forEach((name, value) -> Screen.say("%s=%s", name, value));
+            }
+        });
     }
 
     static Map<String, String> valuesOf(String topic) {
         return ClusterView.settings(TOPIC, topic).get(0);
     }
 
-    /** Creates a topic, or changes the one that exists. Without a number of partitions, a new one gets one. */
+    /** Creates a topic, or changes the one that exists. Without a number of partitions, a new one gets the default. */
     static void define(String name, OptionalInt partitions, Map<String, String> typed) {
         var before = ClusterView.partitions(name).size();
-        var count = partitions.orElse(Math.max(1, before));
+        var count = partitions.orElseGet(() -> before > 0 ? before : defaultPartitions());
         if (!ClusterView.hasMajority()) {
             throw new IllegalStateException("topics cannot change without a controller: " + Screen.list(ClusterView.faults()));
         } else if (before > 0 && (typed.containsKey(FACTOR) || typed.containsKey(REPLICAS))) {
@@ -84,8 +91,14 @@ public final class TopicCommands {
         Screen.say("topic %s has %s%s", name, Screen.count(ClusterView.partitions(name).size(), "partition"),
             typed.isEmpty() ? "" : ", " + Screen.list(typed.entrySet()));
         if (before > 0 && count > before) {
-            Screen.say("running clients notice that within metadata.max.age.ms (5 minutes); produce(topic, ...) does so now");
+            Screen.say("producers and classic groups notice that within metadata.max.age.ms (5 minutes); "
+                + "produce(topic, ...) does so now");
+            ShellCommands.background().report();
         }
+    }
+
+    private static int defaultPartitions() {
+        return Integer.parseInt(ClusterView.brokerSetting("num.partitions"));
     }
 
     private static NewTopic newTopic(String name, int partitions, Map<String, String> typed) {
@@ -102,7 +115,6 @@ public final class TopicCommands {
     private static void change(Admin admin, String name, int before, int count, Map<String, String> settings) {
         if (count != before) {
             Wait.answer(admin.createPartitions(Map.of(name, NewPartitions.increaseTo(count))).all());
-            ShellCommands.forgetProducer();
         }
         var changes = settings.entrySet().stream()
             .map(each -> new AlterConfigOp(new ConfigEntry(each.getKey(), each.getValue()), AlterConfigOp.OpType.SET)).toList();

@@ -2,8 +2,8 @@ package brokerfromscratch.testkit.outside;
 
 import brokerfromscratch.recording.MovingPicture;
 import brokerfromscratch.testkit.Patience;
-import brokerfromscratch.testkit.outside.Trial.Result;
-import brokerfromscratch.testkit.outside.Trial.Verdict;
+import brokerfromscratch.testkit.outside.ScheduleRun.Result;
+import brokerfromscratch.testkit.outside.ScheduleRun.Verdict;
 import brokerfromscratch.testkit.story.Shrinker;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -23,7 +23,7 @@ import org.apache.kafka.common.utils.Utils;
 
 /**
  * The examination at the end of lab 38, in the manner of Jepsen: it plays random schedules of {@link Move}s, each in a
- * {@link Trial}, and shortens the first one that fails. A seed decides the moves, but not the timing of real processes.
+ * {@link ScheduleRun}, and shortens the first one that fails. A seed decides the moves, but not the timing of real processes.
  *
  * <p>It leaves in its folder what it has printed ({@code result.txt}), a picture of the last schedule if all pass
  * ({@code recording.svg}), and the nodes of the one that fails (below {@code nodes}).
@@ -71,9 +71,9 @@ final class Examination {
      */
     public static void main(String[] arguments) {
         if (!System.getenv().getOrDefault("OWN_COMMAND", "").isEmpty()) {
-            System.setProperty(Program.COMMAND, System.getenv("OWN_COMMAND"));
+            System.setProperty(JudgedNode.COMMAND, System.getenv("OWN_COMMAND"));
         }
-        var examination = new Examination(Trial::of, Examination::isBusy, System.out, System.getenv("OWN_TYPED"),
+        var examination = new Examination(ScheduleRun::of, Examination::isBusy, System.out, System.getenv("OWN_TYPED"),
             Path.of(System.getProperty("exam.folder")));
         var schedule = System.getProperty("exam.schedule");
         System.exit(schedule != null ? examination.repeat(schedule)
@@ -128,7 +128,10 @@ final class Examination {
         }
     }
 
-    /** A wait in vain counts only if it happens twice. If that is before the first move, the links may be the cause. */
+    /**
+     * Plays a schedule, and repeats it once if it gets stuck. If the first schedule gets stuck twice before any move, the nodes
+     * may not work behind our links, so it is played without them.
+     */
     private Result play(String name, List<Move> all) {
         var schedule = needsDirectConnections ? withoutLinks(all) : all;
         var result = timed(name, schedule);
@@ -219,7 +222,9 @@ final class Examination {
         return exitCode;
     }
 
-    /** Each try takes many seconds. The cause is usually near the end, so the last moves alone come first. */
+    /**
+     * Shortens the failing schedule. Each try is slow, and the cause is usually near the end, so it tries the last moves first.
+     */
     private void shorten() {
         var all = shortest.moves();
         var length = 2;
@@ -241,7 +246,7 @@ final class Examination {
         return fails;
     }
 
-    /** No node runs any more, so only other programs can slow this wait down. */
+    /** Returns true if other programs keep the computer busy, because {@link Patience} then extends a wait. No node may run. */
     private static boolean isBusy() {
         var began = System.nanoTime();
         Patience.atMost(Duration.ofSeconds(3), () -> false);

@@ -1,0 +1,134 @@
+package brokerfromscratch.lab.classroom;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides whose work a submission is, in the same way over all weeks: by the roster, or else by its name.
+ *
+ * <p><b>Invariant:</b> two senders with the same name are never taken for one person. If the roster cannot tell them apart, each
+ * one gets the platform's number after the name.
+ */
+final class AuthorMatcher {
+    private final NameIndex roster = new NameIndex();
+    private final NameIndex others = new NameIndex();
+    private final PartnerMatcher pairs = new PartnerMatcher(roster, others);
+    private final Set<String> namesakes = new HashSet<>();
+    private final Map<String, Grade> firstOfCanvasId = new HashMap<>();
+    private final Map<Grade.Origin, Match> matches = new HashMap<>();
+
+    /**
+     * @param people  one, or the members of a pair or team
+     * @param isKnown true if they cannot be mistaken for namesakes: they are in the roster, or a pair
+     * @param note    for the instructor; may be empty
+     */
+    record Match(List<String> people, boolean isKnown, String note) {
+        static final Match NOBODY = new Match(List.of(), false, "");
+
+        Match withNote(String more) {
+            return new Match(people, isKnown, (note + " " + more).strip());
+        }
+    }
+
+    AuthorMatcher(Roster known, List<Grade> grades) {
+        known.people().forEach(roster::add);
+        findNamesakes(grades);
+        var ofPairs = grades.stream().map(Grade::origin).filter(pairs::isPair).distinct().toList();
+        var senders = grades.stream().filter(each -> each.origin().fromPlatform() || !ofPairs.contains(each.origin())).toList();
+        senders.stream().filter(grade -> !isCanvas(grade.origin())).forEach(this::findSender);
+        ofPairs.forEach(pairs::introduce);
+        senders.forEach(this::findSender);                          // Canvas comes last, because its names are the worst to read
+        matches.replaceAll((origin, sender) -> ofPairs.contains(origin) ? sender : withOtherName(origin, sender));
+        ofPairs.forEach(origin -> matches.put(origin, withPartners(origin, matches.getOrDefault(origin, Match.NOBODY))));
+    }
+
+    private void findSender(Grade grade) {
+        matches.computeIfAbsent(grade.origin(), origin -> inRoster(origin).orElseGet(() -> other(grade)));
+    }
+
+    private static Match withOtherName(Grade.Origin origin, Match sender) {
+        return Names.plain(origin.signed()).isEmpty() || Names.isSame(origin.signed(), origin.name())
+            || origin.sender().hidesName() ? sender : sender.withNote("The hand-in file has the name " + origin.signed() + ".");
+    }
+
+    /** Under anonymous grading, the names in a file stay hidden for as long as that of its sender does. */
+    private Match withPartners(Grade.Origin origin, Match sender) {
+        var isHidden = origin.sender().hidesName() && Names.isSame(sender.people().get(0), origin.sender().label());
+        return isHidden ? sender.withNote("It is the file of a pair, and counts for both once the roster names its sender.")
+            : pairs.match(origin, sender);
+    }
+
+    Match of(Grade.Origin origin) {
+        return matches.get(origin);
+    }
+
+    private void findNamesakes(List<Grade> grades) {
+        var ids = new HashMap<String, String>();
+        for (var grade : grades.stream().filter(each -> each.origin().fromPlatform()).toList()) {
+            var origin = grade.origin();
+            var whereIdsStay = isCanvas(origin) ? "" : grade.download();
+            var id = origin.sender().id();
+            if (!ids.computeIfAbsent(whereIdsStay + "/" + Names.plain(origin.name()), any -> id).equals(id)) {
+                namesakes.add(Names.plain(origin.name()));
+            }
+        }
+    }
+
+    private static boolean isCanvas(Grade.Origin origin) {
+        return origin.sender().platform() == Sender.Platform.CANVAS;
+    }
+
+    private boolean isAmbiguous(Grade.Origin origin) {
+        return origin.fromPlatform() && (origin.sender().hidesName() || namesakes.contains(Names.plain(origin.name())));
+    }
+
+    private Optional<Match> inRoster(Grade.Origin origin) {
+        var named = isCanvas(origin) ? roster.namedInCanvas(origin.name()) : roster.named(origin.name());
+        var withId = isCanvas(origin) ? roster.get("id", origin.sender().id()) : List.<Roster.Person>of();
+        return known(one(roster.get("alias", Names.plain(origin.sender().label()))), "")
+            .or(() -> known(one(named.stream().filter(withId::contains).toList()), ""))
+            .or(() -> known(isAmbiguous(origin) ? List.of() : one(named), ""))
+            .or(() -> known(roster.get("team", Names.plain(origin.name())), ""))
+            .or(() -> known(named.isEmpty() ? one(withId) : List.of(), "Found by the id; Canvas has " + origin.name() + "."));
+    }
+
+    private static List<Roster.Person> one(List<Roster.Person> found) {
+        return found.size() == 1 ? found : List.of();
+    }
+
+    private static Optional<Match> known(List<Roster.Person> people, String note) {
+        return people.isEmpty() ? Optional.empty()
+            : Optional.of(new Match(people.stream().map(Roster.Person::shown).toList(), true, note));
+    }
+
+    private Match other(Grade grade) {
+        var origin = grade.origin();
+        if (isAmbiguous(origin)) {
+            return new Match(List.of(origin.sender().label()), false, "The name does not identify anyone. In a roster, write "
+                + origin.sender().label() + " into the column Alias of this person.");
+        }
+        var name = isCanvas(origin) ? firstNameInCanvas(grade) : origin.name();
+        var seen = one(isCanvas(origin) ? others.namedInCanvas(name) : others.get("exact", Names.exact(name)));
+        if (seen.isEmpty() && !isCanvas(origin)) {
+            others.add(Roster.Person.named(name));
+        }
+        return new Match(List.of(seen.isEmpty() ? name : seen.get(0).shown()), false, whyUnknown(name));
+    }
+
+    private String whyUnknown(String name) {
+        if (roster.isEmpty()) {
+            return "";
+        }
+        return roster.named(name).size() > 1 ? "Several people in the roster have this name." : "Not in the roster.";
+    }
+
+    /** The id stays when somebody changes their name between two downloads. */
+    private String firstNameInCanvas(Grade grade) {
+        var first = firstOfCanvasId.computeIfAbsent(grade.origin().sender().id(), any -> grade);
+        return (first.download().equals(grade.download()) ? grade : first).origin().name();
+    }
+}

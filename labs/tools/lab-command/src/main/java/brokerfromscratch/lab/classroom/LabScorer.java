@@ -1,0 +1,122 @@
+package brokerfromscratch.lab.classroom;
+
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.check.Status;
+import brokerfromscratch.lab.course.AnswerKey;
+import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.StarterFiles;
+import brokerfromscratch.lab.steps.LabFile;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Gives points in one lab: one for each check that passes, as in {@code results.json}.
+ *
+ * @param extra the instructor's own checks
+ * @param plan  all checks that earn a point
+ */
+record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra, List<Outcome.Check> plan, SubmissionRunner runner) {
+
+    /** Fails if the extra checks do not pass with the finished code, because then they would be unfair to everybody. */
+    static LabScorer of(CourseLab lab, Map<String, String> extra, SubmissionRunner runner) throws IOException {
+        var key = lab.answerKey();
+        var outcome = runner.rehearsal(lab, key.finished(), extra);
+        Optional.ofNullable(outcome.problem()).or(() -> failureIn(outcome, check -> check.status() == Status.FAILED))
+            .ifPresent(why -> {
+                throw new LabException("the checks of lab %s fail with the finished code. %s".formatted(lab.folder(), why));
+            });
+        return new LabScorer(lab, key, extra, outcome.checks(), runner);
+    }
+
+    /** Runs the checks on a submission. For a file that was not handed in, they use the starter, so it earns no points. */
+    Grade grade(Submission submission, Grade.Origin origin) throws IOException {
+        var sources = new TreeMap<>(lab.starters().texts());
+        sources.putAll(submission.written());
+        var outcome = runner.outcome(lab, sources, extra);
+        var core = steps().filter(step -> lab.file().step(step).kind() == LabFile.Kind.core).toList();
+        var scores = new TreeMap<Integer, Grade.Score>();
+        steps().forEach(step -> scores.put(step,
+            score(step, outcome, key.isTheirs(step, submission.written(), submission.given().contains(step)))));
+        var isCoreGreen = core.stream().map(scores::get).allMatch(Grade.Score::isGreen);
+        scores.put(Grade.MOMENT, score(Grade.MOMENT, outcome, isCoreGreen));
+
+        var state = state(outcome, isCoreGreen);
+        return new Grade(origin, lab.folder(), state, scores, stretchSteps(lab), failures(outcome, core), notes(submission),
+            copies(submission));
+    }
+
+    private static Grade.State state(Outcome outcome, boolean isCoreGreen) {
+        if (outcome.isDoubtful()) {
+            return Grade.State.RUN_AGAIN;
+        }
+        return isCoreGreen ? Grade.State.CORE_GREEN : Grade.State.INCOMPLETE;
+    }
+
+    static List<Integer> stretchSteps(CourseLab lab) {
+        return lab.file().steps().stream().filter(step -> step.kind() == LabFile.Kind.stretch).map(LabFile.Step::number).toList();
+    }
+
+    /** Returns the checks that have failed, and then the first reason of each core step that is open. */
+    private static List<String> failures(Outcome outcome, List<Integer> core) {
+        var failed = outcome.checks().stream().filter(check -> check.status() == Status.FAILED).toList();
+        var open = core.stream().filter(step -> failed.stream().noneMatch(check -> check.step() == step))
+            .flatMap(step -> failureIn(outcome, check -> check.status() != Status.PASSED && check.step() == step).stream());
+        return Stream.of(Stream.ofNullable(outcome.problem()), failed.stream().map(Outcome.Check::failure), open)
+            .flatMap(failures -> failures).distinct().toList();
+    }
+
+    private Stream<Integer> steps() {
+        return lab.file().steps().stream().map(LabFile.Step::number);
+    }
+
+    private Grade.Score score(int step, Outcome outcome, boolean counts) {
+        var names = plan.stream().filter(check -> check.step() == step).map(Outcome.Check::name).toList();
+        var title = step == Grade.MOMENT ? Objects.toString(lab.file().moment(), "") : lab.file().step(step).title();
+        return new Grade.Score(title, counts ? (int) names.stream().filter(outcome::passed).count() : 0, names.size());
+    }
+
+    private static Optional<String> failureIn(Outcome outcome, Predicate<Outcome.Check> which) {
+        return outcome.checks().stream().filter(which).map(Outcome.Check::failure).findFirst();
+    }
+
+    private List<String> notes(Submission submission) {
+        Predicate<Integer> given = submission.given()::contains;
+        Predicate<Integer> finished = step -> key.hasFinishedCode(step, submission.written());
+        var missing = String.join(", ", submission.work().missing());
+        return Stream.of(submission.notes().stream(),
+            Stream.of("Missing or empty, and graded as not written: " + missing + ".").filter(any -> !missing.isEmpty()),
+            note("No points for the finished code from `lab start --step`", given.and(finished)),
+            note("Filled in by `lab start --step`, and changed since", given.and(finished.negate())))
+            .flatMap(notes -> notes).toList();
+    }
+
+    /** Collects signs of copied code. They cost no points, because code can be the same by chance; the instructor decides. */
+    private Grade.Copies copies(Submission submission) {
+        var own = new OwnCode(known(submission));
+        var fingerprints = new TreeMap<String, String>();
+        submission.written().forEach((path, text) ->
+            own.fingerprint(text).ifPresent(print -> fingerprints.put(StarterFiles.simple(path), print)));
+        return new Grade.Copies(note("Contains the finished code", step -> !submission.given().contains(step)
+            && key.hasFinishedCode(step, submission.written())
+            && !key.mayBeFromHints(step, submission.written(), code -> own.fingerprint(code).isEmpty())).toList(), fingerprints);
+    }
+
+    /** Returns what a participant gets without copying. */
+    private Stream<String> known(Submission submission) {
+        var given = key.free(Set.copyOf(submission.given()));
+        return Stream.concat(given, lab.file().steps().stream().flatMap(step -> step.hints().stream()).map(LabFile.Hint::text));
+    }
+
+    private Stream<String> note(String text, Predicate<Integer> which) {
+        var steps = steps().filter(which).map(String::valueOf).toList();
+        var noun = steps.size() == 1 ? "step" : "steps";
+        return steps.isEmpty() ? Stream.empty() : Stream.of("%s: %s %s.".formatted(text, noun, String.join(", ", steps)));
+    }
+}

@@ -1,0 +1,53 @@
+package brokerfromscratch.lab.course;
+
+import brokerfromscratch.lab.steps.LabFile;
+import java.nio.file.Files;
+import java.util.function.Function;
+
+/** The part of {@code lab start} that is the same for all labs. */
+record LabStart(CourseLab lab, LearnerContext context) {
+    void begin() {
+        context.progress().started(lab.lab());
+    }
+
+    /**
+     * Tells the goal of the lab, the text of the first open step, and what to do next.
+     *
+     * @param place returns where the learner writes a step
+     */
+    void tell(Function<LabFile.Step, String> place) {
+        var file = lab.file();
+        context.terminal().say("%s", Paragraph.indented("", "Lab " + lab.folder() + ": " + file.learn()));
+        context.terminal().say("%s", Paragraph.indented("", "The moment at its end: " + file.moment()));
+        if (file.changes() != null && Files.exists(lab.aside(file.edition() - 1))) {
+            context.terminal().say("%s", Paragraph.indented("", "New in this edition: " + file.changes()));
+            context.terminal().say("Your older files: %s", context.repository().show(lab.aside(file.edition() - 1)));
+        }
+        context.terminal().say("");
+        if (file.steps().isEmpty()) {
+            context.terminal().say("This lab has no steps. Read %s",
+                context.repository().show(lab.home().resolve("README.adoc")));
+        } else {
+            sayWhatToOpen(file, place);
+        }
+    }
+
+    private void sayWhatToOpen(LabFile file, Function<LabFile.Step, String> place) {
+        var step = context.step(file, null);
+        var terminal = context.terminal();
+        var chapter = Chapter.of(lab);
+        var section = chapter.sectionOf(step.number(), "");
+        chapter.section(section).stream().flatMap(line -> Paragraph.broken(line, Paragraph.WIDTH).stream())
+            .forEach(line -> terminal.say("%s", line));
+        terminal.say("Step %d of %d: %s (%s, %d minutes)", step.number(), file.steps().size(), step.title(), step.kind(),
+            step.minutes());
+        if (chapter.leadsUpTo(section)) {
+            terminal.say("  read    first what leads up to this step: key c in %s", LearnerContext.type("watch", lab.lab()));
+        }
+        terminal.say("  IDE     open the folder labs as your project, not the one above it");
+        terminal.say("  open    %s", place.apply(step));
+        terminal.say("  then    %s   checks your code whenever you save", LearnerContext.type("watch", lab.lab()));
+        terminal.say("  stuck?  %s", LearnerContext.type("hint", lab.lab(), step.number()));
+        terminal.say("  book    %s    in a browser, with pictures", LearnerContext.type("book", lab.lab()));
+    }
+}

@@ -1,0 +1,199 @@
+package brokerfromscratch.testkit.outside;
+
+import brokerfromscratch.brokers.Node;
+import brokerfromscratch.brokers.NodeSettings;
+import brokerfromscratch.brokers.Pause;
+import brokerfromscratch.brokers.machine.Processes;
+import brokerfromscratch.testkit.Patience;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Assumptions;
+import org.opentest4j.TestAbortedException;
+
+/** One node of the program that is judged. Its command line gets one more word: the file with its settings. */
+final class JudgedNode implements Node {
+    /** The words of the command, one in each line. Without it, the class {@code ownbroker.Main} on this class path is judged. */
+    static final String COMMAND = "own.command";
+    private static final long MAX_PRINTED_BYTES = 20_000_000;
+    private static final int CHUNK_BYTES = 8_000;
+    private static final int CONNECT_TIMEOUT_MS = 200;
+
+    private final Path folder;
+    private final IntFunction<NodeSettings> settings;
+    private final Predicate<BooleanSupplier> becomesTrue;
+    private final NodeOutput output;
+    private volatile long printedBytes;
+    private volatile Process process;               // null while it is meant to be down
+    private volatile int port;
+    private Thread reader;
+    private Pause pause;
+
+    /** @param becomesTrue waits for a condition, and returns false if that takes too long */
+    JudgedNode(Path folder, IntFunction<NodeSettings> settings, Predicate<BooleanSupplier> becomesTrue) {
+        this.folder = folder;
+        this.settings = settings;
+        this.becomesTrue = becomesTrue;
+        this.output = new NodeOutput(folder.resolve("output.txt"));
+    }
+
+    @Override
+    public void launch() throws IOException {
+        var own = settings.apply(port).data(Files.createDirectories(data()));
+        port = own.port();
+        var command = command(own.write(folder.resolve("server.properties")));
+        try {
+            var builder = new ProcessBuilder(command).redirectErrorStream(true);
+            var started = builder.directory(new File(System.getProperty("own.directory", "."))).start();
+            printedBytes = 0;
+            process = started;
+            reader = Processes.readInBackground(() -> read(started));
+        } catch (IOException e) {
+            throw new AssertionError("The command cannot be started: " + e.getMessage());
+        }
+    }
+
+    private static List<String> command(Path settings) {
+        if (System.getProperty(COMMAND) != null) {
+            var words = new ArrayList<>(System.getProperty(COMMAND).lines().toList());
+            words.add(settings.toString());
+            return words;
+        }
+        return Pause.allowedIn(file -> Processes.java("-Xmx256m", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
+            "-cp", System.getProperty("own.classpath", System.getProperty("java.class.path")), "ownbroker.Main",
+            file.toString())).apply(settings);
+    }
+
+    private void read(Process from) throws IOException {
+        try (var printed = from.getInputStream()) {
+            var buffer = new byte[CHUNK_BYTES];
+            for (int count = printed.read(buffer); count >= 0; count = printed.read(buffer)) {
+                printedBytes += count;
+                if (printedBytes <= MAX_PRINTED_BYTES) {
+                    output.add(Arrays.copyOf(buffer, count));
+                }
+            }
+        }
+    }
+
+    @Override
+    public void awaitReady() {
+        if (!becomesTrue.test(this::isListening)) {
+            throw new AssertionError("Your program runs, but does not listen at the address in its setting listeners.");
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return process != null;
+    }
+
+    @Override
+    public int port() {
+        return port;
+    }
+
+    @Override
+    public Path data() {
+        return folder.resolve("data");
+    }
+
+    private boolean isListening() {
+        try (var probe = new Socket()) {
+            probe.connect(new InetSocketAddress("127.0.0.1", port), CONNECT_TIMEOUT_MS);
+            return probe.getLocalPort() != port;    // a socket can get this very port, and then connects to itself
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    /** Returns the process that is meant to run, or null. Any thread may call it. */
+    Process process() {
+        return process;
+    }
+
+    boolean isAwake() {
+        return process != null && pause == null;
+    }
+
+    /** Fails if the program has ended by itself, or does not stop printing. */
+    void watch() {
+        if (process != null && !process.isAlive()) {
+            throw new AssertionError("Your program has ended with exit code %d, but a broker runs until it is stopped."
+                .formatted(process.exitValue()));
+        }
+        if (printedBytes > MAX_PRINTED_BYTES) {
+            throw new AssertionError("Your program prints without end: it was stopped after 20 MB of output.");
+        }
+    }
+
+    /** Skips the check if the system does not tell the time. On macOS, Java knows only that of its own process. */
+    Duration cpuTime() {
+        var time = process.info().totalCpuDuration();
+        watch();                                    // a program that has ended has no time either
+        return time.orElseThrow(() -> new TestAbortedException(
+            "not judged, because Java cannot read the CPU time of another process on this system"));
+    }
+
+    /** Skips the check if this program cannot be paused here. */
+    @Override
+    public void pause() {
+        Assumptions.assumeTrue(File.separatorChar == '/' || Pause.isPossible() && System.getProperty(COMMAND) == null,
+            "on Windows, only a Java program that this command has built can be paused");
+        Assumptions.assumeTrue(File.separatorChar != '/' || process.children().findAny().isEmpty(),
+            "the command has started another process, and only the first one can be paused. In a script, use exec");
+        try {
+            pause = Pause.of(process);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void resume() {
+        pause.end();
+        pause = null;
+    }
+
+    /** No lab asks for a clean stop. */
+    @Override
+    public void stop() {
+        kill();
+    }
+
+    /** Kills the process and all that it has started, and waits until they have ended. */
+    @Override
+    public synchronized void kill() {
+        var running = process;
+        process = null;
+        if (running != null) {
+            var hadChildren = running.children().findAny().isPresent();
+            Processes.kill(running);
+            Patience.atMost(Duration.ofSeconds(2), () -> !reader.isAlive() && !(hadChildren && isListening()));
+        }
+        if (pause != null) {
+            pause.kill();
+            pause = null;
+        }
+    }
+
+    NodeOutput output() {
+        return output;
+    }
+
+    @Override
+    public List<String> lastWords(int most) {
+        return output.last(most);
+    }
+}
