@@ -135,10 +135,14 @@ final class SpringAddresses implements BeanFactoryPostProcessor, InstantiationAw
     }
 
     private static List<String> namesIn(Stream<PropertySource<?>> sources) {
-        return sources.flatMap(source -> source instanceof CompositePropertySource composite
-            ? namesIn(composite.getPropertySources().stream()).stream()
-            : source instanceof EnumerablePropertySource<?> listed ? Stream.of(listed.getPropertyNames()) : Stream.empty())
-            .toList();
+        return sources.flatMap(SpringAddresses::namesOf).toList();
+    }
+
+    private static Stream<String> namesOf(PropertySource<?> source) {
+        if (source instanceof CompositePropertySource composite) {
+            return composite.getPropertySources().stream().flatMap(SpringAddresses::namesOf);
+        }
+        return source instanceof EnumerablePropertySource<?> listed ? Stream.of(listed.getPropertyNames()) : Stream.empty();
     }
 
     /** A warning must not fail a test, so an unresolved placeholder, or a container that has not started yet, has no value. */

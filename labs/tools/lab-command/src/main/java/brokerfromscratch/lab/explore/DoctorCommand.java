@@ -141,9 +141,14 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     static Finding disk(long freeMb) {
-        return freeMb < 200 ? new Finding(Level.FAIL, "disk", freeMb + " MB free", "The labs need 200 MB. Free some space.")
-            : new Finding(freeMb < 1_000 ? Level.WARN : Level.OK, "disk", freeMb + " MB free",
-                freeMb < 1_000 ? "This is enough to begin. Kafka's tools and some demos need 1 GB." : "");
+        var found = freeMb + " MB free";
+        if (freeMb < 200) {
+            return new Finding(Level.FAIL, "disk", found, "The labs need 200 MB. Free some space.");
+        }
+        if (freeMb < 1_000) {
+            return new Finding(Level.WARN, "disk", found, "This is enough to begin. Kafka's tools and some demos need 1 GB.");
+        }
+        return new Finding(Level.OK, "disk", found, "");
     }
 
     static Finding port(int port) {
@@ -160,9 +165,12 @@ public final class DoctorCommand implements Callable<Integer> {
         var settings = Path.of(System.getProperty("user.home"), ".m2", "settings.xml");
         var isKnown = Files.exists(settings) && Files.readString(settings, StandardCharsets.ISO_8859_1).contains("<proxy>")
             || environment.getOrDefault("MAVEN_OPTS", "").contains("proxyHost");
+        if (isKnown) {
+            return new Finding(Level.OK, "proxy", "Maven knows it", "");
+        }
         var variable = Stream.of("HTTPS_PROXY", "https_proxy", "HTTP_PROXY", "http_proxy").filter(environment::containsKey)
             .findFirst();
-        return variable.isEmpty() || isKnown ? new Finding(Level.OK, "proxy", isKnown ? "Maven knows it" : "none", "")
+        return variable.isEmpty() ? new Finding(Level.OK, "proxy", "none", "")
             : new Finding(Level.WARN, "proxy", variable.get() + " is set, but Maven does not use it",
                 "If downloads fail, put the proxy into " + settings + ".");
     }
