@@ -5,7 +5,9 @@ import java.util.function.Consumer;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Transport;
 import minibroker.wire.PeerClient;
+import minibroker.wire.PeerVersions;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.ApiVersionsResponse;
@@ -17,7 +19,6 @@ import org.apache.kafka.common.requests.ApiVersionsResponse;
 record BrokerProbe(EventLoop loop, Transport transport, int brokerId) {
     private static final int TIMEOUT_MS = 2_000;
     private static final int MAX_RESPONSE_BYTES = 1 << 16;
-    private static final short VERSION_WITH_IDS = 5;
 
     /**
      * Calls {@code then} with the result, in an event of its own.
@@ -29,7 +30,8 @@ record BrokerProbe(EventLoop loop, Transport transport, int brokerId) {
         var question = new ApiVersionsRequestData().setClientSoftwareName("mini-broker").setClientSoftwareVersion("1")
                 .setClusterId(clusterId).setNodeId(clusterId == null ? -1 : brokerId);
         var client = new PeerClient(loop, transport, "probe-" + brokerId, MAX_RESPONSE_BYTES);
-        client.<ApiVersionsResponse>send(address, new ApiVersionsRequest(question, VERSION_WITH_IDS), TIMEOUT_MS,
+        var request = new ApiVersionsRequest(question, PeerVersions.of(ApiKeys.API_VERSIONS));
+        client.<ApiVersionsResponse>send(address, request, TIMEOUT_MS,
                 (response, failure) -> loop.submit(() -> {
                     client.disconnect(address);
                     then.accept(failure == null && response.data().errorCode() == Errors.NONE.code());

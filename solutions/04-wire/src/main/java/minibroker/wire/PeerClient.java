@@ -22,7 +22,7 @@ import org.apache.kafka.common.requests.AbstractResponse;
  * <p>A broker answers the requests of one connection in order, so a Fetch that waits for records delays all requests after it. A
  * layer that sends such requests therefore creates a client of its own.
  *
- * <p>There is no negotiation of versions: all brokers of a cluster must run the same release. Kafka's counterpart is {@code
+ * <p>There is no negotiation of versions: build each request with {@link PeerVersions}. Kafka's counterpart is {@code
  * NetworkClient}. Loop thread only.
  */
 public final class PeerClient {

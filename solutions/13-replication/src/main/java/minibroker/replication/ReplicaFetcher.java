@@ -11,6 +11,7 @@ import java.util.Set;
 import minibroker.log.PartitionLog;
 import minibroker.record.BatchFormat;
 import minibroker.record.BatchHeader;
+import minibroker.wire.PeerVersions;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.ReplicaState;
@@ -167,7 +168,7 @@ final class ReplicaFetcher {
         var data = shared.newRequest().setReplicaState(
                 new ReplicaState().setReplicaId(shared.nodeId()).setReplicaEpoch(shared.brokerEpoch()));
         session.drainTo(data);
-        var request = new FetchRequest(data, ApiKeys.FETCH.latestVersion(false));
+        var request = new FetchRequest(data, PeerVersions.of(ApiKeys.FETCH));
         shared.peers().<FetchResponse>send(address, request, shared.timeoutMs(), (response, failure) -> {
             isFetching = false;
             if (failure == null) {

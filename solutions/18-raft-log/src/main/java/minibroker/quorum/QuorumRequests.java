@@ -18,6 +18,7 @@ import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.FrameHandler;
 import minibroker.wire.PeerClient;
+import minibroker.wire.PeerVersions;
 import org.apache.kafka.common.message.BeginQuorumEpochResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -106,7 +107,7 @@ final class QuorumRequests {
 
     private <R extends AbstractResponse> void send(PeerClient client, int to, AbstractRequest.Builder<?> request,
             BiConsumer<R, IOException> whenDone) {
-        send(client, to, request.build(request.apiKey().latestVersion(false)), whenDone);
+        send(client, to, PeerVersions.build(request), whenDone);
     }
 
     private <R extends AbstractResponse> void send(PeerClient client, int to, AbstractRequest request,
@@ -172,7 +173,7 @@ final class QuorumRequests {
         var data = new FetchRequestData().setClusterId(clusterIdOrNull())
                 .setReplicaState(new ReplicaState().setReplicaId(position.followerId()))
                 .setMaxWaitMs(MAX_WAIT_MS).setMaxBytes(MAX_FETCH_BYTES).setTopics(List.of(topic));
-        var request = new FetchRequest(data, ApiKeys.FETCH.latestVersion(false));
+        var request = new FetchRequest(data, PeerVersions.of(ApiKeys.FETCH));
         this.<FetchResponse>send(fetches, leader, request, (response, failure) -> {
             if (failure != null || response.error() != Errors.NONE) {
                 whenDone.accept(null, null);
@@ -208,7 +209,9 @@ final class QuorumRequests {
 
     /** Forwards a client's question about the quorum. {@code whenDone} gets null if there is no response. */
     void forward(int leader, DescribeQuorumRequest request, Consumer<DescribeQuorumResponse> whenDone) {
-        this.<DescribeQuorumResponse>send(votes, leader, request, (response, failure) -> whenDone.accept(response));
+        var version = (short) Math.min(request.version(), PeerVersions.of(ApiKeys.DESCRIBE_QUORUM));     // both must know it
+        var forwarded = new DescribeQuorumRequest.Builder(request.data()).build(version);
+        this.<DescribeQuorumResponse>send(votes, leader, forwarded, (response, failure) -> whenDone.accept(response));
     }
 
     /** Fetches a snapshot from {@code position} on. {@code whenDone} gets a part, or null, and the size of all parts. */

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import minibroker.runtime.EventLoop;
+import minibroker.wire.PeerVersions;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.TransactionResult;
@@ -72,7 +73,7 @@ public final class MarkerSender {
             local.write(marker, answered);
             return;
         }
-        var request = new WriteTxnMarkersRequest.Builder(List.of(marker)).build();
+        var request = PeerVersions.build(new WriteTxnMarkersRequest.Builder(List.of(marker)));
         leaders.<WriteTxnMarkersResponse>send(leader, marker.producerId(), request, response ->
                 answered.accept(response.map(all -> all.errorsByProducerId().get(marker.producerId())).orElse(Map.of())));
     }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import minibroker.wire.PeerVersions;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
@@ -111,6 +112,6 @@ public final class Verification {
                 transaction.topics().add(new AddPartitionsToTxnTopic().setName(topic).setPartitions(numbers)));
         var data = new AddPartitionsToTxnRequestData();
         data.transactions().add(transaction);
-        return new AddPartitionsToTxnRequest(data, ApiKeys.ADD_PARTITIONS_TO_TXN.latestVersion());
+        return new AddPartitionsToTxnRequest(data, PeerVersions.of(ApiKeys.ADD_PARTITIONS_TO_TXN));
     }
 }

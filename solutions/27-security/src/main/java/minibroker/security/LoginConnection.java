@@ -10,6 +10,7 @@ import minibroker.runtime.Clock;
 import minibroker.runtime.Connection;
 import minibroker.runtime.FrameHandler;
 import minibroker.runtime.OutgoingFrame;
+import minibroker.wire.PeerVersions;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.protocol.Errors;
@@ -94,7 +95,7 @@ final class LoginConnection extends ForwardingConnection implements FrameHandler
     }
 
     private void askForMechanism() {
-        ask(new SaslHandshakeRequest.Builder(new SaslHandshakeRequestData().setMechanism(login.mechanism())).build());
+        ask(PeerVersions.build(new SaslHandshakeRequest.Builder(new SaslHandshakeRequestData().setMechanism(login.mechanism()))));
     }
 
     private void proceed(AbstractResponse response) throws SaslException {
@@ -119,7 +120,7 @@ final class LoginConnection extends ForwardingConnection implements FrameHandler
     }
 
     private void authenticate(byte[] message) {
-        ask(new SaslAuthenticateRequest.Builder(new SaslAuthenticateRequestData().setAuthBytes(message)).build());
+        ask(PeerVersions.build(new SaslAuthenticateRequest.Builder(new SaslAuthenticateRequestData().setAuthBytes(message))));
     }
 
     private void ask(AbstractRequest request) {

@@ -18,6 +18,7 @@ import minibroker.produce.Partitions;
 import minibroker.reconciliation.Partition;
 import minibroker.transaction.Answers;
 import minibroker.transaction.Leaders;
+import minibroker.wire.PeerVersions;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
@@ -79,8 +80,8 @@ public final class OtherBrokers implements ShareStore {
         var one = new ReadShareGroupStateRequestData.PartitionData().setPartition(partition.number()).setLeaderEpoch(leaderEpoch);
         log.map(ShareRecordCodec::field).ifPresent(one.unknownTaggedFields()::add);
         var asked = new ReadStateData().setTopicId(partition.topicId()).setPartitions(List.of(one));
-        var request = new ReadShareGroupStateRequest.Builder(
-                new ReadShareGroupStateRequestData().setGroupId(groupId).setTopics(List.of(asked))).build();
+        var request = PeerVersions.build(new ReadShareGroupStateRequest.Builder(
+                new ReadShareGroupStateRequestData().setGroupId(groupId).setTopics(List.of(asked))));
         leaders.<ReadShareGroupStateResponse>send(coordinatorOf(groupId), spread(groupId, partition), request, response -> {
             var result = response.map(found -> found.data().results().get(0).partitions().get(0));
             var error = result.map(found -> Errors.forCode(found.errorCode())).orElse(Errors.COORDINATOR_NOT_AVAILABLE);
@@ -107,8 +108,8 @@ public final class OtherBrokers implements ShareStore {
                 new WriteShareGroupStateRequestData.PartitionData().setPartition(partition.number())
                         .setStateEpoch(stored.stateEpoch()).setLeaderEpoch(stored.leaderEpoch())
                         .setStartOffset(stored.state().startOffset()).setStateBatches(batches.toList())));
-        var request = new WriteShareGroupStateRequest.Builder(
-                new WriteShareGroupStateRequestData().setGroupId(groupId).setTopics(List.of(written))).build();
+        var request = PeerVersions.build(new WriteShareGroupStateRequest.Builder(
+                new WriteShareGroupStateRequestData().setGroupId(groupId).setTopics(List.of(written))));
         leaders.<WriteShareGroupStateResponse>send(coordinatorOf(groupId), spread(groupId, partition), request, response ->
                 then.accept(response.map(found -> Errors.forCode(found.data().results().get(0).partitions().get(0).errorCode()))
                         .orElse(Errors.COORDINATOR_NOT_AVAILABLE)));
@@ -139,8 +140,8 @@ public final class OtherBrokers implements ShareStore {
         var asked = new LinkedHashMap<TopicPartition, ListOffsetsPartition>();
         led.forEach(each -> asked.put(each, new ListOffsetsPartition().setPartitionIndex(each.partition())
                 .setTimestamp(edge.timestamp)));
-        var request = ListOffsetsRequest.Builder.forConsumer(false, IsolationLevel.READ_UNCOMMITTED)
-                .setTargetTimes(ListOffsetsRequest.toListOffsetsTopics(asked)).build();
+        var request = PeerVersions.build(ListOffsetsRequest.Builder.forConsumer(false, IsolationLevel.READ_UNCOMMITTED)
+                .setTargetTimes(ListOffsetsRequest.toListOffsetsTopics(asked)));
         leaders.<ListOffsetsResponse>send(leader, 0, request, response -> {
             response.map(ListOffsetsResponse::topics).orElse(List.of()).forEach(topic -> topic.partitions().stream()
                     .filter(each -> each.errorCode() == Errors.NONE.code())
