@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
 import minibroker.segment.SegmentNames;
 import org.apache.kafka.common.TopicPartition;
@@ -19,16 +20,19 @@ import org.apache.kafka.common.utils.Utils;
  * @param files     in the order of their offsets
  * @param client    the settings of Kafka's clients
  * @param undecided "send", "skip", or null
+ * @param offsets   which of the old offsets are wanted
  */
-record ResendOptions(List<Path> files, TopicPartition target, Properties client, String undecided) {
+record ResendOptions(List<Path> files, TopicPartition target, Properties client, String undecided, LongPredicate offsets) {
     static final String USAGE = """
             usage: java -jar mini-broker.jar --resend FILE... --bootstrap-server HOST:PORT [OPTIONS]
             Sends the records in files of cut-records again, except those of aborted transactions.
               --undecided send|skip    for records of transactions whose end is not in the files
               --to TOPIC-PARTITION     such as readings-0; by default, the name of the files' folder
+              --offsets LIST           only the records with these old offsets, such as 17,47-99
               --command-config FILE    more settings of the client, such as those for TLS and SASL""";
 
-    private static final List<String> OPTIONS = List.of("--bootstrap-server", "--undecided", "--to", "--command-config");
+    private static final List<String> OPTIONS =
+            List.of("--bootstrap-server", "--undecided", "--to", "--offsets", "--command-config");
     private static final Pattern PARTITION = Pattern.compile("(.+)-(\\d{1,9})");
 
     /** @throws IllegalArgumentException if the arguments are wrong; the message says why */
@@ -48,7 +52,9 @@ record ResendOptions(List<Path> files, TopicPartition target, Properties client,
         require(files.stream().map(Path::getParent).distinct().count() == 1, "name one or more files of the same folder");
         require(options.getOrDefault("--undecided", "skip").matches("send|skip"), "--undecided must be send or skip");
         var target = options.getOrDefault("--to", String.valueOf(files.first().getParent().getFileName()));
-        return new ResendOptions(List.copyOf(files), partition(target), client(options), options.get("--undecided"));
+        var list = options.get("--offsets");
+        LongPredicate offsets = list == null ? offset -> true : OffsetRanges.parse(list)::contains;
+        return new ResendOptions(List.copyOf(files), partition(target), client(options), options.get("--undecided"), offsets);
     }
 
     private static Path logFile(String word) {

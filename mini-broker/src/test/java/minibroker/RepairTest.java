@@ -15,15 +15,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import minibroker.record.BatchBuilder;
 import minibroker.record.TransactionMarker;
 import minibroker.segment.SegmentNames;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -38,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
 @DisplayName("As a read-committed consumer sees it,")
@@ -142,7 +147,7 @@ class RepairTest {
     @ParameterizedTest
     @CsvSource({"--to typo-0, 1, cannot find the topic typo", "--to my-readings-2, 1, no partition", "--to, 2, needs a value",
         "--to readings, 2, not the name of a partition", "missing.log, 2, not a readable file", "--undecided yes, 2, must be",
-        "--undecided skip, 1, old offset 100 has failed"})
+        "--undecided skip, 1, old offset 100 has failed", "--offsets 7-, 2, not a list", "--offsets 9-7, 2, ascending"})
     @DisplayName("--resend says why it fails")
     void failures(String arguments, int exitCode, String message) throws IOException {
         var tooLarge = write(KEPT, 100, plain("x".repeat(2 << 20)));
@@ -150,6 +155,30 @@ class RepairTest {
         assertThat(resend(tooLarge, arguments.split(" "))).isEqualTo(exitCode);
 
         assertThat(output.toString()).contains(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5_000, 50_000})
+    @DisplayName("--resend fails if records are rejected, and the option that it prints sends exactly the missing ones")
+    void rejected(int largeBytes) throws Exception {
+        var values = IntStream.range(0, 100).mapToObj(i -> i + "x".repeat(i % 30 == 17 ? largeBytes : 0)).toList();
+        var file = write(KEPT, 0, values.stream().map(RepairTest::plain).toArray(ByteBuffer[]::new));
+        limitBatches(3_000);
+
+        assertThat(resend(file)).isOne();
+        assertThat(output.toString()).contains("83 of 100 record(s) were not acknowledged", "--offsets 17-99");
+        limitBatches(100_000);
+        assertThat(resend(file, "--offsets", "17-99")).isZero();
+
+        assertThat(values().split(", ")).containsExactlyElementsOf(values);
+    }
+
+    private void limitBatches(int bytes) throws Exception {
+        var change = new AlterConfigOp(new ConfigEntry("max.message.bytes", "" + bytes), AlterConfigOp.OpType.SET);
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, PARTITION.topic());
+        try (var admin = Admin.create(Map.of("bootstrap.servers", address()))) {
+            admin.incrementalAlterConfigs(Map.of(topic, List.of(change))).all().get();
+        }
     }
 
     private int resend(String file, String... more) {
