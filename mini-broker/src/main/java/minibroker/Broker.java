@@ -24,6 +24,7 @@ import minibroker.replication.ReplicationSettings;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Storage;
+import minibroker.transaction.TransactionHistory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,7 +72,7 @@ public final class Broker {
     public static Broker start(Environment env, List<Storage> storages, EventLoop loop, BrokerConfig config,
             Consumer<Broker> whenReady) throws IOException {
         config.warning().ifPresent(log::warn);
-        var states = LogStates.of(env.clock(), config.settings());
+        var states = LogStates.of(env.clock(), config.settings(), new TransactionHistory(storages, config.mostBrokers() == 1));
         var security = new Security(env, loop, config);         // reads the keys of TLS
         var directories = BrokerLogs.lock(env, storages, loop, config, states);
         try {
@@ -90,6 +91,7 @@ public final class Broker {
                     .await(then -> broker.membership.reportMissingLogs(broker.logs.all(), then))
                     .run(broker.metadata::publish)              // each layer learns which partitions this broker has
                     .await(broker.partitions::whenOpen)         // their logs are recovered, a few in each turn
+                    .run(states.history()::forget)              // only that recovery needs past transactions
                     .run(broker::followLeaders)                 // any earlier, fetching would slow down that recovery
                     .await(broker.membership::reportShortenedLogs)
                     .await(coordination::agreeOnClusterId)

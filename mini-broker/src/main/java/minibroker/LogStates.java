@@ -12,15 +12,16 @@ import minibroker.metrics.TopicMetrics;
 import minibroker.produce.Partitions;
 import minibroker.runtime.Clock;
 import minibroker.runtime.Settings;
+import minibroker.transaction.TransactionHistory;
 import minibroker.transaction.TransactionalPartitions;
 
 /** What the layers derive from the batches of each log. */
 record LogStates(KnownProducers producers, EpochComparison epochs, TransactionalPartitions transactions,
-        ReadCommitted isolation, TopicMetrics traffic) {
-    static LogStates of(Clock clock, Settings settings) {
+        ReadCommitted isolation, TopicMetrics traffic, TransactionHistory history) {
+    static LogStates of(Clock clock, Settings settings, TransactionHistory history) {
         var expirationMs = settings.get(IdempotenceSettings.PRODUCER_ID_EXPIRATION_MS);
         return new LogStates(new KnownProducers(clock, expirationMs, Heap.shareBytes()), new EpochComparison(),
-                new TransactionalPartitions(), new ReadCommitted(), new TopicMetrics(clock));
+                new TransactionalPartitions(), new ReadCommitted(history), new TopicMetrics(clock), history);
     }
 
     DerivedStateFactory forEachLog() {

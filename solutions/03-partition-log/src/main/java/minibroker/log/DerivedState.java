@@ -1,5 +1,7 @@
 package minibroker.log;
 
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -14,10 +16,24 @@ import minibroker.segment.Segment;
  * replication and normal operation all use the same method, {@link #appended}.
  *
  * <p>Later layers implement this interface, and the log does not know what they store. All calls come from the event-loop
- * thread. No method may throw because of a disk error: the batches are already in the log, and if a snapshot cannot be saved,
- * only the next replay takes longer.
+ * thread. Unless it says so, no method may throw because of a disk error: the batches are already in the log, and if a
+ * snapshot cannot be saved, only the next replay takes longer.
  */
 public interface DerivedState {
+    /**
+     * Returns the transaction markers that were lost between these segments, at most one for each missing offset. Called before
+     * {@link #opened}, and only for a log without other replicas. The state's files of the lost segments still exist.
+     *
+     * @param after empty if the log may have lost its end
+     * @throws IOException if the segments cannot be read; the log is not opened then
+     */
+    default List<ByteBuffer> lostMarkers(List<Segment> before, List<Segment> after) throws IOException {
+        return List.of();
+    }
+
+    /** Saves what {@link #lostMarkers} must know about the active segment. Called when such a log is closed. */
+    default void saveForRepair(long logEndOffset) {}
+
     /** Receives a live view of the log's segments, oldest first. Called once, before the first {@link #savedUpTo}. */
     default void opened(List<Segment> segments) {}
 

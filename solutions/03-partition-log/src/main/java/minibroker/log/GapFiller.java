@@ -2,69 +2,80 @@ package minibroker.log;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import minibroker.record.BatchBuilder;
 import minibroker.record.BatchHeader;
 import minibroker.record.BatchStamp;
 import minibroker.record.CompactedBatch;
-import minibroker.record.TransactionMarker;
 import minibroker.segment.Segment;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import minibroker.segment.SegmentNames;
 
 /**
- * Writes a segment in place of offsets that are lost for good, so that there is no gap between segments. To readers, it looks
+ * Writes batches in place of offsets that are lost for good, so that there is no gap between segments. To readers, they look
  * like a segment whose records compaction has removed.
  *
  * <pre>
- *   | 0 ....... 119 | 120: abort marker        259: a batch without records | 260 ....... 300 |
+ *   | 0 ....... 119 | 120: a marker        259: a batch without records | 260 ....... 300 |
  * </pre>
  *
- * <p>The marker of a transaction that is open at the gap may be lost. The transaction is aborted, because it would otherwise
- * hang, or be committed together with its producer's next one.
+ * <p>A transaction that has lost its marker would hang, or end together with its producer's next one. So the markers are written
+ * again, see {@link DerivedState#lostMarkers}.
  */
 final class GapFiller {
-    private static final Logger LOG = LoggerFactory.getLogger(GapFiller.class);
-
-    private final Map<Long, BatchHeader> open = new TreeMap<>();               // the first batch of each producer's transaction
+    private final LogFiles files;
+    private final List<ByteBuffer> markers = new ArrayList<>();
     private int leaderEpoch;
     private long timestampMs;                                                  // without one, retention would stop here
 
-    /** Reads the batch headers of the segments before the gap. */
-    GapFiller(List<Segment> before) throws IOException {
-        for (var segment : before) {
-            segment.forEachHeader(segment.baseOffset(), (batch, position) -> note(batch));
+    /** Finds the markers that are missing between these segments. If none follow, the log may have lost its end. */
+    GapFiller(LogFiles files, List<Segment> before, List<Segment> after) throws IOException {
+        this.files = files;
+        for (var state : files.salvage().states()) {
+            markers.addAll(state.lostMarkers(before, after));
+        }
+        var last = before.stream().filter(segment -> !segment.isEmpty()).reduce((earlier, later) -> later);
+        if (last.isPresent()) {
+            last.get().forEachHeader(last.get().nextOffset() - 1, (batch, position) -> {
+                leaderEpoch = batch.partitionLeaderEpoch();
+                timestampMs = Math.max(0, batch.maxTimestamp());
+            });
         }
     }
 
-    private void note(BatchHeader batch) {
-        leaderEpoch = batch.partitionLeaderEpoch();
-        timestampMs = Math.max(0, batch.maxTimestamp());
-        if (batch.isControl()) {
-            open.remove(batch.producerId());
-        } else if (batch.isTransactional()) {
-            open.putIfAbsent(batch.producerId(), batch);
-        }
-    }
-
-    /** Makes an empty segment end at {@code endOffset}, and forces it. */
-    void fill(Segment segment, long endOffset) throws IOException {
-        for (var first : open.values()) {
+    /**
+     * Creates a segment for these offsets, and opens it. It gets empty files for the derived states, because those of the lost
+     * segment do not describe it. The swap is atomic, so a crash leaves either the old files or all markers.
+     */
+    Segment fill(long baseOffset, long endOffset, LogSettings settings) throws IOException {
+        var swap = new SegmentSwap(files);
+        var segment = swap.newCleaned(baseOffset, settings);
+        try {
+            appendMarkers(segment);
             if (segment.nextOffset() < endOffset) {
-                LOG.warn("{} aborts the transaction that producer {} began at offset {}, because its end may be lost",
-                        segment.file().name(), first.producerId(), first.baseOffset());
-                var marker = new TransactionMarker(false, 0).toBatch(first.producerId(), first.producerEpoch(), timestampMs);
-                append(segment, marker, segment.nextOffset());
+                var anyBatch = BatchBuilder.startingAt(0).append(timestampMs, null, null).build();
+                append(segment, CompactedBatch.empty(anyBatch, 0), endOffset - 1);
             }
+            segment.seal();
+            for (var suffix : files.stateSuffixes()) {
+                swap.addEmptyFile(SegmentNames.of(baseOffset, suffix));
+            }
+            swap.commit(List.of(), List.of(segment));
+        } finally {
+            segment.release();
         }
-        if (segment.nextOffset() < endOffset) {
-            var anyBatch = BatchBuilder.startingAt(0).append(timestampMs, null, null).build();
-            append(segment, CompactedBatch.empty(anyBatch, 0), endOffset - 1);
+        swap.finish();
+        return files.open(baseOffset, settings);
+    }
+
+    /** Appends the markers to a segment, and forces it if there are any. */
+    void appendMarkers(Segment segment) throws IOException {
+        for (var marker : markers) {
+            append(segment, marker, segment.nextOffset());
         }
-        segment.seal();
-        segment.force();
+        if (!markers.isEmpty()) {
+            segment.force();
+        }
     }
 
     private void append(Segment segment, ByteBuffer batch, long offset) throws IOException {

@@ -234,11 +234,11 @@ public final class LogDirectory implements Logs {
         var existed = directory.exists();
         var saved = prepare(partition, intact);
         var states = derivedStates.create(partition, storage(), directory.name());
+        var forcedEnd = checkpoints.saved(name).recoveryPoint();
         var files = new LogFiles(storage(), directory.name(), DerivedStates.fileSuffixesOf(states),
-                new Salvage(isOnlyCopy.test(partition), env.clock().wallMs()));
+                new Salvage(isOnlyCopy.test(partition), env.clock().wallMs(), forcedEnd, states));
         var log = PartitionLog.open(partition, files, background, states, logSettings, saved, intact ? saved.highWatermark() : 0,
                 (recoveryPoint, logStart) -> checkpoints.lower(name, recoveryPoint, logStart, logs.values()));
-        var forcedEnd = checkpoints.saved(name).recoveryPoint();
         if (existed && log.offsets().logEndOffset() < forcedEnd) {
             shortened.put(partition, forcedEnd);
         }
@@ -251,7 +251,9 @@ public final class LogDirectory implements Logs {
 
     /** Makes sure that the directory exists and belongs to this topic. Returns the checkpointed offsets of its log. */
     private SavedOffsets prepare(TopicIdPartition partition, boolean intact) throws IOException {
-        var isNew = folders.claim(partition, !wasStoppedCleanly && !intact, logs.values());
+        var wasForced = wasStoppedCleanly
+                || isOnlyCopy.test(partition) && checkpoints.saved(partition.topicPartition()).recoveryPoint() > 0;
+        var isNew = folders.claim(partition, !wasForced && !intact, logs.values());
         var saved = checkpoints.saved(partition.topicPartition());
         return wasStoppedCleanly && !isNew
                 ? new SavedOffsets(Long.MAX_VALUE, saved.logStartOffset(), saved.highWatermark())
@@ -339,6 +341,12 @@ public final class LogDirectory implements Logs {
      */
     public void close() throws IOException {
         periodicTasks.cancel();
+        for (var log : logs.values()) {
+            if (isOnlyCopy.test(log.partition())) {
+                var states = filesOfLogs.get(log.partition().topicPartition()).salvage().states();
+                states.forEach(state -> state.saveForRepair(log.offsets().logEndOffset()));
+            }
+        }
         filesOfLogs.clear();
         try {
             for (var log : logs.values()) {

@@ -26,7 +26,7 @@ final class LogFiles {
     private BackgroundSwap swap;             // null unless one is in progress
 
     LogFiles(Storage storage, String directory, Set<String> stateSuffixes) {
-        this(storage, directory, stateSuffixes, new Salvage(false, 0));
+        this(storage, directory, stateSuffixes, new Salvage(false, 0, 0, List.of()));
     }
 
     LogFiles(Storage storage, String directory, Set<String> stateSuffixes, Salvage salvage) {

@@ -18,8 +18,10 @@ import org.slf4j.LoggerFactory;
  *
  * @param isOnlyCopy true if the log has no other replica. Then it is not cut unless the batches are kept. Other logs need room
  *     to copy the leader's batches, which comes first
+ * @param forcedEnd  the log had reached at least this offset
+ * @param states     those of the log, from whose files {@link GapFiller} gets lost markers
  */
-record Salvage(boolean isOnlyCopy, long nowMs) {
+record Salvage(boolean isOnlyCopy, long nowMs, long forcedEnd, List<DerivedState> states) {
     private static final Logger LOG = LoggerFactory.getLogger(Salvage.class);
 
     /** Copies the sound batches after the first damaged one of this segment, if there are any. */

@@ -3,6 +3,9 @@ package minibroker.log;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import minibroker.segment.Segment;
 import minibroker.segment.SegmentNames;
 import org.slf4j.Logger;
@@ -23,7 +26,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A crash cannot leave a gap before the recovery point, so such a gap means that a file was removed or damaged.
  * A log with other replicas ends at that gap, too, and copies the rest. In a log without any, {@link GapFiller}
- * closes the gap, and the later segments stay.
+ * closes the gap, and the later segments stay. Such a log also gets back the markers that it has lost at its end.
  *
  * <p>Kafka: {@code LogLoader}, which does not look for gaps between segments, because its compaction leaves some. Ours leaves
  * none.
@@ -64,15 +67,18 @@ final class SegmentRecovery {
 
     private void run(long emptyLogStart, long neededEnd) throws IOException {
         new SegmentSwap(files).finish();
-        deleteLeftovers();
+        delete(name -> name.endsWith(SegmentNames.DELETED));
         openAll();
         if (neededEnd > emptyLogStart) {
             requireSoundUpTo(neededEnd);
         }
         if (segments.isEmpty()) {
+            deleteLeftovers();
             segments.add(files.create(emptyLogStart, settings));
         } else {
             recoverDoubtful();
+            restoreMarkersAtEnd();
+            deleteLeftovers();                   // last, because the files of a lost segment show how its transactions ended
         }
     }
 
@@ -81,10 +87,14 @@ final class SegmentRecovery {
      * deletion: if a derived state's file reappeared, it could be taken for that of a new segment with the same base offset.
      */
     private void deleteLeftovers() throws IOException {
-        var logs = files.baseOffsets(SegmentNames.LOG);
+        var logs = new TreeSet<>(files.baseOffsets(SegmentNames.LOG));
+        delete(name -> name.endsWith(SegmentNames.DELETED) || isOrphan(name, logs));
+    }
+
+    private void delete(Predicate<String> isLeftover) throws IOException {
         var found = false;
         for (var name : files.names()) {
-            if (name.endsWith(SegmentNames.DELETED) || isOrphan(name, logs)) {
+            if (isLeftover.test(name)) {
                 files.storage().delete(files.path(name));
                 found = true;
             }
@@ -94,7 +104,7 @@ final class SegmentRecovery {
         }
     }
 
-    private boolean isOrphan(String name, List<Long> logs) {
+    private boolean isOrphan(String name, Set<Long> logs) {
         var baseOffset = SegmentNames.baseOffsetOf(name);
         return baseOffset.isPresent() && !logs.contains(baseOffset.getAsLong())
                 && (name.endsWith(SegmentNames.INDEX) || name.endsWith(SegmentNames.TIME_INDEX)
@@ -187,12 +197,22 @@ final class SegmentRecovery {
         var end = segments.get(index + 1).baseOffset();
         LOG.warn("{} has lost the offsets {} to {}, and has no other replica. It continues with the records after them",
                 files.directory(), segment.nextOffset(), end - 1);
-        var filler = new GapFiller(segments.subList(0, index + 1));
-        if (!segment.isEmpty()) {
-            segment = files.create(segment.nextOffset(), settings);
-            segments.add(index + 1, segment);
+        var filler = new GapFiller(files, segments.subList(0, index + 1), segments.subList(index + 1, segments.size()));
+        if (segment.isEmpty()) {
+            segment.release();
+            segments.set(index, filler.fill(segment.baseOffset(), end, settings));
+        } else {
+            segments.add(index + 1, filler.fill(segment.nextOffset(), end, settings));
         }
-        filler.fill(segment, end);
+    }
+
+    /** After a crash, nothing shows whether the log was longer. */
+    private void restoreMarkersAtEnd() throws IOException {
+        var last = segments.get(segments.size() - 1);
+        var mayHaveLostEnd = recoveryPoint != Long.MAX_VALUE || last.nextOffset() < files.salvage().forcedEnd();
+        if (mayHaveLostEnd && files.salvage().isOnlyCopy()) {
+            new GapFiller(files, segments, List.of()).appendMarkers(last);
+        }
     }
 
     /** Leaves out the indexes of the active segment, because each recovery builds them again. That is most of the waiting. */
@@ -221,6 +241,5 @@ final class SegmentRecovery {
                 removed.size(), files.directory(), removed.get(0).baseOffset(), segments.get(index - 1).nextOffset());
         files.salvage().moveAway(files, removed);
         removed.clear();
-        deleteLeftovers();
     }
 }

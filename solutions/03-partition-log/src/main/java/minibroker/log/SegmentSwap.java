@@ -49,6 +49,11 @@ final class SegmentSwap {
         return cleaned.create(baseOffset, settings);
     }
 
+    /** Creates an empty file beside the new segments. */
+    void addEmptyFile(String name) throws IOException {
+        files.storage().open(cleaned.path(name)).release();
+    }
+
     /** Commits the swap, after which it will be completed even if the broker crashes. If this throws, the log did not change. */
     void commit(List<Segment> old, List<Segment> fresh) throws IOException {
         if (files.isSwapping()) {
@@ -71,7 +76,7 @@ final class SegmentSwap {
             segment.close();
         }
         for (var segment : retired(old, fresh)) {
-            files.storage().open(cleaned.path(SegmentNames.of(segment.baseOffset(), RETIRED))).release();
+            addEmptyFile(SegmentNames.of(segment.baseOffset(), RETIRED));
         }
         cleaned.forceNames();
     }

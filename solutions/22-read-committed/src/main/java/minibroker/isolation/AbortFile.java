@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import minibroker.runtime.Storage;
 import minibroker.runtime.StorageFile;
@@ -15,8 +16,11 @@ import org.slf4j.LoggerFactory;
  * the segment that has its marker.
  *
  * <pre>
- *   │ open when the segment began │ aborted │ aborted │ … │ empty: the segment is closed │
+ *   │ open when the segment began │ aborted │ aborted │ … │ empty: the segment is closed │ end │
  * </pre>
+ *
+ * <p>Only a repair needs the {@link End}, and releases before 7 neither write nor read it. After a clean stop, the file of the
+ * active segment can have one, too.
  *
  * <p>Memory holds only the place and the offsets of each snapshot, and those snapshots that the disk has rejected. The file is
  * not forced to disk, because the log can replace it. It is open only during a call, so that Windows can rename its folder.
@@ -32,6 +36,26 @@ final class AbortFile {
         void visit(IndexSnapshot snapshot) throws IOException;
     }
 
+    /**
+     * The offset before which the file has all aborted transactions, and the transactions that are open there. It is stored as a
+     * snapshot whose first entry has that offset, and a producer id that no producer has.
+     */
+    record End(long offset, IndexSnapshot open) {
+        private static final long PRODUCER_ID = -2;
+
+        IndexSnapshot toSnapshot() {
+            var ranges = new ArrayList<>(open.transactions());
+            ranges.add(0, new TransactionRange(PRODUCER_ID, offset, IndexSnapshot.OPEN));
+            return new IndexSnapshot(ranges);
+        }
+
+        static Optional<End> from(IndexSnapshot snapshot) {
+            var ranges = snapshot.transactions();
+            return ranges.stream().findFirst().filter(first -> first.producerId() == PRODUCER_ID)
+                    .map(first -> new End(first.firstOffset(), new IndexSnapshot(ranges.subList(1, ranges.size()))));
+        }
+    }
+
     /** Where a snapshot is in the file, and between which offsets its transactions are. */
     private record Entry(long position, int size, long firstOffset, long lastMarkerOffset) {}
 
@@ -40,6 +64,7 @@ final class AbortFile {
     private final List<Entry> entries = new ArrayList<>();
     private final NavigableMap<Long, IndexSnapshot> unsaved = new TreeMap<>();           // by position
     private long firstOffset = Long.MAX_VALUE;                 // no aborted transaction in this file begins before it
+    private long lastMarkerOffset = IndexSnapshot.OPEN;        // and none ends after it
 
     AbortFile(Storage storage, String name) {
         this.storage = storage;
@@ -51,7 +76,7 @@ final class AbortFile {
         try {
             var file = openExisting();
             try {
-                while (!isClosed() && size() < file.size()) {
+                while (size() < file.size()) {
                     note(SnapshotFormat.read(file, size()));
                 }
             } finally {
@@ -67,9 +92,9 @@ final class AbortFile {
         return entries.isEmpty();
     }
 
-    /** Returns true if the file ends with the empty snapshot, so that it has all aborted transactions of its segment. */
+    /** Returns true if the file has the empty snapshot, so that it has all aborted transactions of its segment. */
     boolean isClosed() {
-        return entries.size() > 1 && entries.get(entries.size() - 1).size() == SnapshotFormat.HEADER_BYTES;
+        return entries.stream().skip(1).anyMatch(entry -> entry.size() == SnapshotFormat.HEADER_BYTES);
     }
 
     // --- reading
@@ -79,10 +104,13 @@ final class AbortFile {
         return read(entries.get(0));
     }
 
+    Optional<End> end() throws IOException {
+        return End.from(read(entries.get(entries.size() - 1)));
+    }
+
     /** Returns false if no aborted transaction in this file overlaps these offsets. It does not read the file. */
     boolean mayOverlap(long from, long to) {
-        var last = entries.size() - (isClosed() ? 2 : 1);
-        return firstOffset < to && entries.get(last).lastMarkerOffset() >= from;
+        return firstOffset < to && lastMarkerOffset >= from;
     }
 
     /** Visits the snapshots whose aborted transactions may overlap these offsets, and reads no others. */
@@ -132,6 +160,7 @@ final class AbortFile {
         }
         entries.add(new Entry(size(), SnapshotFormat.sizeOf(snapshot), first, lastMarker));
         firstOffset = Math.min(firstOffset, first);
+        lastMarkerOffset = Math.max(lastMarkerOffset, lastMarker);
     }
 
     /** Writes the snapshots that were added. If the disk rejects them, the next call tries again. */
@@ -157,6 +186,7 @@ final class AbortFile {
         entries.subList(count, entries.size()).clear();
         unsaved.tailMap(size()).clear();
         firstOffset = Long.MAX_VALUE;
+        lastMarkerOffset = IndexSnapshot.OPEN;
     }
 
     /**

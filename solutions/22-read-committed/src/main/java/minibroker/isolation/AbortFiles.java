@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import minibroker.runtime.Storage;
+import minibroker.segment.DamagedFileException;
 import minibroker.segment.SegmentNames;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +29,7 @@ final class AbortFiles {
     private static final Logger LOG = LoggerFactory.getLogger(AbortFiles.class);
     private static final IndexSnapshot EMPTY = new IndexSnapshot(List.of());
     /** The open transactions of a compacted segment, which may begin at a new offset. No batch is at -1: see isReliable. */
-    private static final IndexSnapshot UNKNOWN = new IndexSnapshot(List.of(new TransactionRange(-1, -1, IndexSnapshot.OPEN)));
+    static final IndexSnapshot UNKNOWN = new IndexSnapshot(List.of(new TransactionRange(-1, -1, IndexSnapshot.OPEN)));
     /** In a data directory of version 2, each of these files has all aborted transactions before its segment. */
     private static final String VERSION_2_SUFFIX = ".aborted";
 
@@ -91,17 +93,29 @@ final class AbortFiles {
     /**
      * Returns false if compaction may have removed the marker of a transaction that was open when this segment began. A replay
      * would then leave it open for ever. Compaction changes only closed segments, and removes a marker after its records.
+     * But the active segment may have lost the marker, and a repair finds no transaction whose records are all gone.
      */
     private boolean isReliable(int index) throws IOException {
-        if (index == segments.count() - 1 && !loaded(index).isClosed()) {
-            return true;
-        }
+        var withoutFirstBatch = new TreeSet<Long>();
         for (var open : loaded(index).first().transactions()) {
-            if (!segments.hasBatchAt(open.firstOffset())) {
-                return false;
+            if (!hasFirstBatch(open)) {
+                withoutFirstBatch.add(open.producerId());
             }
         }
-        return true;
+        var isActive = index == segments.count() - 1 && !loaded(index).isClosed();
+        if (isActive && !withoutFirstBatch.isEmpty()) {
+            segments.forEachHeader(index, (batch, position) -> withoutFirstBatch.remove(batch.producerId()));
+        }
+        return withoutFirstBatch.isEmpty();
+    }
+
+    /** A damaged segment counts as having it, because a replay of the whole log would fail there. */
+    private boolean hasFirstBatch(TransactionRange open) throws IOException {
+        try {
+            return segments.hasBatchAt(open.firstOffset());
+        } catch (DamagedFileException e) {
+            return true;
+        }
     }
 
     private void rewindTo(int index, int snapshotsToKeep) {
@@ -128,13 +142,13 @@ final class AbortFiles {
         return files.isEmpty() ? segments.baseOffset(0) : files.lastKey();
     }
 
-    /** Adds aborted transactions to the current file. The empty snapshot closes it. */
-    void add(IndexSnapshot aborted) {
+    /** Adds snapshots to the current file. The empty one closes it. */
+    void add(IndexSnapshot... snapshots) {
         var file = files.computeIfAbsent(currentBaseOffset(), this::fileOf);
         if (file.isEmpty()) {
             file.add(EMPTY);                                   // nothing is open at the start of a log
         }
-        file.add(aborted);
+        Stream.of(snapshots).forEach(file::add);
         file.save();
     }
 
@@ -142,16 +156,18 @@ final class AbortFiles {
     void rollTo(long baseOffset, IndexSnapshot open) {
         files.headMap(segments.baseOffset(0)).clear();         // retention has removed them
         for (int i = segments.indexOf(currentBaseOffset()) + 1; i <= segments.indexOf(baseOffset); i++) {
-            add(EMPTY);
+            add(EMPTY, new AbortFile.End(segments.baseOffset(i), open).toSnapshot());
             begin(segments.baseOffset(i), open).save();
         }
     }
 
     /** Gives a compacted segment a file without aborted transactions, and forgets those of the segments that it replaces. */
     void compacted(long baseOffset) {
-        files.subMap(baseOffset, segments.baseOffset(segments.indexOf(baseOffset) + 1)).clear();
+        var endOffset = segments.baseOffset(segments.indexOf(baseOffset) + 1);
+        files.subMap(baseOffset, endOffset).clear();
         var file = begin(baseOffset, UNKNOWN);
         file.add(EMPTY);
+        file.add(new AbortFile.End(endOffset, UNKNOWN).toSnapshot());
         file.save();
     }
 

@@ -2,6 +2,7 @@ package minibroker.isolation;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,6 +17,7 @@ import minibroker.record.BatchHeader;
 import minibroker.record.TransactionMarker;
 import minibroker.runtime.Storage;
 import minibroker.segment.Segment;
+import minibroker.transaction.TransactionHistory;
 
 /**
  * Keeps the {@link TransactionIndex} of one log up to date, and small. After a few hundred aborts, and at the end of a segment,
@@ -37,22 +39,40 @@ final class IsolationState implements DerivedState {
 
     private final Storage storage;
     private final String directory;
+    private final TransactionHistory history;
     /** Earlier indexes, by the offset at which each one ends. They know the last stable offset until that one is replicated. */
     private final NavigableMap<Long, TransactionIndex> replaced = new TreeMap<>();
     private TransactionIndex index = new TransactionIndex();
     private int abortMarkers;                // that the index has received
+    private long lastMarkerOffset = -1;
     private long replicatedBelow;            // assumed during a replay, so that the indexes need not hold all that it reads
     private SegmentLookup segments;          // this and the files are null until the log is open
     private AbortFiles files;
 
-    IsolationState(Storage storage, String directory) {
+    IsolationState(Storage storage, String directory, TransactionHistory history) {
         this.storage = storage;
         this.directory = directory;
+        this.history = history;
     }
 
     @Override
     public Set<String> fileSuffixes() {
         return Set.of(AbortFile.SUFFIX);
+    }
+
+    // --- repairs
+
+    @Override
+    public List<ByteBuffer> lostMarkers(List<Segment> before, List<Segment> after) throws IOException {
+        return new LostMarkers(storage, directory, history).between(before, after);
+    }
+
+    @Override
+    public void saveForRepair(long logEndOffset) {
+        if (lastMarkerOffset >= files.currentBaseOffset()) {
+            saveAborted(logEndOffset);
+            files.add(new AbortFile.End(logEndOffset, open()).toSnapshot());
+        }
     }
 
     // --- starts and truncations
@@ -102,6 +122,7 @@ final class IsolationState implements DerivedState {
 
     @Override
     public void transactionEnded(BatchHeader batch, TransactionMarker marker) {
+        lastMarkerOffset = batch.baseOffset();
         index.ended(batch.producerId(), batch.baseOffset(), marker.isCommit());
         if (!marker.isCommit() && ++abortMarkers == ABORTS_PER_SNAPSHOT) {
             saveAborted(batch.nextOffset());
@@ -174,9 +195,10 @@ final class IsolationState implements DerivedState {
         return found;
     }
 
+    /** If its first records are there, compaction has not removed the marker, but a repair of release 6 may have moved it. */
     private void addTo(List<AbortedTransaction> found, List<TransactionRange> ranges) throws IOException {
         for (var range : ranges) {
-            if (segments.hasBatchAt(range.markerOffset())) {
+            if (segments.hasBatchAt(range.markerOffset()) || segments.hasDataAt(range.firstOffset())) {
                 found.add(new AbortedTransaction(range.producerId(), range.firstOffset()));
             }
         }

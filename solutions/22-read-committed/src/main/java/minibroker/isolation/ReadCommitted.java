@@ -13,6 +13,7 @@ import minibroker.log.DerivedState;
 import minibroker.log.DerivedStateFactory;
 import minibroker.metadata.PartitionListener;
 import minibroker.runtime.Storage;
+import minibroker.transaction.TransactionHistory;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
@@ -30,10 +31,20 @@ public final class ReadCommitted implements DerivedStateFactory, FetchAnnotator,
 
     private final Map<TopicIdPartition, IsolationState> states = new LinkedHashMap<>();
     private final Set<TopicIdPartition> reported = new LinkedHashSet<>();      // their disk errors are in the broker's log
+    private final TransactionHistory history;
+
+    /** Repairs logs with their own files alone. */
+    public ReadCommitted() {
+        this(new TransactionHistory(List.of(), false));
+    }
+
+    public ReadCommitted(TransactionHistory history) {
+        this.history = history;
+    }
 
     @Override
     public List<DerivedState> create(TopicIdPartition partition, Storage storage, String directory) {
-        var state = new IsolationState(storage, directory);
+        var state = new IsolationState(storage, directory, history);
         states.put(partition, state);
         return List.of(state);
     }

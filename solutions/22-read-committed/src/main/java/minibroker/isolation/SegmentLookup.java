@@ -3,8 +3,10 @@ package minibroker.isolation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import minibroker.record.BatchFormat;
 import minibroker.record.BatchHeader;
+import minibroker.segment.HeaderVisitor;
 import minibroker.segment.Segment;
 
 /** Looks up offsets in the segments of one log. Compaction may have left gaps anywhere. */
@@ -39,17 +41,29 @@ final class SegmentLookup {
         return low;
     }
 
+    void forEachHeader(int index, HeaderVisitor visitor) throws IOException {
+        segments.get(index).forEachHeader(baseOffset(index), visitor);
+    }
+
     /** Returns true if a batch begins at this offset, and has records. */
     boolean hasBatchAt(long offset) throws IOException {
+        return batchAt(offset).isPresent();
+    }
+
+    /** Does the same, but returns false for a marker. */
+    boolean hasDataAt(long offset) throws IOException {
+        return batchAt(offset).filter(batch -> !batch.isControl()).isPresent();
+    }
+
+    private Optional<BatchHeader> batchAt(long offset) throws IOException {
         var segment = segments.get(indexOf(offset));
         var position = offset < segment.baseOffset() ? Segment.NONE : segment.positionOf(offset);
         if (position == Segment.NONE) {
-            return false;
+            return Optional.empty();
         }
         var bytes = ByteBuffer.allocate(BatchFormat.HEADER_BYTES);
         segment.file().read(bytes, position);
-        var found = BatchHeader.read(bytes, 0);
-        return found.baseOffset() == offset && found.recordCount() > 0;
+        return Optional.of(BatchHeader.read(bytes, 0)).filter(found -> found.baseOffset() == offset && found.recordCount() > 0);
     }
 
     /** Returns the offset at which a response ends that has {@code bytes} of one segment, from {@code from} on. */

@@ -30,6 +30,11 @@ final class CommittedReader {
 
     /** Call this in an event of the client's machine. */
     CommittedReader(SimClient client, TopicPartition partition) {
+        this(client, partition, 0);
+    }
+
+    CommittedReader(SimClient client, TopicPartition partition, long firstOffset) {
+        this.offset = firstOffset;
         this.client = client;
         this.partition = partition;
         fetch();
@@ -59,11 +64,12 @@ final class CommittedReader {
         for (var batch : FetchResponse.recordsOrFail(answer).batches()) {
             var begun = aborted.stream()
                     .filter(each -> each.producerId() == batch.producerId() && each.firstOffset() <= batch.lastOffset()).toList();
-            var record = batch.iterator().next();
-            if (batch.isControlBatch() && ControlRecordType.parse(record.key()) == ControlRecordType.ABORT) {
-                aborted.removeAll(begun);
-            } else if (!batch.isControlBatch() && begun.isEmpty()) {
-                values.add(StandardCharsets.UTF_8.decode(record.value()).toString());
+            for (var record : batch) {
+                if (batch.isControlBatch() && ControlRecordType.parse(record.key()) == ControlRecordType.ABORT) {
+                    aborted.removeAll(begun);
+                } else if (!batch.isControlBatch() && begun.isEmpty()) {
+                    values.add(StandardCharsets.UTF_8.decode(record.value()).toString());
+                }
             }
             offset = batch.nextOffset();
         }
