@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -54,6 +55,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  *
  * <p>In {@code version-5-cluster}, broker 1 has 20 records of "t". An unclean election has chosen broker 2, which had 10 of them.
  * In {@code ce038996-cluster}, all brokers have the numbers 1 to 20 in "t". Broker 3 was stopped, and the others were killed.
+ *
+ * <p>In {@code 73dbf8c2} (release 6) and {@code version-7}, each topic was written with these three segments. In the first
+ * archive, the middle one of "emptied" and "removed" was then lost, and release 6 has aborted all three transactions there.
+ *
+ * <pre>
+ *   | A: aborted, B: committed, C: first half | 1, 2, 3, B commits, A aborts | C: second half, C commits |
+ * </pre>
  */
 @DisplayName("A data directory of an older version")
 class OldDataTest {
@@ -206,6 +214,54 @@ class OldDataTest {
                 var committed = IntStream.range(0, 10).mapToObj(i -> "committed " + 2 * i).toList();
                 assertThat(readUpTo(46, new TopicPartition("alarms", 0), consumer)).isEqualTo(committed);
                 assertThat(readUpTo(46, new TopicPartition("states", 0), consumer)).isEqualTo(committed);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"73dbf8c2 | sound | committed, first half, 1, 2, 3, second half",
+        "73dbf8c2 | emptied | committed, first half, second half", "73dbf8c2 | removed | second half",
+        "version-7 | sound | committed, first half, 1, 2, 3, second half"})
+    @DisplayName("shows no aborted record, even if release 6 has repaired it")
+    void wasRepaired(String archive, String topic, String expected, @TempDir Path folder) throws IOException {
+        unpack(archive, "", new DirectoryStorage(folder));
+
+        assertThat(readCommitted(folder, topic)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"73dbf8c2, __transaction_state-0", "version-7, __transaction_state-0",
+        "73dbf8c2, sound-0/00000000000000000003.aborts", "version-7, sound-0/00000000000000000003.aborts"})
+    @DisplayName("gets back the markers of a lost segment, from either its file of aborts or the coordinator's log")
+    void isRepaired(String archive, String alsoLost, @TempDir Path folder) throws IOException {
+        var storage = new DirectoryStorage(folder);
+        unpack(archive, "", storage);
+        storage.delete("sound-0/00000000000000000003.log");
+        storage.delete(alsoLost);
+
+        assertThat(readCommitted(folder, "sound")).isEqualTo("committed, first half, second half");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"73dbf8c2", "version-7"})
+    @DisplayName("has only those transactions aborted that ended in a lost segment, if no file shows their outcome")
+    void outcomeIsLost(String archive, @TempDir Path folder) throws IOException {
+        var storage = new DirectoryStorage(folder);
+        unpack(archive, "", storage);
+        storage.delete("sound-0/00000000000000000003.log");
+        storage.delete("sound-0/00000000000000000003.aborts");
+        storage.delete("__transaction_state-0");
+
+        assertThat(readCommitted(folder, "sound")).isEqualTo("first half, second half");
+    }
+
+    private static String readCommitted(Path folder, String topic) throws IOException {
+        var config = Map.of("node.id", "1", "listeners", "PLAINTEXT://127.0.0.1:0", "log.dirs", folder.toString());
+        try (var broker = EmbeddedBroker.start(BrokerConfig.of(config))) {
+            var settings = Map.<String, Object>of("bootstrap.servers", "127.0.0.1:" + broker.port(),
+                    "isolation.level", "read_committed", "auto.offset.reset", "earliest", "fetch.max.wait.ms", 10);
+            try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+                return String.join(", ", readUpTo(10, new TopicPartition(topic, 0), consumer));
             }
         }
     }
