@@ -97,6 +97,11 @@ final class AbortFile {
         return entries.stream().skip(1).anyMatch(entry -> entry.size() == SnapshotFormat.HEADER_BYTES);
     }
 
+    /** Returns true if nothing follows the empty snapshot of this closed file. */
+    boolean lacksEnd() {
+        return entries.get(entries.size() - 1).size() == SnapshotFormat.HEADER_BYTES;
+    }
+
     // --- reading
 
     /** Returns the transactions that were open when the segment began. */

@@ -72,6 +72,7 @@ final class AbortFiles {
     Start rewind() {
         var index = 0;
         while (index < segments.count() - 1 && loaded(index).isClosed()) {
+            addMissingEnd(index);
             index++;
         }
         if (index > 0 && loaded(index).isEmpty()) {
@@ -88,6 +89,18 @@ final class AbortFiles {
         }
         rewindTo(0, 0);
         return new Start(0, EMPTY);
+    }
+
+    /** Completes a closed file that an earlier release has written, or whose end is damaged. The next file begins there. */
+    private void addMissingEnd(int index) {
+        try {
+            if (loaded(index).lacksEnd() && !loaded(index + 1).isEmpty()) {
+                loaded(index).add(new AbortFile.End(segments.baseOffset(index + 1), loaded(index + 1).first()).toSnapshot());
+                loaded(index).save();
+            }
+        } catch (IOException e) {
+            LOG.debug("cannot complete a file in {}; the next start will try again", directory, e);
+        }
     }
 
     /**
@@ -167,7 +180,7 @@ final class AbortFiles {
         files.subMap(baseOffset, endOffset).clear();
         var file = begin(baseOffset, UNKNOWN);
         file.add(EMPTY);
-        file.add(new AbortFile.End(endOffset, UNKNOWN).toSnapshot());
+        file.add(new AbortFile.End(endOffset, EMPTY).toSnapshot());
         file.save();
     }
 

@@ -55,7 +55,7 @@ class AbortFilesTest {
         log.end(2, true);
         log.replicate();
         simulation.runFor(5_000);
-        var emptyFileBytes = 2L * SnapshotFormat.HEADER_BYTES + BYTES_PER_ABORT;
+        var emptyFileBytes = 3L * SnapshotFormat.HEADER_BYTES + 2 * BYTES_PER_ABORT;       // its first, empty and end snapshots
         assertThat(log.files().sizeOfAll(".abort")).isLessThanOrEqualTo(log.baseOffsets().size() * emptyFileBytes);
         assertThat(log.delivered(200)).containsExactly(200L);
     }
@@ -182,6 +182,8 @@ class AbortFilesTest {
                 "7bf97320" + "00000002" + "0000000000000007" + "0000000000000000" + "ffffffffffffffff"
                         + "0000000000000008" + "0000000000000001" + "ffffffffffffffff"
                         + "a2941f6f" + "00000001" + "0000000000000007" + "0000000000000000" + "0000000000000002"
-                        + "48674bc7" + "00000000");
+                        + "48674bc7" + "00000000"
+                        + "cc1669bb" + "00000002" + "fffffffffffffffe" + "0000000000000004" + "ffffffffffffffff"
+                        + "0000000000000008" + "0000000000000001" + "ffffffffffffffff");
     }
 }
