@@ -100,7 +100,7 @@ final class Group {
         switch (move.action()) {
             case SEND, BURST -> journal.add(Kind.SENT, 0, IntStream.range(0, move.records())
                 .mapToObj(each -> topic.send(target, partitionOf(target), clientsNode.env().clock().wallMs())).toList());
-            case GROW -> {
+            case ADD_PARTITION -> {
                 topic.addPartition();
                 journal.add(Kind.ADDED_PARTITION, 0);
             }
@@ -178,7 +178,7 @@ final class Group {
             && running().stream().allMatch(PollLoop::isAtRest);
     }
 
-    GroupScene look(Rules rules) {
+    GroupScene look(GroupRules rules) {
         var silent = new TreeMap<Integer, Integer>();
         processes.stream().filter(each -> each.isSilent() && isListed(each))
             .forEach(each -> silent.put(each.id(), each.silentSeconds()));

@@ -2,6 +2,7 @@ package brokerfromscratch.playground.groups;
 
 import brokerfromscratch.playground.game.Board;
 import brokerfromscratch.playground.game.BoardScene;
+import brokerfromscratch.playground.game.Guide;
 import brokerfromscratch.playground.groups.Event.Kind;
 import java.util.List;
 import java.util.Optional;
@@ -35,9 +36,9 @@ final class GroupBoard implements Board {
 
     @Override
     public boolean isPossible(String move) {
-        var guide = challenge.rules().guide();
-        return Move.named(move).filter(each -> challenge.rules().allow(each, scene)).isPresent()
-            && (guide.isEmpty() || isQuiet && moves < guide.size() && guide.get(moves).move().equals(move));
+        var rules = challenge.rules();
+        return Move.named(move).filter(each -> rules.allow(each, scene)).isPresent()
+            && rules.guide().allows(move, moves, isQuiet);
     }
 
     @Override
@@ -87,15 +88,10 @@ final class GroupBoard implements Board {
     @Override
     public Controls controls() {
         var guide = challenge.rules().guide();
-        var next = isQuiet ? moves : moves - 1;
         if (guide.isEmpty()) {
             return GroupControls.of(scene);
-        } else if (next == guide.size()) {
-            return new Controls(List.of(), List.of(), "", true);
         }
-        var prompt = guide.get(next);
-        return new Controls(List.of(GroupControls.button(Move.named(prompt.move()).orElseThrow())), List.of(),
-            isQuiet ? prompt.before() : prompt.after(), true);
+        return guide.current(moves, isQuiet).map(prompt -> prompt.controls(isQuiet, List.of())).orElse(Guide.FINISHED);
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** A challenge of this board. {@code judge} finds out from a scene whether its goal is reached. */
-record GroupChallenge(String name, String title, String goal, String opening, String chapter, GroupSetup setup, Rules rules,
+record GroupChallenge(String name, String title, String goal, String opening, String chapter, GroupSetup setup, GroupRules rules,
         Function<GroupScene, Finding> judge, List<String> hints, String solution, Optional<Change> change) implements Challenge {
     @Override
     public List<Setting> settings() {

@@ -1,14 +1,8 @@
 package brokerfromscratch.playground.groups;
 
-import static brokerfromscratch.playground.groups.Phrases.capital;
-import static brokerfromscratch.playground.groups.Phrases.consumers;
-import static brokerfromscratch.playground.groups.Phrases.counted;
-import static brokerfromscratch.playground.groups.Phrases.listed;
-import static brokerfromscratch.playground.groups.Phrases.partitions;
-import static brokerfromscratch.playground.groups.Phrases.records;
-
+import brokerfromscratch.playground.game.Words;
+import brokerfromscratch.playground.groups.ConsumerState.Standing;
 import brokerfromscratch.playground.groups.Event.Kind;
-import brokerfromscratch.playground.groups.Monitor.Standing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -34,11 +28,11 @@ final class GroupNews {
         var skipped = new ArrayList<>(now.skipped());
         skipped.removeAll(before.skipped());
         if (!skipped.isEmpty()) {
-            say(Weight.DAMAGE, "Nobody will ever process " + records(skipped) + ".");
+            say(Weight.DAMAGE, "Nobody will ever process " + Reading.inWords(skipped) + ".");
         }
         if (isAnybodyWaiting(now) && !now.awaited().isEmpty() && (!isAnybodyWaiting(before) || before.awaited().isEmpty())) {
-            say(Weight.DETAIL, "The rebalance waits for " + (now.monitors().stream().anyMatch(each -> each.standing()
-                == Standing.MEMBER) ? "the batch of " : "the old session of ") + consumers(now.awaited()) + ".");
+            say(Weight.DETAIL, "The rebalance waits for " + (now.consumers().stream().anyMatch(each -> each.standing()
+                == Standing.MEMBER) ? "the batch of " : "the old session of ") + Words.consumers(now.awaited()) + ".");
         }
         while (text().length() > MOST_LETTERS && sentences.size() > 1) {
             sentences.remove(sentences.stream().reduce((a, b) -> a.weight.compareTo(b.weight) < 0 ? a : b).orElseThrow());
@@ -63,11 +57,11 @@ final class GroupNews {
     }
 
     private static boolean isAnybodyWaiting(GroupScene scene) {
-        return scene.monitors().stream().anyMatch(each -> each.standing() == Standing.WAITING);
+        return scene.consumers().stream().anyMatch(each -> each.standing() == Standing.WAITING);
     }
 
     private void say(Weight weight, String text) {
-        sentences.add(new Sentence(weight, capital(text)));
+        sentences.add(new Sentence(weight, Words.capital(text)));
     }
 
     private void describe(Event event) {
@@ -75,15 +69,15 @@ final class GroupNews {
         var setup = now.setup();
         switch (event.kind()) {
             case SENT -> say(Weight.ROUTINE, "The producer hashes the key `" + Reading.KEYS.get(event.record().key())
-                + "`, and writes " + records(event.records()) + " to partition " + event.record().partition() + ", "
+                + "`, and writes " + Reading.inWords(event.records()) + " to partition " + event.record().partition() + ", "
                 + (event.records().size() == 1 ? "at" : "from") + " offset " + event.record().offset() + ".");
             case ADDED_PARTITION -> addedPartition();
             case STARTED -> say(Weight.CHANGE, "You start " + who + ".");
-            case TOLD_TO_STOP -> say(Weight.CHANGE, "You stop " + who + (!now.monitor(event.consumer()).life().isUp() ? "."
+            case TOLD_TO_STOP -> say(Weight.CHANGE, "You stop " + who + (!now.consumer(event.consumer()).life().isUp() ? "."
                 : ", but it first finishes "
-                + (now.monitor(event.consumer()).batch().isEmpty() ? "the rebalance." : "its batch.")));
+                + (now.consumer(event.consumer()).batch().isEmpty() ? "the rebalance." : "its batch.")));
             case CRASHED -> say(Weight.CHANGE, "You crash " + who + (event.records().isEmpty() ? ""
-                : " before it has processed " + records(event.records())) + ". Nobody tells the coordinator.");
+                : " before it has processed " + Reading.inWords(event.records())) + ". Nobody tells the coordinator.");
             case SLOWED -> say(Weight.CHANGE, who + " now needs " + GroupSetup.SLOW_SECONDS + " seconds for each record.");
             case SPED_UP -> say(Weight.CHANGE, who + " needs one second for each record again.");
             case TOOK -> took(event, who);
@@ -91,13 +85,14 @@ final class GroupNews {
             case COMMITTED -> committed(event, who);
             case COMMIT_POSTPONED -> say(Weight.DETAIL, who + " cannot commit in the middle of a rebalance.");
             case COMMIT_FAILED -> say(Weight.DAMAGE, "The commit of " + who + " fails"
-                + (now.monitor(event.consumer()).standing() == Standing.OUTSIDE ? ", because it has lost its membership." : "."));
+                + (now.consumer(event.consumer()).standing() == Standing.OUTSIDE ? ", because it has lost its membership."
+                    : "."));
             case JOINED -> say(Weight.DETAIL, who + " asks the coordinator to join the group.");
             case REJOINED -> together(event, Weight.ROUTINE, " joins", " join", " again.");
-            case GOT -> say(Weight.CHANGE, who + " gets " + partitions(event.partitions()) + ".");
-            case GAVE_UP -> say(Weight.CHANGE, who + " gives up " + partitions(event.partitions()) + ".");
+            case GOT -> say(Weight.CHANGE, who + " gets " + Words.partitions(event.partitions()) + ".");
+            case GAVE_UP -> say(Weight.CHANGE, who + " gives up " + Words.partitions(event.partitions()) + ".");
             case LOST -> say(Weight.CHANGE, who + " polls again, and finds that it has lost its partitions.");
-            case STOPPED -> say(Weight.CHANGE, who + (before.monitor(event.consumer()).standing() == Standing.OUTSIDE ? " exits."
+            case STOPPED -> say(Weight.CHANGE, who + (before.consumer(event.consumer()).standing() == Standing.OUTSIDE ? " exits."
                 : setup.isStatic() ? " exits, but as a static member it keeps its place." : " leaves the group."));
             case SAW_PARTITION -> together(event, Weight.DETAIL, " notices", " notice", " that the topic has grown.");
             case RESUMED, RESET -> began(event);
@@ -106,8 +101,8 @@ final class GroupNews {
             case REFUSED -> say(Weight.DAMAGE, who + " exits with an error: its `group.instance.id` is still in use.");
             case REBALANCE_BEGAN -> say(Weight.DETAIL, "A rebalance begins.");
             case REMOVED -> say(Weight.CHANGE, event.number() == 0 ? "The coordinator removes " + who + "."
-                : "The coordinator removes " + (now.monitor(event.consumer()).life().isUp() ? "the old session of " : "") + who
-                    + " after " + counted(event.number(), "second") + " of silence.");
+                : "The coordinator removes " + (now.consumer(event.consumer()).life().isUp() ? "the old session of " : "") + who
+                    + " after " + Words.counted(event.number(), "second") + " of silence.");
         }
     }
 
@@ -115,14 +110,15 @@ final class GroupNews {
         var moved = IntStream.range(0, Reading.KEYS.size()).filter(key -> !now.routes().get(key).equals(before.routes().get(key)))
             .mapToObj(key -> "`" + Reading.KEYS.get(key) + "` to partition " + now.routes().get(key)).toList();
         say(Weight.CHANGE, "You add partition " + before.partitions() + ". " + (moved.isEmpty() ? "No key changes its partition."
-            : "The producer now sends " + listed(moved) + ". Old records do not move."));
+            : "The producer now sends " + Words.listed(moved) + ". Old records do not move."));
     }
 
     /** Makes one sentence of all events of this kind. */
     private void together(Event event, Weight weight, String singular, String plural, String rest) {
         var all = news.of(event.kind()).list();
         if (all.get(0) == event) {
-            say(weight, consumers(all.stream().map(Event::consumer).toList()) + (all.size() == 1 ? singular : plural) + rest);
+            say(weight, Words.consumers(all.stream().map(Event::consumer).toList())
+                + (all.size() == 1 ? singular : plural) + rest);
         }
     }
 
@@ -130,7 +126,7 @@ final class GroupNews {
         var last = event.records().get(event.records().size() - 1);
         var isOnlyNews = news.size() == 1 && last.partition() == event.record().partition();
         say(Weight.DETAIL, who + " polls, and takes "
-            + records(event.records()) + (isOnlyNews ? ", so its position moves to " + (last.offset() + 1) : "") + ".");
+            + Reading.inWords(event.records()) + (isOnlyNews ? ", so its position moves to " + (last.offset() + 1) : "") + ".");
     }
 
     private void processed(Event event, String who) {
@@ -154,9 +150,9 @@ final class GroupNews {
         var moved = event.partitions().stream()
             .filter(partition -> !event.offsets().get(partition).equals(before.committed().getOrDefault(partition, 0)))
             .map(partition -> "offset " + event.offsets().get(partition) + " for partition " + partition).toList();
-        var isLate = before.monitor(event.consumer()).standing() == Standing.OUTSIDE && now.state().equals("empty");
+        var isLate = before.consumer(event.consumer()).standing() == Standing.OUTSIDE && now.state().equals("empty");
         say(isLate ? Weight.DAMAGE : Weight.ROUTINE, who + " commits " + (moved.isEmpty() || moved.size() > 2 ? "its positions"
-            : listed(moved)) + (isLate ? ", although it has left: the empty group accepts that." : "."));
+            : Words.listed(moved)) + (isLate ? ", although it has left: the empty group accepts that." : "."));
     }
 
     /** Where a consumer starts is news only if it decides about a record. */

@@ -1,9 +1,9 @@
 package brokerfromscratch.playground.groups;
 
+import brokerfromscratch.playground.groups.ConsumerState.Life;
+import brokerfromscratch.playground.groups.ConsumerState.Standing;
 import brokerfromscratch.playground.groups.Event.Kind;
-import brokerfromscratch.playground.groups.Layout.Box;
-import brokerfromscratch.playground.groups.Monitor.Life;
-import brokerfromscratch.playground.groups.Monitor.Standing;
+import brokerfromscratch.playground.groups.GroupLayout.Box;
 import brokerfromscratch.recording.Markup;
 import java.util.Collections;
 import java.util.List;
@@ -17,7 +17,7 @@ final class GroupPicture {
     private static final int CELL = 30;
 
     private final GroupScene now;
-    private final Layout layout;
+    private final GroupLayout layout;
     private final List<Reading> processed;
     private final List<Reading> skipped;
     private final Markup svg = new Markup();
@@ -25,7 +25,7 @@ final class GroupPicture {
     GroupPicture(GroupScene now, boolean isWide) {
         this.now = now;
         var rules = now.rules();
-        layout = new Layout(isWide, rules.mayAddPartition() ? GroupSetup.MOST_PARTITIONS : now.partitions(),
+        layout = new GroupLayout(isWide, rules.mayAddPartition() ? GroupSetup.MOST_PARTITIONS : now.partitions(),
             rules.mostConsumers());
         processed = now.processed();
         skipped = now.skipped();
@@ -39,16 +39,16 @@ final class GroupPicture {
         }
         IntStream.range(0, Reading.KEYS.size()).forEach(this::key);
         IntStream.range(0, now.partitions()).forEach(this::partition);
-        now.monitors().forEach(this::consumer);
+        now.consumers().forEach(this::consumer);
         if (now.partitions() < layout.partitions()) {
             vacancy("partition", layout.partition(now.partitions()));
         }
-        if (now.monitors().size() < layout.consumers()) {
-            vacancy("consumer", layout.consumer(now.monitors().size() + 1));
+        if (now.consumers().size() < layout.consumers()) {
+            vacancy("consumer", layout.consumer(now.consumers().size() + 1));
         }
         now.records().stream().filter(record -> record.offset() >= firstShown(record.partition())).forEach(this::stored);
         IntStream.range(0, now.partitions()).forEach(this::marks);
-        now.monitors().forEach(this::batch);
+        now.consumers().forEach(this::batch);
         results();
         return svg.raw("</svg>").toString();
     }
@@ -67,9 +67,9 @@ final class GroupPicture {
         for (int key = 0; key < Reading.KEYS.size(); key++) {
             wire("key-" + key, layout.key(key), layout.partition(now.routes().get(key)), 8 * key - 12);
         }
-        for (var monitor : now.monitors()) {
-            monitor.positions().keySet().forEach(partition -> wire(monitor.owns(partition) ? "owned" : "stale",
-                layout.partition(partition), layout.consumer(monitor.id()), 10 * partition - 5 * (layout.partitions() - 1)));
+        for (var consumer : now.consumers()) {
+            consumer.positions().keySet().forEach(partition -> wire(consumer.owns(partition) ? "owned" : "stale",
+                layout.partition(partition), layout.consumer(consumer.id()), 10 * partition - 5 * (layout.partitions() - 1)));
         }
     }
 
@@ -160,43 +160,43 @@ final class GroupPicture {
 
     // ---- the consumers ----
 
-    private void consumer(Monitor monitor) {
-        var box = layout.consumer(monitor.id());
+    private void consumer(ConsumerState consumer) {
+        var box = layout.consumer(consumer.id());
         var isRoomy = box.width() > 150;
-        var looks = !monitor.life().isUp() ? "killed" : monitor.standing() != Standing.MEMBER ? "paused"
-            : monitor.positions().isEmpty() ? "not-in-sync" : "leader";
-        svg.part("consumer " + monitor.id(), "node " + looks, box.x(), box.y())
+        var looks = !consumer.life().isUp() ? "killed" : consumer.standing() != Standing.MEMBER ? "paused"
+            : consumer.positions().isEmpty() ? "not-in-sync" : "leader";
+        svg.part("consumer " + consumer.id(), "node " + looks, box.x(), box.y())
             .add("><rect class='card' width='%d' height='%d' rx='9'/>", box.width(), box.height());
         var left = isRoomy ? 10 : box.width() > 100 ? 8 : 4;
-        text(isRoomy ? "name" : box.width() > 100 ? "news" : "", left, box.line(1) + 1, "consumer " + monitor.id());
-        text(isRoomy || !monitor.life().isUp() ? "role" : "detail", left, box.line(2),
-            isRoomy && !monitor.unfinished().isEmpty() ? "works on" : monitor.activity(now.setup()));
-        text(isRoomy ? "warm" : "warm plain", left, box.line(3), remark(monitor, isRoomy));
-        if (now.silent().containsKey(monitor.id())) {
-            gauge(box, GroupSetup.SESSION_SECONDS - now.silent().get(monitor.id()), GroupSetup.SESSION_SECONDS);
-        } else if (monitor.isSlow() && !monitor.unfinished().isEmpty()) {
-            gauge(box, monitor.workedSeconds() + 1, GroupSetup.SLOW_SECONDS);
+        text(isRoomy ? "name" : box.width() > 100 ? "news" : "", left, box.line(1) + 1, "consumer " + consumer.id());
+        text(isRoomy || !consumer.life().isUp() ? "role" : "detail", left, box.line(2),
+            isRoomy && !consumer.unfinished().isEmpty() ? "works on" : consumer.activity(now.setup()));
+        text(isRoomy ? "warm" : "warm plain", left, box.line(3), remark(consumer, isRoomy));
+        if (now.silent().containsKey(consumer.id())) {
+            gauge(box, GroupSetup.SESSION_SECONDS - now.silent().get(consumer.id()), GroupSetup.SESSION_SECONDS);
+        } else if (consumer.isSlow() && !consumer.unfinished().isEmpty()) {
+            gauge(box, consumer.workedSeconds() + 1, GroupSetup.SLOW_SECONDS);
         }
         svg.raw("</g>");
     }
 
     /** Returns the most urgent thing that the consumer's activity does not say. */
-    private String remark(Monitor monitor, boolean isRoomy) {
-        var secondsLeft = now.setup().pollIntervalSeconds() - monitor.secondsSincePoll();
-        var isBusy = !monitor.batch().isEmpty();
-        if (now.silent().containsKey(monitor.id())) {
-            return (!isRoomy ? "" : monitor.life().isUp() ? "old session: " : "still a member: ") + "silent "
-                + now.silent().get(monitor.id()) + " s";
-        } else if (isBusy && monitor.standing() == Standing.OUTSIDE) {
+    private String remark(ConsumerState consumer, boolean isRoomy) {
+        var secondsLeft = now.setup().pollIntervalSeconds() - consumer.secondsSincePoll();
+        var isBusy = !consumer.batch().isEmpty();
+        if (now.silent().containsKey(consumer.id())) {
+            return (!isRoomy ? "" : consumer.life().isUp() ? "old session: " : "still a member: ") + "silent "
+                + now.silent().get(consumer.id()) + " s";
+        } else if (isBusy && consumer.standing() == Standing.OUTSIDE) {
             return isRoomy ? "no longer a member" : "dropped out";
-        } else if (monitor.life() == Life.STOPPING) {
+        } else if (consumer.life() == Life.STOPPING) {
             return "will stop";
-        } else if (!monitor.unfinished().isEmpty() && monitor.standing() == Standing.MEMBER && secondsLeft < 10) {
+        } else if (!consumer.unfinished().isEmpty() && consumer.standing() == Standing.MEMBER && secondsLeft < 10) {
             return (isRoomy ? "must poll within " : "poll in ") + Math.max(0, secondsLeft) + " s";
-        } else if (now.awaited().contains(monitor.id())) {
+        } else if (now.awaited().contains(consumer.id())) {
             return isRoomy ? "the others wait for it" : "others wait";
         }
-        return monitor.isSlow() ? "slow" : "";
+        return consumer.isSlow() ? "slow" : "";
     }
 
     private void gauge(Box card, int value, int most) {
@@ -205,12 +205,12 @@ final class GroupPicture {
     }
 
     /** Shows the next records of the batch, if the card has room for them. */
-    private void batch(Monitor monitor) {
-        var box = layout.consumer(monitor.id());
-        var records = monitor.unfinished();
+    private void batch(ConsumerState consumer) {
+        var box = layout.consumer(consumer.id());
+        var records = consumer.unfinished();
         for (int i = 0; i < Math.min(records.size(), (box.width() - 84) / PITCH); i++) {
             var record = records.get(i);
-            cell("taken " + monitor.id() + " " + record.name(), colour(record, false), record,
+            cell("taken " + consumer.id() + " " + record.name(), colour(record, false), record,
                 new Box(box.x() + 84 + i * PITCH, box.middle() - 10, CELL, 20), place(record.partition(), record.offset()));
             svg.raw("</g>");
         }

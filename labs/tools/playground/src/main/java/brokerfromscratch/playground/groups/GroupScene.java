@@ -1,8 +1,9 @@
 package brokerfromscratch.playground.groups;
 
 import brokerfromscratch.playground.game.BoardScene;
+import brokerfromscratch.playground.game.Words;
+import brokerfromscratch.playground.groups.ConsumerState.Standing;
 import brokerfromscratch.playground.groups.Event.Kind;
-import brokerfromscratch.playground.groups.Monitor.Standing;
 import brokerfromscratch.recording.Scene;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,23 +18,23 @@ import java.util.stream.IntStream;
  * @param committed as the coordinator reports them
  * @param silent    the consumers of which the coordinator still lists a silent process, with the seconds of silence
  */
-record GroupScene(GroupSetup setup, Rules rules, int partitions, List<Integer> routes, List<Reading> records,
-        SortedMap<Integer, Integer> committed, List<Monitor> monitors, SortedMap<Integer, Integer> silent, boolean isRebalancing,
-        boolean isAtRest, Events events) implements BoardScene {
-    Monitor monitor(int id) {
-        return monitors.get(id - 1);
+record GroupScene(GroupSetup setup, GroupRules rules, int partitions, List<Integer> routes, List<Reading> records,
+        SortedMap<Integer, Integer> committed, List<ConsumerState> consumers, SortedMap<Integer, Integer> silent,
+        boolean isRebalancing, boolean isAtRest, Events events) implements BoardScene {
+    ConsumerState consumer(int id) {
+        return consumers.get(id - 1);
     }
 
-    List<Monitor> running() {
-        return monitors.stream().filter(each -> each.life().isUp()).toList();
+    List<ConsumerState> running() {
+        return consumers.stream().filter(each -> each.life().isUp()).toList();
     }
 
     List<Reading> log(int partition) {
         return records.stream().filter(record -> record.partition() == partition).toList();
     }
 
-    Optional<Monitor> owner(int partition) {
-        return monitors.stream().filter(each -> each.owns(partition)).findFirst();
+    Optional<ConsumerState> owner(int partition) {
+        return consumers.stream().filter(each -> each.owns(partition)).findFirst();
     }
 
     /** Returns the records in the order in which they were processed, with repetitions. */
@@ -42,7 +43,7 @@ record GroupScene(GroupSetup setup, Rules rules, int partitions, List<Integer> r
     }
 
     boolean isTaken(Reading record) {
-        return monitors.stream().anyMatch(each -> each.unfinished().contains(record));
+        return consumers.stream().anyMatch(each -> each.unfinished().contains(record));
     }
 
     /** Returns the records that nobody has processed, and nobody will, because the group has moved past them. */
@@ -59,7 +60,7 @@ record GroupScene(GroupSetup setup, Rules rules, int partitions, List<Integer> r
 
     /** A late commit of the newer consumer can still succeed, and set the group back. */
     private boolean mayGoBack(Reading record) {
-        return !setup.isClassic() && setup.commits("after") && monitors.stream().anyMatch(each -> !each.batch().isEmpty()
+        return !setup.isClassic() && setup.commits("after") && consumers.stream().anyMatch(each -> !each.batch().isEmpty()
             && each.positions().getOrDefault(record.partition(), Integer.MAX_VALUE) <= record.offset());
     }
 
@@ -80,14 +81,14 @@ record GroupScene(GroupSetup setup, Rules rules, int partitions, List<Integer> r
         if (!isRebalancing || !setup.isClassic()) {
             return List.of();
         }
-        var late = monitors.stream().filter(each -> each.standing() == Standing.MEMBER).toList();
+        var late = consumers.stream().filter(each -> each.standing() == Standing.MEMBER).toList();
         return late.isEmpty() ? List.copyOf(silent.keySet())
-            : late.stream().filter(each -> !each.batch().isEmpty()).map(Monitor::id).toList();
+            : late.stream().filter(each -> !each.batch().isEmpty()).map(ConsumerState::id).toList();
     }
 
     String state() {
         return isRebalancing ? "rebalancing" : silent.isEmpty()
-            && monitors.stream().allMatch(each -> each.standing() == Standing.OUTSIDE) ? "empty" : "stable";
+            && consumers.stream().allMatch(each -> each.standing() == Standing.OUTSIDE) ? "empty" : "stable";
     }
 
     @Override
@@ -98,7 +99,7 @@ record GroupScene(GroupSetup setup, Rules rules, int partitions, List<Integer> r
             + (committed.containsKey(partition) ? "committed offset " + committed.get(partition) : "no committed offset") + ", "
             + owner(partition).map(owner -> "consumer " + owner.id() + " at position " + owner.positions().get(partition))
                 .orElse("no owner")));
-        monitors.forEach(each -> facts.add("consumer " + each.id() + ": " + (each.isSlow() ? "slow, " : "")
+        consumers.forEach(each -> facts.add("consumer " + each.id() + ": " + (each.isSlow() ? "slow, " : "")
             + each.activity(setup)));
         facts.add("processed: " + names(processed()));
         facts.add("never processed: " + names(skipped()));
@@ -106,7 +107,7 @@ record GroupScene(GroupSetup setup, Rules rules, int partitions, List<Integer> r
     }
 
     private static String names(List<Reading> records) {
-        return Phrases.listed(records.stream().map(Reading::name).toList());
+        return Words.listed(records.stream().map(Reading::name).toList());
     }
 
     @Override

@@ -13,14 +13,10 @@ import static brokerfromscratch.playground.groups.Event.Kind.TIMED_OUT;
 import static brokerfromscratch.playground.groups.Event.Kind.TOOK;
 import static brokerfromscratch.playground.groups.Finding.missed;
 import static brokerfromscratch.playground.groups.Finding.reached;
-import static brokerfromscratch.playground.groups.Phrases.capital;
-import static brokerfromscratch.playground.groups.Phrases.consumers;
-import static brokerfromscratch.playground.groups.Phrases.counted;
-import static brokerfromscratch.playground.groups.Phrases.partitions;
-import static brokerfromscratch.playground.groups.Phrases.records;
 
-import brokerfromscratch.playground.groups.Monitor.Life;
-import brokerfromscratch.playground.groups.Monitor.Standing;
+import brokerfromscratch.playground.game.Words;
+import brokerfromscratch.playground.groups.ConsumerState.Life;
+import brokerfromscratch.playground.groups.ConsumerState.Standing;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -37,7 +33,7 @@ final class MemberGoals {
         var isSettled = !scene.isRebalancing() && scene.silent().isEmpty()
             && running.stream().allMatch(each -> each.standing() == Standing.MEMBER)
             && IntStream.range(0, scene.partitions()).allMatch(partition -> scene.owner(partition).isPresent());
-        var counts = counted(running.size(), "consumer") + " for " + counted(scene.partitions(), "partition");
+        var counts = Words.counted(running.size(), "consumer") + " for " + Words.counted(scene.partitions(), "partition");
         if (!isSettled || scene.events().of(STARTED).size() == scene.rules().running()) {
             return Finding.NOTHING;
         } else if (idle.isEmpty()) {
@@ -61,7 +57,7 @@ final class MemberGoals {
             return whyNotEndless(scene);
         }
         return reached("Consumer " + last.consumer() + " needs " + last.records().size() * secondsPerRecord(scene, last)
-            + " seconds for " + records(last.records()) + ", but must poll within " + scene.setup().pollIntervalSeconds()
+            + " seconds for " + Reading.inWords(last.records()) + ", but must poll within " + scene.setup().pollIntervalSeconds()
             + ". So it drops out of the group before anything is committed, joins again, and gets the same batch."
             + " That has happened before, and it will go on.");
     }
@@ -83,7 +79,7 @@ final class MemberGoals {
     }
 
     private static int secondsPerRecord(GroupScene scene, Event event) {
-        return scene.monitor(event.consumer()).isSlow() ? GroupSetup.SLOW_SECONDS : 1;
+        return scene.consumer(event.consumer()).isSlow() ? GroupSetup.SLOW_SECONDS : 1;
     }
 
     private static Finding whyNotEndless(GroupScene scene) {
@@ -106,7 +102,7 @@ final class MemberGoals {
                 : missed("The group is stable again. Find something that makes a member leave by itself, each time.");
         }
         return missed("Nobody was too slow for the limit of " + scene.setup().pollIntervalSeconds()
-            + " seconds. The largest batch had " + counted(largest, "record") + ", and a slow consumer needs "
+            + " seconds. The largest batch had " + Words.counted(largest, "record") + ", and a slow consumer needs "
             + GroupSetup.SLOW_SECONDS + " seconds for each.");
     }
 
@@ -132,21 +128,21 @@ final class MemberGoals {
             return missed("No other consumer was reading when consumer " + id + " went down.");
         } else if (pause.isPresent()) {
             var removal = away.before(pause.get()).of(REMOVED).by(id).where(each -> each.number() > 0).first();
-            return missed(removal.map(each -> "Consumer " + id + " was silent for " + counted(each.number(), "second")
+            return missed(removal.map(each -> "Consumer " + id + " was silent for " + Words.counted(each.number(), "second")
                     + ", and the coordinator removed it. ")
                 .orElse(scene.setup().isStatic() ? "" : "Without an instance id, a restarted consumer is a new member. ")
                 + "Consumer " + pause.get().consumer() + (pause.get().is(GAVE_UP)
-                    ? " had to give up " + partitions(pause.get().partitions()) + " for a rebalance."
+                    ? " had to give up " + Words.partitions(pause.get().partitions()) + " for a rebalance."
                     : " stopped reading, too."));
         } else if (back.isEmpty()) {
             return missed("Consumer " + id
-                + (scene.monitor(id).life().isUp() ? " has no partition." : " is still down. Start it."));
+                + (scene.consumer(id).life().isUp() ? " has no partition." : " is still down. Start it."));
         }
-        var others = capital(consumers(new TreeSet<>(theirs.values()))) + " kept " + partitions(theirs.keySet())
+        var others = Words.capital(Words.consumers(new TreeSet<>(theirs.values()))) + " kept " + Words.partitions(theirs.keySet())
             + " all the time.";
         return reached(scene.setup().isStatic() && away.of(REMOVED, REBALANCE_BEGAN).isEmpty()
             ? "Consumer " + id + " came back with the same instance id before its session had ended, and got "
-                + partitions(back.get().partitions()) + ". " + others + " The price: nobody took over while it was away."
+                + Words.partitions(back.get().partitions()) + ". " + others + " The price: nobody took over while it was away."
             : others + " In this rebalance, a member did not have to give up what it would keep.");
     }
 
@@ -177,7 +173,7 @@ final class MemberGoals {
         var took = since.of(TOOK).first();
         if (took.isPresent() && scene.isRebalancing()) {
             var isHeldUp = scene.awaited().stream().anyMatch(id -> id != took.get().consumer());
-            return reached("Consumer " + took.get().consumer() + " took " + records(took.get().records())
+            return reached("Consumer " + took.get().consumer() + " took " + Reading.inWords(took.get().records())
                 + " while the group was " + (isHeldUp ? "waiting for another member" : "rebalancing")
                 + ". It had kept partition " + took.get().record().partition() + ": only a partition that moves has to pause.");
         } else if (scene.setup().isEager()) {

@@ -1,25 +1,27 @@
 package brokerfromscratch.playground.groups;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** @param target the index of a key, the number of a consumer, or 0 */
+/**
+ * Something that the reader does. It takes no time on the game's clock.
+ *
+ * @param target the index of a key, the number of a consumer, or 0
+ */
 record Move(Action action, int target) {
-    static final Move ADD_PARTITION = new Move(Action.GROW, 0);
+    static final Move ADD_PARTITION = new Move(Action.ADD_PARTITION, 0);
     static final int BURST_RECORDS = 3;
-    static final List<Move> ALL = Stream.of(Action.values()).flatMap(action -> action == Action.GROW ? Stream.of(ADD_PARTITION)
-        : (action.sends() ? IntStream.range(0, Reading.KEYS.size()) : IntStream.range(1, GroupSetup.MOST_CONSUMERS + 1))
-            .mapToObj(target -> new Move(action, target))).toList();
+    static final List<Move> ALL = Stream.of(Action.values()).flatMap(Move::allWith).toList();
 
-    enum Action {
-        SEND, BURST, GROW, START, STOP, CRASH, SLOW, FAST;
-
-        boolean sends() {
-            return this == SEND || this == BURST;
-        }
+    private static Stream<Move> allWith(Action action) {
+        var targets = switch (action) {
+            case SEND, BURST -> IntStream.range(0, Reading.KEYS.size());
+            case ADD_PARTITION -> IntStream.of(0);
+            case START, STOP, CRASH, SLOW, FAST -> IntStream.rangeClosed(1, GroupSetup.MOST_CONSUMERS);
+        };
+        return targets.mapToObj(target -> new Move(action, target));
     }
 
     static Optional<Move> named(String word) {
@@ -35,17 +37,20 @@ record Move(Action action, int target) {
         return switch (action) {
             case SEND -> "send " + Reading.KEYS.get(target);
             case BURST -> "send " + Reading.KEYS.get(target) + " three times";
-            case GROW -> "add a partition";
+            case ADD_PARTITION -> "add a partition";
             case SLOW -> "slow down consumer " + target;
             case FAST -> "speed up consumer " + target;
-            case START, STOP, CRASH -> toString().replace("-", " consumer ");
+            case START, STOP, CRASH -> action.word() + " consumer " + target;
         };
     }
 
     /** Returns the word in an address, such as {@code send-a} or {@code crash-2}. */
     @Override
     public String toString() {
-        return action == Action.GROW ? "add-partition" : action.name().toLowerCase(Locale.ROOT) + "-"
-            + (action.sends() ? Reading.KEYS.get(target).substring(0, 1) : Integer.toString(target));
+        return switch (action) {
+            case SEND, BURST -> action.word() + "-" + Reading.KEYS.get(target).charAt(0);
+            case ADD_PARTITION -> action.word();
+            case START, STOP, CRASH, SLOW, FAST -> action.word() + "-" + target;
+        };
     }
 }

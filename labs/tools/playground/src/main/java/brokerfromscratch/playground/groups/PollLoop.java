@@ -1,8 +1,8 @@
 package brokerfromscratch.playground.groups;
 
+import brokerfromscratch.playground.groups.ConsumerState.Life;
+import brokerfromscratch.playground.groups.ConsumerState.Standing;
 import brokerfromscratch.playground.groups.Event.Kind;
-import brokerfromscratch.playground.groups.Monitor.Life;
-import brokerfromscratch.playground.groups.Monitor.Standing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -263,9 +263,9 @@ final class PollLoop {
             && positions.keySet().stream().allMatch(partition -> positions.get(partition) == topic.end(partition));
     }
 
-    Monitor look(boolean isSlow) {
+    ConsumerState look(boolean isSlow) {
         var standing = isSilent() ? Standing.OUTSIDE : membership.isWaiting() ? Standing.WAITING : Standing.MEMBER;
-        return new Monitor(id, life, standing, isSlow, new TreeMap<>(positions), batch, processed, workedSeconds,
+        return new ConsumerState(id, life, standing, isSlow, new TreeMap<>(positions), batch, processed, workedSeconds,
             journal.second() - polledAt);
     }
 }

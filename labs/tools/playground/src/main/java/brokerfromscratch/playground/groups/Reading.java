@@ -1,5 +1,6 @@
 package brokerfromscratch.playground.groups;
 
+import brokerfromscratch.playground.game.Words;
 import java.util.List;
 import org.apache.kafka.common.utils.Utils;
 
@@ -7,6 +8,12 @@ import org.apache.kafka.common.utils.Utils;
 record Reading(String name, int partition, int offset) {
     /** What the containers hold. With three partitions, the first and the last key share one; a fourth moves both. */
     static final List<String> KEYS = List.of("apples", "beef", "cherries", "dates");
+    private static final int MOST_NAMED = 3;
+
+    /** Returns the names between backticks, for a sentence; or their number, if they are many. */
+    static String inWords(List<Reading> records) {
+        return records.size() > MOST_NAMED ? Words.counted(records.size(), "record") : Words.listed(records);
+    }
 
     /** Returns the partition that Kafka's producer chooses for a key. */
     static int partitionOf(int key, int partitions) {

@@ -1,17 +1,18 @@
 package brokerfromscratch.playground.replication;
 
-import static brokerfromscratch.playground.replication.ClusterScene.NONE;
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
 
+import brokerfromscratch.playground.game.Words;
 import brokerfromscratch.playground.replication.ClusterScene.Node;
 import brokerfromscratch.playground.replication.ClusterScene.State;
+import brokerfromscratch.playground.replication.ClusterSetup.Option;
 import brokerfromscratch.playground.replication.Message.Type;
-import brokerfromscratch.playground.replication.Setup.Option;
 import brokerfromscratch.recording.Logs.Entry;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Says what has changed among the brokers from one scene to the next. A reason is given only if the facts show it. */
-record BrokerNews(ClusterScene before, ClusterScene now, Facts facts) {
+record BrokerNews(ClusterScene before, ClusterScene now, GameHistory history) {
     void addTo(List<News> news) {
         if (now.controller() != before.controller()) {
             news.add(now.controller() == NONE
@@ -29,10 +30,10 @@ record BrokerNews(ClusterScene before, ClusterScene now, Facts facts) {
         var is = now.leadership();
         var fenced = now.brokers(node -> node.isFenced() && !before.node(node.id()).isFenced());
         fenced.forEach(id -> news.add(fencing(id)));
-        var left = Facts.without(was.isr(), is.isr());
-        var joined = Facts.without(is.isr(), was.isr());
+        var left = GameHistory.without(was.isr(), is.isr());
+        var joined = GameHistory.without(is.isr(), was.isr());
         if (is.leader() != was.leader()) {
-            news.add(is.leader() != NONE ? facts.elections.get(facts.elections.size() - 1).news()
+            news.add(is.leader() != NONE ? history.elections.get(history.elections.size() - 1).news()
                 : News.major("Nobody leads now.").because(
                     Stream.concat(is.isr().stream(), is.eligible().stream()).allMatch(id -> now.node(id).isFenced()),
                     "no available broker is sure to have all committed records"));
@@ -54,36 +55,36 @@ record BrokerNews(ClusterScene before, ClusterScene now, Facts facts) {
         return id == now.controller() ? News.major("Broker " + id + " is fenced, so it may not lead.")
             : News.major("The controller gives up on broker " + id + ".")
                 .because(now.refuses(id, now.controller()), "that broker refuses connections")
-                .because(facts.isLongSilence(id, now.controller()), "that broker has been silent for too long")
+                .because(history.isLongSilence(id, now.controller()), "that broker has been silent for too long")
                 .because(now.node(id).isDown(), "it cannot connect to that broker");
     }
 
     private News leaving(Node node, int leader) {
         return News.major("Broker " + node.id() + " no longer counts as in sync.")
             .because(node.state() == State.STARTING, "it may have lost records in its crash")
-            .because(leader != NONE && facts.isLongSilence(node.id(), leader), "it has not fetched for too long")
+            .because(leader != NONE && history.isLongSilence(node.id(), leader), "it has not fetched for too long")
             .because(leader != NONE && !node.kept().containsAll(now.node(leader).kept()), "it is behind");
     }
 
     private void broker(Node was, Node is, List<News> news) {
         var name = "Broker " + is.id();
-        var removed = Facts.without(was.log(), is.log());
-        var added = Facts.without(is.log(), was.log());
+        var removed = GameHistory.without(was.log(), is.log());
+        var added = GameHistory.without(is.log(), was.log());
         if (was.state() == State.STARTING && is.state() == State.RUNNING) {
-            news.add(News.major(name + " is back" + (!removed.isEmpty() ? ", but without " + Words.marked(removed) + "."
-                : is.log().isEmpty() ? "." : ", with " + Words.marked(is.log()) + ".")));
+            news.add(News.major(name + " is back" + (!removed.isEmpty() ? ", but without " + Readings.inWords(removed) + "."
+                : is.log().isEmpty() ? "." : ", with " + Readings.inWords(is.log()) + ".")));
         } else if (!removed.isEmpty()) {
-            news.add(News.major(name + " removes " + Words.marked(removed) + " from its log.").because(
+            news.add(News.major(name + " removes " + Readings.inWords(removed) + " from its log.").because(
                 now.hasLeader() && !now.node(now.leadership().leader()).log().containsAll(removed), "the leader's log differs"));
         } else if (!added.isEmpty()) {
-            news.add(facts.isTaken(added.get(0), was, is) ? withCopies(stored(was, is, added)) : copied(is, added));
+            news.add(history.isTaken(added.get(0), was, is) ? withCopies(stored(was, is, added)) : copied(is, added));
         } else if (before.isOldLeader(is.id()) && is.leadsEpoch() == NONE) {
             news.add(News.major(name + " learns that it no longer leads."));
         }
     }
 
     private News stored(Node was, Node is, List<Entry> added) {
-        var start = "Broker " + is.id() + " stores " + Words.marked(added);
+        var start = "Broker " + is.id() + " stores " + Readings.inWords(added);
         if (was.has(added.get(0).value())) {
             return News.major(start + " again.")
                 .because(!now.setup().isOn(Option.IDEMPOTENCE), "nothing shows that it is the same record");
@@ -101,10 +102,10 @@ record BrokerNews(ClusterScene before, ClusterScene now, Facts facts) {
     }
 
     private News copied(Node follower, List<Entry> added) {
-        var sender = now.node(facts.of(added.get(0).value()).senders.get(follower.id()));
+        var sender = now.node(history.of(added.get(0).value()).senders.get(follower.id()));
         return sender.state() == State.RUNNING
-            ? News.routine("Broker " + follower.id() + " copies " + Words.marked(added) + " from broker " + sender.id() + ".")
-            : News.major("Broker " + follower.id() + " gets the copy of " + Words.marked(added)
+            ? News.routine("Broker " + follower.id() + " copies " + Readings.inWords(added) + " from broker " + sender.id() + ".")
+            : News.major("Broker " + follower.id() + " gets the copy of " + Readings.inWords(added)
                 + " that was already on its way when broker " + sender.id() + " stopped.");
     }
 }

@@ -1,7 +1,8 @@
 package brokerfromscratch.playground.replication;
 
-import static brokerfromscratch.playground.replication.ClusterScene.NONE;
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
 
+import brokerfromscratch.playground.game.Words;
 import brokerfromscratch.playground.replication.ClusterScene.Acknowledged;
 import brokerfromscratch.playground.replication.ClusterScene.Attempt;
 import brokerfromscratch.playground.replication.ClusterScene.Network;
@@ -14,11 +15,11 @@ import java.util.Optional;
 
 /** Says what the clients and the network have experienced from one scene to the next. */
 final class ClientNews {
-    private final Facts facts;
+    private final GameHistory history;
     private final List<String> reported = new ArrayList<>();      // about the current record; a retry often fails in the same way
 
-    ClientNews(Facts facts) {
-        this.facts = facts;
+    ClientNews(GameHistory history) {
+        this.history = history;
     }
 
     void addTo(List<News> news, ClusterScene before, ClusterScene now) {
@@ -50,7 +51,7 @@ final class ClientNews {
     /** The reasons are those of the moment at which the broker sent it. */
     private News acknowledgement(Acknowledged record, ClusterScene now) {
         var letter = record.value();
-        var then = facts.of(letter).answered;
+        var then = history.of(letter).answered;
         var isr = then.leadership().isr();
         var start = "Broker " + record.broker() + " acknowledges `" + letter + "`";
         if (isOutdated(then, record.broker(), now) || !now.holders(letter).containsAll(then.holders(letter))) {
@@ -58,7 +59,7 @@ final class ClientNews {
         } else if (!now.setup().waitsForAll()) {
             return News.routine(start + ".").because(true, "`acks=1` waits for no copy");
         }
-        var lacking = Facts.without(isr, then.holders(letter));
+        var lacking = GameHistory.without(isr, then.holders(letter));
         return !lacking.isEmpty() ? News.major(start + ", although " + Words.brokers(lacking) + " did not have it.")
             : News.routine(start + ".").because(isr.size() == 3, "all three brokers have it")
                 .because(isr.size() == 2, "it is on " + Words.brokers(isr) + ", the two that are in sync")
@@ -96,7 +97,7 @@ final class ClientNews {
     }
 
     private News error(Attempt attempt, String letter, ClusterScene now) {
-        var then = facts.of(now.writes().current()).answered;
+        var then = history.of(now.writes().current()).answered;
         var id = attempt.broker();
         var error = attempt.failure();
         if (isOutdated(then, id, now)) {
@@ -130,7 +131,7 @@ final class ClientNews {
     }
 
     private static News reading(List<Entry> read, int sender, ClusterScene now) {
-        var start = "The consumer reads " + Words.marked(read);
+        var start = "The consumer reads " + Readings.inWords(read);
         if (read.stream().anyMatch(now.reads()::isRepeated)) {
             return News.major(start + ", so it has got the same record twice.");
         }

@@ -1,8 +1,11 @@
 package brokerfromscratch.playground.replication;
 
-import brokerfromscratch.playground.replication.ClusterScene.Link;
+import static brokerfromscratch.playground.replication.NodeIds.BROKERS;
+import static brokerfromscratch.playground.replication.NodeIds.CONSUMER;
+import static brokerfromscratch.playground.replication.NodeIds.PRODUCER;
+
 import brokerfromscratch.playground.replication.ClusterScene.State;
-import brokerfromscratch.playground.replication.Setup.Option;
+import brokerfromscratch.playground.replication.ClusterSetup.Option;
 import brokerfromscratch.testkit.SimClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,25 +24,24 @@ import org.apache.kafka.common.requests.InitProducerIdResponse;
 
 /** Three brokers with one partition, its producer and its consumer, on a simulated network. */
 final class Cluster {
-    static final List<Integer> IDS = List.of(1, 2, 3);
     private static final int LONGEST_START_MS = 30_000;
 
     final Simulation simulation;
-    private final Setup setup;
+    private final ClusterSetup setup;
     private final List<Machine> machines;
     private final SimNode producerNode;
     private final SimNode consumerNode;
     private final List<Link> cuts = new ArrayList<>();
     private final Traffic traffic = new Traffic(this);
-    private final Lookout lookout;
-    private Producer producer;
-    private Reader consumer;
+    private final SceneBuilder scenes;
+    private ClusterProducer producer;
+    private ClusterConsumer consumer;
 
     /** Starts the brokers, creates the topic, and returns when broker 1 leads it. */
-    Cluster(long seed, Setup setup) {
+    Cluster(long seed, ClusterSetup setup) {
         this.simulation = new Simulation(seed);
         this.setup = setup;
-        this.machines = IDS.stream().map(id -> new Machine(id, simulation.addNode("broker-" + id))).toList();
+        this.machines = BROKERS.stream().map(id -> new Machine(id, simulation.addNode("broker-" + id))).toList();
         this.producerNode = simulation.addNode("producer");
         this.consumerNode = simulation.addNode("consumer");
         machines.forEach(Machine::start);
@@ -49,11 +51,11 @@ final class Cluster {
         simulation.runFor(200);                            // the followers connect
         machines.forEach(Machine::forceFolders);
         consumerNode.boot(node -> {
-            consumer = new Reader(new Route(node, machines));
+            consumer = new ClusterConsumer(new Route(node, machines));
             consumer.poll();
         });
         simulation.network().loseFrames(traffic);
-        lookout = new Lookout(machines, setup, new Auditor(consumerNode, machines));
+        scenes = new SceneBuilder(machines, setup, new LossDetector(consumerNode, machines));
     }
 
     private void await(BooleanSupplier isDone, String failure) {
@@ -65,7 +67,7 @@ final class Cluster {
     private void createTopic(SimClient client) {
         var topic = new CreatableTopic().setName(Readings.PARTITION.topic()).setNumPartitions(-1)
             .setReplicationFactor((short) -1);
-        topic.assignments().add(new CreatableReplicaAssignment().setBrokerIds(IDS.subList(0, setup.number(Option.REPLICAS))));
+        topic.assignments().add(new CreatableReplicaAssignment().setBrokerIds(BROKERS.subList(0, setup.number(Option.REPLICAS))));
         configure(topic, "min.insync.replicas", setup.get(Option.MINIMUM));
         configure(topic, "unclean.leader.election.enable", Boolean.toString(setup.isOn(Option.UNCLEAN)));
         if (setup.isOn(Option.FLUSH)) {
@@ -84,15 +86,17 @@ final class Cluster {
     private void createProducer(SimClient client) {
         var request = new InitProducerIdRequestData().setTransactionalId(null).setTransactionTimeoutMs(60_000);
         client.askUntil(ApiKeys.INIT_PRODUCER_ID, (short) 4, request, InitProducerIdResponse.class::cast,
-            response -> response.error() == Errors.NONE, response ->
-                producer = new Producer(producerNode, new Route(producerNode, machines), setup, response.data().producerId()));
+            response -> response.error() == Errors.NONE, response -> {
+                var route = new Route(producerNode, machines);
+                producer = new ClusterProducer(producerNode, route, setup, response.data().producerId());
+            });
     }
 
     /** Makes a move that is possible in the current scene. */
     void make(Move move) {
-        switch (move.kind()) {
+        switch (move.action()) {
             case SEND -> producer.send();
-            case LOSE_RECORD, LOSE_COPY, LOSE_RESPONSE -> traffic.plan(move.kind());
+            case LOSE_RECORD, LOSE_COPY, LOSE_RESPONSE -> traffic.plan(move.action());
             case KILL -> machine(move.first()).kill();
             case POWER -> machine(move.first()).losePower();
             case START -> machine(move.first()).start();
@@ -123,10 +127,10 @@ final class Cluster {
     }
 
     ClusterScene look() {
-        return lookout.scene(producer.look(), consumer.look(), traffic.look(List.copyOf(cuts)));
+        return scenes.scene(producer.look(), consumer.look(), traffic.look(List.copyOf(cuts)));
     }
 
-    Producer producer() {
+    ClusterProducer producer() {
         return producer;
     }
 
@@ -135,7 +139,7 @@ final class Cluster {
     }
 
     private SimNode nodeOf(int id) {
-        return id == ClusterScene.PRODUCER ? producerNode : machine(id).node;
+        return id == PRODUCER ? producerNode : machine(id).node;
     }
 
     int idOf(SimNode node) {
@@ -144,6 +148,6 @@ final class Cluster {
                 return machine.id;
             }
         }
-        return node == producerNode ? ClusterScene.PRODUCER : ClusterScene.CONSUMER;
+        return node == producerNode ? PRODUCER : CONSUMER;
     }
 }

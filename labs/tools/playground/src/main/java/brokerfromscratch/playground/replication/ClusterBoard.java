@@ -1,13 +1,13 @@
 package brokerfromscratch.playground.replication;
 
-import static brokerfromscratch.playground.replication.ClusterScene.NONE;
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
 
 import brokerfromscratch.playground.game.Board;
 import brokerfromscratch.playground.game.BoardScene;
+import brokerfromscratch.playground.game.Words;
 import brokerfromscratch.playground.replication.ClusterScene.Marks;
 import brokerfromscratch.playground.replication.ClusterScene.State;
 import brokerfromscratch.playground.replication.Judge.Finding;
-import brokerfromscratch.playground.replication.Move.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ final class ClusterBoard implements Board {
     private final ClusterChallenge challenge;
     private final boolean isMine;
     private final Timers timers;
-    private final Facts facts;
+    private final GameHistory history;
     private final ClientNews clientNews;
     private final long beganMs;
     private final ClusterScene start;
@@ -45,8 +45,8 @@ final class ClusterBoard implements Board {
         this.isMine = isMine;
         timers = new Timers(cluster);
         beganMs = cluster.simulation.nowMs();
-        facts = new Facts(cluster.look());
-        clientNews = new ClientNews(facts);
+        history = new GameHistory(cluster.look());
+        clientNews = new ClientNews(history);
         start = marked();
     }
 
@@ -63,16 +63,16 @@ final class ClusterBoard implements Board {
     @Override
     public Frame make(String word) {
         var move = Move.named(word).orElseThrow();
-        var before = facts.now();
+        var before = history.now();
         lastMoveMs = nowMs();
         isQuiet = false;
         clientNews.forget();
         cluster.make(move);
-        facts.moves.add(move);
-        facts.see(cluster.look(), nowMs());
-        var news = new ArrayList<>(List.of(News.of(move, facts.now())));
-        if (move.kind() == Kind.RESUME) {                  // the broker immediately handles all that has arrived
-            new BrokerNews(before, facts.now(), facts).addTo(news);
+        history.moves.add(move);
+        history.see(cluster.look(), nowMs());
+        var news = new ArrayList<>(List.of(News.of(move, history.now())));
+        if (move.action() == Action.RESUME) {                  // the broker immediately handles all that has arrived
+            new BrokerNews(before, history.now(), history).addTo(news);
         }
         return frame(news);
     }
@@ -84,17 +84,17 @@ final class ClusterBoard implements Board {
             look(news);                                    // the clock has moved since the last event
         }
         var frame = frame(news);
-        var needsTime = challenge.judge() == Writing.STOPS && !isWon && facts.now().writes().isWaiting();
+        var needsTime = challenge.judge() == WriteGoals.STOPS && !isWon && history.now().writes().isWaiting();
         isQuiet = news.isEmpty() && (nowMs() - lastMoveMs >= LONGEST_WAIT_MS
-            || !needsTime && marks.timer().isEmpty() && (isAtRest(facts.now()) || nowMs() - lastNewsMs >= PATIENCE_MS));
+            || !needsTime && marks.timer().isEmpty() && (isAtRest(history.now()) || nowMs() - lastNewsMs >= PATIENCE_MS));
         return frame;
     }
 
     private boolean look(List<News> news) {
-        var before = facts.now();
-        facts.see(cluster.look(), nowMs());
-        new BrokerNews(before, facts.now(), facts).addTo(news);
-        clientNews.addTo(news, before, facts.now());
+        var before = history.now();
+        history.see(cluster.look(), nowMs());
+        new BrokerNews(before, history.now(), history).addTo(news);
+        clientNews.addTo(news, before, history.now());
         return !news.isEmpty();
     }
 
@@ -111,14 +111,14 @@ final class ClusterBoard implements Board {
         var isJustWon = !isWon && isReached();
         isWon |= isJustWon;
         var told = news.stream().reduce(News::and).orElse(!isJustWon ? News.routine("")
-            : News.major("The producer has waited for " + facts.now().writes().waitedMs() / 1000 + " seconds."));
+            : News.major("The producer has waited for " + history.now().writes().waitedMs() / 1000 + " seconds."));
         lastNewsMs = told.sentence().isEmpty() ? lastNewsMs : nowMs();
         return new Frame(marked(), isMine ? told.withoutRules() : told.sentence(), told.isMajor(), nowMs());
     }
 
     private ClusterScene marked() {
-        marks = new Marks(timers.next(facts.now()), Math.max(challenge.words(facts.now()), marks.words()));
-        return facts.now().with(marks);
+        marks = new Marks(timers.next(history.now()), Math.max(challenge.words(history.now()), marks.words()));
+        return history.now().with(marks);
     }
 
     @Override
@@ -128,13 +128,13 @@ final class ClusterBoard implements Board {
 
     @Override
     public boolean isReached() {
-        return challenge.judge().isReached(facts);
+        return challenge.judge().isReached(history);
     }
 
     @Override
     public Optional<Verdict> verdict() {
         var mine = isReached() ? "Your classes took part; play the same address without `--mine` to compare." : "";
-        return Optional.of(challenge.judge().explain(facts)).filter(found -> found != Finding.NOTHING)
+        return Optional.of(challenge.judge().explain(history)).filter(found -> found != Finding.NOTHING)
             .map(found -> new Verdict(found.title(), Words.text(found.facts(), isMine ? mine : found.rule()), found.inKafka()));
     }
 
@@ -143,8 +143,8 @@ final class ClusterBoard implements Board {
         return menus().controls();
     }
 
-    private Menus menus() {
-        return new Menus(challenge.rules(), facts.now(), facts.moves, isQuiet, isWon);
+    private ClusterControls menus() {
+        return new ClusterControls(challenge.rules(), history.now(), history.moves, isQuiet, isWon);
     }
 
     @Override

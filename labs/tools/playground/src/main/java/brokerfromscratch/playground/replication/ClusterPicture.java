@@ -1,15 +1,15 @@
 package brokerfromscratch.playground.replication;
 
-import static brokerfromscratch.playground.replication.ClusterScene.CONSUMER;
-import static brokerfromscratch.playground.replication.ClusterScene.NONE;
-import static brokerfromscratch.playground.replication.ClusterScene.PRODUCER;
+import static brokerfromscratch.playground.replication.NodeIds.CONSUMER;
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
+import static brokerfromscratch.playground.replication.NodeIds.PRODUCER;
 
+import brokerfromscratch.playground.game.Words;
+import brokerfromscratch.playground.replication.ClusterLayout.Point;
 import brokerfromscratch.playground.replication.ClusterScene.Attempt;
-import brokerfromscratch.playground.replication.ClusterScene.Link;
 import brokerfromscratch.playground.replication.ClusterScene.Node;
 import brokerfromscratch.playground.replication.ClusterScene.State;
 import brokerfromscratch.playground.replication.ClusterScene.Timer;
-import brokerfromscratch.playground.replication.Layout.Point;
 import brokerfromscratch.playground.replication.Message.Type;
 import brokerfromscratch.recording.LogRows;
 import brokerfromscratch.recording.LogRows.Caption;
@@ -25,11 +25,11 @@ import java.util.stream.Stream;
 final class ClusterPicture {
     private final ClusterScene now;
     private final ClusterScene before;
-    private final Layout layout;
+    private final ClusterLayout layout;
     private final Markup svg = new Markup();
     private final LogRows rows;
 
-    ClusterPicture(ClusterScene now, ClusterScene before, Layout layout) {
+    ClusterPicture(ClusterScene now, ClusterScene before, ClusterLayout layout) {
         this.now = now;
         this.before = before;
         this.layout = layout;
@@ -40,7 +40,7 @@ final class ClusterPicture {
     String svg() {
         svg.scene(layout.size.x(), layout.size.y() - lift(), String.join(". ", now.facts()));
         rows.offsets();
-        Move.LINKS.forEach(this::link);
+        Link.CUTTABLE.forEach(this::link);
         if (now.reads().broker() != NONE) {
             link(new Link(CONSUMER, now.reads().broker()));
         }
@@ -75,7 +75,7 @@ final class ClusterPicture {
 
     private void messages() {
         var network = now.network();
-        var shown = new ArrayList<>(Facts.without(network.shown(), network.losses()));
+        var shown = new ArrayList<>(GameHistory.without(network.shown(), network.losses()));
         for (var message : shown) {
             if (!network.stops(message)) {
                 var wire = layout.wire(message.from(), message.to());
@@ -95,7 +95,7 @@ final class ClusterPicture {
         var isLost = now.network().losses().contains(message);
         var looks = isLost || message.type() == Type.ERROR ? " wrong" : now.network().stops(message) ? " held"
             : when(message.type() == Type.ACKNOWLEDGEMENT, "good") + when(message.type() == Type.FETCH, "minor");
-        var indent = layout == Layout.NARROW ? 5 : 0;      // for an arrow, because the message hides that of a short wire
+        var indent = layout == ClusterLayout.NARROW ? 5 : 0;      // for an arrow, because the message hides that of a short wire
         var half = 7 * message.label().length() / 2 + 11 + indent;
         svg.part(message.key(), "message travels" + looks, Math.max(half, Math.min(wire.spot().x(), layout.size.x() - half)),
                 wire.spot().y() + lower).add(" data-from='%s'>", wire.start().toString())
@@ -167,7 +167,7 @@ final class ClusterPicture {
 
     /** The first challenge has no line with the in-sync replicas, so a timer below that line moves up. */
     private int lift() {
-        return layout == Layout.NARROW && now.marks().words() < 3 ? 20 : 0;
+        return layout == ClusterLayout.NARROW && now.marks().words() < 3 ? 20 : 0;
     }
 
     // ---- the clients ----

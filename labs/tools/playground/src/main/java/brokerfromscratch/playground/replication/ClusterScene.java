@@ -1,8 +1,11 @@
 package brokerfromscratch.playground.replication;
 
+import static brokerfromscratch.playground.replication.NodeIds.BROKERS;
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
+
 import brokerfromscratch.playground.game.BoardScene;
-import brokerfromscratch.playground.replication.Move.Kind;
-import brokerfromscratch.playground.replication.Setup.Option;
+import brokerfromscratch.playground.game.Words;
+import brokerfromscratch.playground.replication.ClusterSetup.Option;
 import brokerfromscratch.recording.Logs.Entry;
 import brokerfromscratch.recording.Scene;
 import java.util.ArrayList;
@@ -14,22 +17,17 @@ import java.util.function.Predicate;
  * The playground at one moment.
  *
  * @param nodes      the brokers 1, 2 and 3
- * @param controller a broker, or {@link #NONE}
- * @param lost       the records that were acknowledged or read, and that the {@link Auditor} does not find any more
+ * @param controller a broker, or {@link NodeIds#NONE}
+ * @param lost       the records that were acknowledged or read, and that the {@link LossDetector} does not find any more
  */
-record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int controller, Writes writes, Reads reads,
+record ClusterScene(ClusterSetup setup, List<Node> nodes, Leadership leadership, int controller, Writes writes, Reads reads,
         Network network, List<String> lost, Marks marks) implements BoardScene {
-    /** No broker, or no epoch. */
-    static final int NONE = -1;
-    static final int PRODUCER = -2;
-    static final int CONSUMER = -3;
-
     enum State { RUNNING, STARTING, PAUSED, KILLED, WITHOUT_POWER }
 
     /**
      * A broker, as it sees itself.
      *
-     * @param leadsEpoch the epoch in which it acts as the leader, or {@link #NONE}
+     * @param leadsEpoch the epoch in which it acts as the leader, or {@link NodeIds#NONE}
      * @param log        what it had when it last served requests
      * @param kept       what is in its files now, which can differ while it is down or starting
      */
@@ -58,7 +56,7 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
 
     /** The producer's latest request. Its {@code failure} is empty while it waits, and otherwise the name of an error. */
     record Attempt(int broker, int number, String failure) {
-        static final Attempt NONE = new Attempt(ClusterScene.NONE, 0, "");
+        static final Attempt NONE = new Attempt(NodeIds.NONE, 0, "");
         static final String NO_CONNECTION = "no connection";
         static final String NO_RESPONSE = "no response";
     }
@@ -82,29 +80,13 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
         }
     }
 
-    /** The line between two brokers, or from a client to a broker. The lower number comes first. */
-    record Link(int first, int second) {
-        static Link between(int one, int other) {
-            return new Link(Math.min(one, other), Math.max(one, other));
-        }
-
-        /** Returns the key of its part in the picture. */
-        String key() {
-            return "link " + first + " " + second;
-        }
-
-        static List<Link> toOtherBrokers(int id) {
-            return Cluster.IDS.stream().filter(other -> other != id).map(other -> between(id, other)).toList();
-        }
-    }
-
     /**
      * @param planned  the kinds of messages of which the next one is lost
      * @param messages those on their way, the oldest first; some may wait at a cut
      * @param sent     since the last scene, including the lost ones
      * @param losses   since the last scene
      */
-    record Network(List<Link> cuts, List<Kind> planned, List<Message> messages, List<Message> sent, List<Message> losses) {
+    record Network(List<Link> cuts, List<Action> planned, List<Message> messages, List<Message> sent, List<Message> losses) {
         /** Returns the oldest message in each direction. */
         List<Message> shown() {
             return messages.stream().filter(each -> first(each.from(), each.to()).orElseThrow() == each).toList();
@@ -159,11 +141,11 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
 
     /** Returns true if any two brokers can talk. */
     boolean hasMajority() {
-        return Cluster.IDS.stream().anyMatch(this::hasPartner);
+        return BROKERS.stream().anyMatch(this::hasPartner);
     }
 
     boolean hasPartner(int id) {
-        return Cluster.IDS.stream().anyMatch(other -> other != id && canTalk(id, other));
+        return BROKERS.stream().anyMatch(other -> other != id && canTalk(id, other));
     }
 
     /** Returns the fenced brokers that a partition without a leader waits for. */
@@ -224,7 +206,7 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
         var facts = new ArrayList<String>();
         for (var node : nodes) {
             facts.add("Broker " + node.id() + (role(node.id()).isEmpty() ? "" : ", " + role(node.id()) + ",") + " has "
-                + Words.records(node.kept()));
+                + Readings.listed(node.kept()));
             if (marks.words() > 0 && hasReplica(node.id()) && node.state() == State.RUNNING) {
                 facts.add("Its high watermark is " + node.highWatermark());
             }
@@ -234,13 +216,13 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
             facts.add("In sync: " + (leadership.isr().isEmpty() ? "nobody" : Words.listed(leadership.isr())));
             obstacle().ifPresent(facts::add);
         }
-        network.cuts().forEach(link -> facts.add("The link between " + Words.ends(link) + " is cut"));
+        network.cuts().forEach(link -> facts.add(Words.capital(link.inWords()) + " is cut"));
         network.shown().forEach(each -> facts.add((network.stops(each) ? "At the cut: " : "On its way: ") + each.plain()));
         facts.add("Acknowledged: " + Words.listed(writes.acknowledged().stream().map(Acknowledged::value).toList()));
         if (writes.isWaiting()) {
             facts.add("The producer waits for " + writes.current());
         }
-        facts.add("The consumer has read " + Words.records(reads.seen()));
+        facts.add("The consumer has read " + Readings.listed(reads.seen()));
         if (!lost.isEmpty()) {
             facts.add("Lost: " + Words.listed(lost));
         }
@@ -255,11 +237,11 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
 
     @Override
     public String svg(Scene before) {
-        return new ClusterPicture(this, (ClusterScene) before, Layout.NARROW).svg();
+        return new ClusterPicture(this, (ClusterScene) before, ClusterLayout.NARROW).svg();
     }
 
     @Override
     public String wideSvg(Scene before) {
-        return new ClusterPicture(this, (ClusterScene) before, Layout.WIDE).svg();
+        return new ClusterPicture(this, (ClusterScene) before, ClusterLayout.WIDE).svg();
     }
 }

@@ -1,7 +1,7 @@
 package brokerfromscratch.playground.replication;
 
 import brokerfromscratch.playground.replication.ClusterScene.Acknowledged;
-import brokerfromscratch.playground.replication.Setup.Option;
+import brokerfromscratch.playground.replication.ClusterSetup.Option;
 import java.util.Optional;
 
 /**

@@ -1,5 +1,7 @@
 package brokerfromscratch.playground.replication;
 
+import brokerfromscratch.playground.game.Words;
+
 /** Decides whether a goal is reached, and explains why or why not. */
 interface Judge {
     /**
@@ -22,8 +24,8 @@ interface Judge {
         }
     }
 
-    boolean isReached(Facts facts);
+    boolean isReached(GameHistory facts);
 
     /** Explains the game at the moment of the win, or when nothing more happens without a move. */
-    Finding explain(Facts facts);
+    Finding explain(GameHistory facts);
 }

@@ -1,5 +1,7 @@
 package brokerfromscratch.playground.replication;
 
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
+
 import brokerfromscratch.playground.replication.ClusterScene.Node;
 import brokerfromscratch.playground.replication.ClusterScene.State;
 import brokerfromscratch.recording.Logs.Entry;
@@ -134,7 +136,7 @@ final class Machine {
         } else if (node.isUp()) {
             kept = readSegment();                          // a broker copies and truncates before it is ready
         }
-        return new Node(id, state(), hosted != null && hosted.leading() ? epoch : ClusterScene.NONE, isFenced, entries,
+        return new Node(id, state(), hosted != null && hosted.leading() ? epoch : NONE, isFenced, entries,
             offsets == null ? 0 : (int) offsets.highWatermark(), kept);
     }
 

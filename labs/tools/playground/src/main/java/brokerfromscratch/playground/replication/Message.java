@@ -1,6 +1,5 @@
 package brokerfromscratch.playground.replication;
 
-import brokerfromscratch.playground.replication.ClusterScene.Link;
 import java.util.List;
 
 /**
@@ -43,7 +42,7 @@ record Message(Type type, int from, int to, List<String> letters) {
     String inWords() {
         var records = letters.size() > 1 ? letters.size() + " records" : "`" + letters.get(0) + "`";
         return switch (type) {
-            case LEAVING, RECORD, DELIVERY -> (letters.size() > 1 ? "" : "the record ") + records + " for " + Words.name(to);
+            case LEAVING, RECORD, DELIVERY -> (letters.size() > 1 ? "" : "the record ") + records + " for " + NodeIds.inWords(to);
             case COPY -> "the copy of " + records + " for broker " + to;
             case FETCH -> "the fetch with which broker " + from + " confirms " + records;
             case ACKNOWLEDGEMENT -> "the acknowledgement of " + records;

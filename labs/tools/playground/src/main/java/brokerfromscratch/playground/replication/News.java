@@ -1,8 +1,8 @@
 package brokerfromscratch.playground.replication;
 
-import static brokerfromscratch.playground.replication.ClusterScene.PRODUCER;
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
+import static brokerfromscratch.playground.replication.NodeIds.PRODUCER;
 
-import brokerfromscratch.playground.replication.ClusterScene.Link;
 import brokerfromscratch.playground.replication.ClusterScene.Writes;
 
 /**
@@ -34,7 +34,7 @@ record News(String sentence, String withoutRules, boolean isMajor) {
     /** Describes a move of the reader. */
     static News of(Move move, ClusterScene now) {
         var broker = "broker " + move.first();
-        return switch (move.kind()) {
+        return switch (move.action()) {
             case SEND -> sending(now.writes());
             case LOSE_RECORD -> routine("The network will lose the next record that the producer sends.");
             case LOSE_COPY -> routine("The network will lose the next copy that the leader sends to a follower.");
@@ -49,8 +49,8 @@ record News(String sentence, String withoutRules, boolean isMajor) {
             case ISOLATE -> major("You cut " + broker + " off from the other brokers"
                 + (now.network().cuts().contains(new Link(PRODUCER, move.first())) ? "." : ", but not from the clients."));
             case REJOIN -> major("You connect " + broker + " to the other brokers again.");
-            case CUT -> major("You cut the link between " + Words.ends(move.link()) + ", and neither is told.");
-            case HEAL -> major("You heal the link between " + Words.ends(move.link()) + ".");
+            case CUT -> major("You cut " + move.link().inWords() + ", and neither is told.");
+            case HEAL -> major("You heal " + move.link().inWords() + ".");
             case DROP -> major("You lose " + now.network().losses().get(0).inWords() + ", and its connection breaks.");
         };
     }
@@ -65,7 +65,7 @@ record News(String sentence, String withoutRules, boolean isMajor) {
         if (!letter.equals(writes.current())) {
             return routine("The producer keeps `" + letter + "` until `" + writes.current() + "` is acknowledged.");
         }
-        return writes.leader() == ClusterScene.NONE ? routine("The producer keeps `" + letter + "` until it finds a leader.")
+        return writes.leader() == NONE ? routine("The producer keeps `" + letter + "` until it finds a leader.")
             : routine("The producer sends the record `" + letter + "` to broker " + writes.leader() + ".");
     }
 }

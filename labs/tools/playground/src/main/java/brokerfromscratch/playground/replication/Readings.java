@@ -1,5 +1,6 @@
 package brokerfromscratch.playground.replication;
 
+import brokerfromscratch.playground.game.Words;
 import brokerfromscratch.recording.Logs.Entry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -12,12 +13,26 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 final class Readings {
     static final TopicPartition PARTITION = new TopicPartition("readings", 0);
     static final int MOST = 26;
+    private static final int MOST_NAMED = 4;
     private static final String PREFIX = "reading ";
 
     private Readings() {}
 
     static String letter(int number) {
         return String.valueOf((char) ('a' + number));
+    }
+
+    /** Returns all letters, as in "a, b and c". */
+    static String listed(List<Entry> entries) {
+        return Words.listed(entries.stream().map(Entry::value).toList());
+    }
+
+    /** Returns the letters between backticks, for a sentence; or their number, if they are many. */
+    static String inWords(List<Entry> entries) {
+        if (entries.size() > MOST_NAMED) {
+            return Words.counted(entries.size(), "record");
+        }
+        return Words.listed(entries.stream().map(entry -> "`" + entry.value() + "`").toList());
     }
 
     static SimpleRecord record(String letter, long timestampMs) {

@@ -1,5 +1,7 @@
 package brokerfromscratch.playground.replication;
 
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
+
 import brokerfromscratch.testkit.SimClient;
 import java.util.List;
 import minibroker.simulator.SimNode;
@@ -36,7 +38,7 @@ final class Route {
             .map(address -> new SimClient(node.env(), node.loop(), address).waitingAtMost(timeoutMs)).toList();
     }
 
-    /** Returns the broker that leads as far as this client knows, or {@link ClusterScene#NONE}. */
+    /** Returns the broker that leads as far as this client knows, or {@link NodeIds#NONE}. */
     int leader() {
         return leader;
     }
@@ -52,7 +54,7 @@ final class Route {
         forMetadata.forEach(client -> client.ask(ApiKeys.METADATA, METADATA_VERSION, request,
             response -> response.map(MetadataResponse.class::cast).ifPresent(this::learn)));
         node.loop().schedule(RETRY_BACKOFF_MS, () -> {
-            if (leader == ClusterScene.NONE) {
+            if (leader == NONE) {
                 findLeader(retry);
             } else {
                 retry.run();

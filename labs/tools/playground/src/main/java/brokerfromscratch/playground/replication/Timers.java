@@ -1,5 +1,8 @@
 package brokerfromscratch.playground.replication;
 
+import static brokerfromscratch.playground.replication.NodeIds.BROKERS;
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
+
 import brokerfromscratch.playground.replication.ClusterScene.Timer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,9 +49,9 @@ final class Timers {
 
     /** Returns the length of each timeout that is running, by its purpose. */
     private Map<String, Integer> running(ClusterScene scene) {
-        controller = scene.controller() == ClusterScene.NONE ? controller : scene.controller();
+        controller = scene.controller() == NONE ? controller : scene.controller();
         var leader = scene.leadership().leader();
-        var hasMajority = Cluster.IDS.stream().anyMatch(other -> other != controller && scene.canTalk(controller, other));
+        var hasMajority = BROKERS.stream().anyMatch(other -> other != controller && scene.canTalk(controller, other));
         var running = new TreeMap<String, Integer>();
         for (var node : scene.nodes()) {
             var id = node.id();
@@ -64,7 +67,7 @@ final class Timers {
             }
         }
         for (int id : scene.leadership().isr()) {
-            if (leader != ClusterScene.NONE && !scene.node(leader).isSilent() && !scene.canTalk(leader, id)
+            if (leader != NONE && !scene.node(leader).isSilent() && !scene.canTalk(leader, id)
                     && scene.node(id).log().size() < scene.node(leader).log().size()) {
                 running.put("The leader asks to drop broker " + id, Machine.LONGEST_LAG_MS);
             }

@@ -1,13 +1,11 @@
 package brokerfromscratch.playground.replication;
 
-import static brokerfromscratch.playground.replication.ClusterScene.CONSUMER;
-import static brokerfromscratch.playground.replication.ClusterScene.NONE;
-import static brokerfromscratch.playground.replication.ClusterScene.PRODUCER;
+import static brokerfromscratch.playground.replication.NodeIds.CONSUMER;
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
+import static brokerfromscratch.playground.replication.NodeIds.PRODUCER;
 
-import brokerfromscratch.playground.replication.ClusterScene.Link;
 import brokerfromscratch.playground.replication.ClusterScene.Network;
 import brokerfromscratch.playground.replication.Message.Type;
-import brokerfromscratch.playground.replication.Move.Kind;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +24,7 @@ final class Traffic implements Predicate<Sent> {
     private record Flight(Message message, Sent frame) {}
 
     private final Cluster cluster;
-    private final List<Kind> planned = new ArrayList<>();
+    private final List<Action> planned = new ArrayList<>();
     private final List<Flight> flights = new ArrayList<>();
     private final List<Message> sent = new ArrayList<>();  // since the last look, as are the losses
     private final List<Message> losses = new ArrayList<>();
@@ -39,8 +37,8 @@ final class Traffic implements Predicate<Sent> {
         this.cluster = cluster;
     }
 
-    void plan(Kind kind) {
-        planned.add(kind);
+    void plan(Action action) {
+        planned.add(action);
     }
 
     /** Loses the oldest message in this direction. */
@@ -88,9 +86,9 @@ final class Traffic implements Predicate<Sent> {
 
     private boolean takesPlannedLoss(Message message) {
         return switch (message.type()) {
-            case RECORD -> planned.remove(Kind.LOSE_RECORD);
-            case COPY -> planned.remove(Kind.LOSE_COPY);
-            case ACKNOWLEDGEMENT, ERROR -> planned.remove(Kind.LOSE_RESPONSE);
+            case RECORD -> planned.remove(Action.LOSE_RECORD);
+            case COPY -> planned.remove(Action.LOSE_COPY);
+            case ACKNOWLEDGEMENT, ERROR -> planned.remove(Action.LOSE_RESPONSE);
             case LEAVING, FETCH, DELIVERY -> false;
         };
     }
@@ -116,8 +114,8 @@ final class Traffic implements Predicate<Sent> {
 
     private static Type typeOfResponse(Sent frame) {
         var bytes = ByteBuffer.wrap(frame.bytes());
-        ResponseHeader.parse(bytes, ApiKeys.PRODUCE.responseHeaderVersion(Producer.PRODUCE_VERSION));
-        var response = ProduceResponse.parse(new ByteBufferAccessor(bytes), Producer.PRODUCE_VERSION);
+        ResponseHeader.parse(bytes, ApiKeys.PRODUCE.responseHeaderVersion(ClusterProducer.PRODUCE_VERSION));
+        var response = ProduceResponse.parse(new ByteBufferAccessor(bytes), ClusterProducer.PRODUCE_VERSION);
         return response.errorCounts().containsKey(Errors.NONE) ? Type.ACKNOWLEDGEMENT : Type.ERROR;
     }
 }

@@ -2,12 +2,12 @@
  * The board with three complete brokers, one partition, a producer and a consumer.
  *
  * <pre>
- *   ClusterBoard ──Move──▶ Cluster: Machines, Producer, Reader, Auditor, Traffic
+ *   ClusterBoard ──Move──▶ Cluster: Machines, ClusterProducer, ClusterConsumer, LossDetector, Traffic
  *     │ ◀──ClusterScene──────┘          after each event of the simulation
- *     ├─▶ Facts                         what has happened to each record, and each election
+ *     ├─▶ GameHistory                         what has happened to each record, and each election
  *     ├─▶ BrokerNews, ClientNews        a sentence if two scenes differ, and then time stops
  *     ├─▶ Judge                         is the goal reached, and why or why not?
- *     └─▶ ClusterPicture, Menus         what the reader sees, and can click
+ *     └─▶ ClusterPicture, ClusterControls         what the reader sees, and can click
  * </pre>
  */
 package brokerfromscratch.playground.replication;

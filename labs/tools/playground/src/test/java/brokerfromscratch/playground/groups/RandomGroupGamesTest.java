@@ -50,7 +50,7 @@ class RandomGroupGamesTest {
             game.play(move.equals(Game.WAIT) ? Game.STEP : move);
             scenes.add(Games.scene(game));
             if (game.history().size() > known) {
-                new Claims(scenes).checkNews(game.now().sentence());
+                new GroupClaims(scenes).checkNews(game.now().sentence());
             }
             open.removeIf(this::checkVerdict);
         } while (move.equals(Game.WAIT) && !game.isQuiet());
@@ -60,7 +60,7 @@ class RandomGroupGamesTest {
     private boolean checkVerdict(GroupChallenge challenge) {
         var finding = challenge.judge().apply(Games.scene(game));
         if (finding.isReached() || Games.scene(game).isAtRest() && !finding.text().isEmpty()) {
-            new Claims(scenes).checkVerdict(finding.text());
+            new GroupClaims(scenes).checkVerdict(finding.text());
         }
         return finding.isReached();
     }

@@ -9,7 +9,7 @@ import brokerfromscratch.playground.game.Board.Offer;
 import brokerfromscratch.playground.game.Board.Thing;
 import brokerfromscratch.playground.game.Game;
 import brokerfromscratch.playground.game.Game.Step;
-import brokerfromscratch.playground.replication.Setup.Option;
+import brokerfromscratch.playground.replication.ClusterSetup.Option;
 import brokerfromscratch.recording.Logs.Entry;
 import java.util.List;
 import java.util.Random;
@@ -76,7 +76,7 @@ class RandomMovesTest {
             var keys = things.stream().map(thing -> "data-key='" + thing.key() + "'").toList();
 
             assertThat(things).flatExtracting(Thing::offers).extracting(Offer::move)
-                .containsAll(Move.every().stream().map(Move::toString).filter(game::isPossible).toList());
+                .containsAll(Move.ALL.stream().map(Move::toString).filter(game::isPossible).toList());
             assertThat(scene(game).svg(scene(game))).contains(keys);
             assertThat(scene(game).wideSvg(scene(game))).contains(keys);
         }

@@ -73,20 +73,20 @@ class ReasonsTest {
         }
         if (game.history().size() > known) {
             var sentence = game.now().sentence();
-            var checked = check(sentence, Claim.OF_SENTENCES, game, witness);
+            var checked = check(sentence, ClusterClaim.OF_SENTENCES, game, witness);
             require(reasons(checked) == reasons(sentence), "no claim for: " + sentence, game);
         }
         game.verdict().filter(any -> !wasWon)
-            .ifPresent(verdict -> check(verdict.text() + " " + verdict.inKafka(), Claim.OF_VERDICTS, game, witness));
+            .ifPresent(verdict -> check(verdict.text() + " " + verdict.inKafka(), ClusterClaim.OF_VERDICTS, game, witness));
     }
 
     /** Returns the words that were checked. */
-    private String check(String text, List<Claim> claims, Game game, Witness witness) {
+    private String check(String text, List<ClusterClaim> claims, Game game, Witness witness) {
         var letter = LETTER.matcher(text).results().map(each -> each.group(1)).findFirst().orElse("");
         var checked = new StringBuilder();
         for (var claim : claims) {
             for (var match = claim.words().matcher(text); match.find();) {
-                require(claim.isTrue().test(new Claim.Said(match, letter, witness)), match.group(), game);
+                require(claim.isTrue().test(new ClusterClaim.Said(match, letter, witness)), match.group(), game);
                 checked.append(match.group());
             }
         }

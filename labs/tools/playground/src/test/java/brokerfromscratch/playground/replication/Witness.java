@@ -1,5 +1,7 @@
 package brokerfromscratch.playground.replication;
 
+import static brokerfromscratch.playground.replication.NodeIds.BROKERS;
+
 import brokerfromscratch.playground.game.Game;
 import brokerfromscratch.playground.replication.ClusterScene.State;
 import java.io.IOException;
@@ -11,14 +13,14 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Notes the state after each step of a game, without {@link Facts}. Which broker has a record, it reads from their disks. */
+/** Notes the state after each step of a game, without {@link GameHistory}. It reads the records from the brokers' disks. */
 final class Witness {
     private static final String FOLDER = "readings-0";
 
     /** @param files the letters in each broker's segments */
     record Moment(ClusterScene scene, List<List<String>> files, int atMs) {
         List<Integer> holders(String letter) {
-            return Cluster.IDS.stream().filter(id -> files.get(id - 1).contains(letter)).toList();
+            return BROKERS.stream().filter(id -> files.get(id - 1).contains(letter)).toList();
         }
     }
 
@@ -26,7 +28,7 @@ final class Witness {
 
     void note(Game game) {
         var cluster = ((ClusterBoard) game.board()).cluster;
-        moments.add(new Moment(PlaygroundTest.scene(game), Cluster.IDS.stream().map(id -> letters(cluster.machine(id))).toList(),
+        moments.add(new Moment(PlaygroundTest.scene(game), BROKERS.stream().map(id -> letters(cluster.machine(id))).toList(),
             game.now().atMs()));
     }
 

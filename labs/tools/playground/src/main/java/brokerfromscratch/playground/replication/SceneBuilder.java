@@ -1,5 +1,8 @@
 package brokerfromscratch.playground.replication;
 
+import static brokerfromscratch.playground.replication.NodeIds.BROKERS;
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
+
 import brokerfromscratch.playground.replication.ClusterScene.Leadership;
 import brokerfromscratch.playground.replication.ClusterScene.Marks;
 import brokerfromscratch.playground.replication.ClusterScene.Network;
@@ -16,23 +19,23 @@ import org.apache.kafka.common.TopicIdPartition;
  * Combines what the three brokers know into one scene. They may disagree, so it keeps the newest committed state that any of
  * them has ever had. It must look after each event of the simulation.
  */
-final class Lookout {
+final class SceneBuilder {
     private final List<Machine> machines;
-    private final Setup setup;
-    private final Auditor auditor;
+    private final ClusterSetup setup;
+    private final LossDetector lossDetector;
     private final TopicIdPartition partition;
     private final MetadataImage[] images = new MetadataImage[3];
     private final boolean[] actsAsController = new boolean[3];
     private final boolean[] isFenced = new boolean[3];
     private Leadership leadership;
     private int partitionEpoch = -1;
-    private int controller = ClusterScene.NONE;
+    private int controller = NONE;
     private List<String> lost = List.of();
 
-    Lookout(List<Machine> machines, Setup setup, Auditor auditor) {
+    SceneBuilder(List<Machine> machines, ClusterSetup setup, LossDetector lossDetector) {
         this.machines = machines;
         this.setup = setup;
-        this.auditor = auditor;
+        this.lossDetector = lossDetector;
         this.partition = machines.get(0).image().partition(Readings.PARTITION.topic(), 0).orElseThrow();
     }
 
@@ -51,7 +54,7 @@ final class Lookout {
             controller = machine.id;
             images[machine.id - 1] = null;
         } else if (!acts && controller == machine.id) {
-            controller = ClusterScene.NONE;
+            controller = NONE;
         }
         actsAsController[machine.id - 1] = acts;
     }
@@ -70,7 +73,7 @@ final class Lookout {
                 candidates.eligible(), candidates.lastKnown());
         }
         if (machine.id == controller) {
-            Cluster.IDS.forEach(id -> isFenced[id - 1] = !image.isAvailable(id));
+            BROKERS.forEach(id -> isFenced[id - 1] = !image.isAvailable(id));
         }
     }
 
@@ -80,6 +83,6 @@ final class Lookout {
         reads.seen().forEach(each -> promised.put(each.value(), each.offset()));
         writes.acknowledged().forEach(each -> promised.put(each.value(), each.offset()));
         leader.log().forEach(each -> promised.remove(each.value()));
-        lost = auditor.confirm(promised, leader.id());
+        lost = lossDetector.confirm(promised, leader.id());
     }
 }

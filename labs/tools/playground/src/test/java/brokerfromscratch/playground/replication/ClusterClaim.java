@@ -1,23 +1,24 @@
 package brokerfromscratch.playground.replication;
 
-import static brokerfromscratch.playground.replication.ClusterScene.NONE;
+import static brokerfromscratch.playground.replication.NodeIds.BROKERS;
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
 
 import brokerfromscratch.playground.replication.ClusterScene.Acknowledged;
 import brokerfromscratch.playground.replication.ClusterScene.Leadership;
 import brokerfromscratch.playground.replication.ClusterScene.Node;
 import brokerfromscratch.playground.replication.ClusterScene.State;
-import brokerfromscratch.playground.replication.Setup.Option;
+import brokerfromscratch.playground.replication.ClusterSetup.Option;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Words of a sentence or a verdict, and the state that makes them true. */
-record Claim(Pattern words, Predicate<Said> isTrue) {
+record ClusterClaim(Pattern words, Predicate<Said> isTrue) {
     /** A place where the words were found. {@code letter} is the first record that the text names. */
     record Said(Matcher match, String letter, Witness witness) {
         List<Integer> ids(int group) {
-            return Cluster.IDS.stream().filter(id -> match.group(group).contains(id.toString())).toList();
+            return BROKERS.stream().filter(id -> match.group(group).contains(id.toString())).toList();
         }
 
         int id() {
@@ -58,14 +59,14 @@ record Claim(Pattern words, Predicate<Said> isTrue) {
         }
     }
 
-    static final List<Claim> OF_SENTENCES = List.of(
+    static final List<ClusterClaim> OF_SENTENCES = List.of(
         of("# (?:acknowledges|answers|stores|copies|removes|learns)", Said::runs),
         of("# (?:stores|copies|gets the copy of) `(.)`", it -> it.witness.last().holders(it.match.group(2)).contains(it.id())),
         of("# stores ~because it is the leader", it -> it.leader() == it.id()),
         of("# stores ~because it does not know", it -> it.leader() != it.id() && it.node().leadsEpoch() != NONE),
         of("because nothing shows", it -> !it.now().setup().isOn(Option.IDEMPOTENCE)),
         of("already on its way when # stopped", it -> !it.runs()),
-        of("because all three brokers have it", it -> it.holders().equals(Cluster.IDS)),
+        of("because all three brokers have it", it -> it.holders().equals(BROKERS)),
         of("because it is on #, the two", it -> it.holders().containsAll(it.ids(1)) && it.isr().equals(it.ids(1))),
         of("# acknowledges ~because no other", it -> it.isr().equals(it.ids(1))),
         of("because `acks=1`", it -> !it.now().setup().waitsForAll()),
@@ -93,7 +94,7 @@ record Claim(Pattern words, Predicate<Said> isTrue) {
             it -> !it.now().node(it.leader()).log().containsAll(it.witness.previous().scene().node(it.id()).log())),
         of("`(.)` is lost:", it -> !it.witness.last().holders(it.match.group(1)).contains(it.leader())));
 
-    static final List<Claim> OF_VERDICTS = List.of(
+    static final List<ClusterClaim> OF_VERDICTS = List.of(
         of("was acknowledged, (?:only )?# had it", it -> it.witness.ever(
             at -> !at.scene().isAcknowledged(it.letter) && at.holders(it.letter).equals(it.ids(1)))),
         of("was read, (?:only )?# had it", it -> it.witness.everBetween((from, to) -> !from.scene().wasRead(it.letter)
@@ -129,8 +130,8 @@ record Claim(Pattern words, Predicate<Said> isTrue) {
             && at.scene().isAcknowledged(it.match.group(2)) && !at.holders(it.match.group(2)).contains(it.id()))));
 
     /** In the words, {@code #} stands for one or more brokers, and {@code ~} for any part of a sentence. */
-    private static Claim of(String words, Predicate<Said> isTrue) {
-        return new Claim(Pattern.compile(words.replace("#", "[Bb]rokers? (\\d(?:(?:,| and| or) \\d)*)").replace("~", "[^.]*")),
-            isTrue);
+    private static ClusterClaim of(String words, Predicate<Said> isTrue) {
+        var pattern = words.replace("#", "[Bb]rokers? (\\d(?:(?:,| and| or) \\d)*)").replace("~", "[^.]*");
+        return new ClusterClaim(Pattern.compile(pattern), isTrue);
     }
 }

@@ -7,9 +7,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The settings of a game. They never change during a game; with another one, the same moves are played from the start. */
-record Setup(List<String> values) {
+record ClusterSetup(List<String> values) {
     /** What a careful team chooses. */
-    static final Setup SAFE = new Setup(List.of("3", "all", "2", "on", "off", "off"));
+    static final ClusterSetup SAFE = new ClusterSetup(List.of("3", "all", "2", "on", "off", "off"));
 
     /** A setting that the reader can change. */
     enum Option {
@@ -33,8 +33,8 @@ record Setup(List<String> values) {
         }
     }
 
-    static Setup of(Map<String, String> byKey) {
-        return new Setup(Stream.of(Option.values()).map(option -> byKey.get(option.key)).toList());
+    static ClusterSetup of(Map<String, String> byKey) {
+        return new ClusterSetup(Stream.of(Option.values()).map(option -> byKey.get(option.key)).toList());
     }
 
     Map<String, String> byKey() {
@@ -72,7 +72,7 @@ record Setup(List<String> values) {
     }
 
     /** As in Kafka's producer, idempotence needs {@code acks=all}. So a change of one of them may change the other. */
-    Setup with(Option option, String value) {
+    ClusterSetup with(Option option, String value) {
         var changed = new ArrayList<>(values);
         changed.set(option.ordinal(), value);
         if (option == Option.ACKS && value.equals("1")) {
@@ -80,6 +80,6 @@ record Setup(List<String> values) {
         } else if (option == Option.IDEMPOTENCE && value.equals("on")) {
             changed.set(Option.ACKS.ordinal(), "all");
         }
-        return new Setup(List.copyOf(changed));
+        return new ClusterSetup(List.copyOf(changed));
     }
 }

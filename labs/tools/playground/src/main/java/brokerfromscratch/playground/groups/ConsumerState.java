@@ -10,8 +10,8 @@ import java.util.SortedMap;
  * @param processed     how many records of the batch are done
  * @param workedSeconds on the next one
  */
-record Monitor(int id, Life life, Standing standing, boolean isSlow, SortedMap<Integer, Integer> positions, List<Reading> batch,
-        int processed, int workedSeconds, int secondsSincePoll) {
+record ConsumerState(int id, Life life, Standing standing, boolean isSlow, SortedMap<Integer, Integer> positions,
+        List<Reading> batch, int processed, int workedSeconds, int secondsSincePoll) {
     enum Life {
         RUNNING, STOPPING, STOPPED, CRASHED;
 

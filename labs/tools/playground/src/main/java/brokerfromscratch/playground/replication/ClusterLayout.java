@@ -1,9 +1,8 @@
 package brokerfromscratch.playground.replication;
 
-import static brokerfromscratch.playground.replication.ClusterScene.PRODUCER;
+import static brokerfromscratch.playground.replication.NodeIds.PRODUCER;
 
 import brokerfromscratch.playground.game.BoardScene;
-import brokerfromscratch.playground.replication.ClusterScene.Link;
 import brokerfromscratch.recording.LogRows;
 import brokerfromscratch.recording.Markup;
 
@@ -18,7 +17,7 @@ import brokerfromscratch.recording.Markup;
  *   in sync             timer              ╰── broker 3 ─╯╯
  * </pre>
  */
-enum Layout {
+enum ClusterLayout {
     WIDE(new Point(BoardScene.WIDTH, BoardScene.HEIGHT), new Point(150, 92), 5, new Point(2, 318), new Point(402, 303)) {
         @Override
         LogRows rows(Markup svg, int longestLog) {
@@ -135,7 +134,7 @@ enum Layout {
     final Point status;
     final Point timer;
 
-    Layout(Point size, Point clientSize, int chips, Point status, Point timer) {
+    ClusterLayout(Point size, Point clientSize, int chips, Point status, Point timer) {
         this.size = size;
         this.clientSize = clientSize;
         this.chips = chips;

@@ -13,7 +13,7 @@ import brokerfromscratch.playground.game.BoardScene;
  *                                                         processed: a1 c1 a2
  * </pre>
  */
-record Layout(boolean isWide, int partitions, int consumers) {
+record GroupLayout(boolean isWide, int partitions, int consumers) {
     private static final int TOP = 20;                     // of the three columns
     private static final int COLUMN = 280;                 // their height
 

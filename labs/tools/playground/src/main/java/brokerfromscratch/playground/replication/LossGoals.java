@@ -1,18 +1,18 @@
 package brokerfromscratch.playground.replication;
 
-import static brokerfromscratch.playground.replication.ClusterScene.NONE;
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
 
-import brokerfromscratch.playground.replication.Facts.Fate;
+import brokerfromscratch.playground.game.Words;
+import brokerfromscratch.playground.replication.ClusterSetup.Option;
+import brokerfromscratch.playground.replication.GameHistory.Fate;
 import brokerfromscratch.playground.replication.Message.Type;
-import brokerfromscratch.playground.replication.Move.Kind;
-import brokerfromscratch.playground.replication.Setup.Option;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The goals that are about losing a record. */
-enum LostRecord implements Judge {
+enum LossGoals implements Judge {
     ACKNOWLEDGED, READ,
     /** As {@link #ACKNOWLEDGED}, but it is enough that Kafka's election would have lost the record. */
     ON_KAFKA,
@@ -20,8 +20,8 @@ enum LostRecord implements Judge {
     NO_GOAL;
 
     @Override
-    public boolean isReached(Facts facts) {
-        return this != NO_GOAL && lost(facts.now()).isPresent() || this == ON_KAFKA && LastLeader.loss(facts).isPresent();
+    public boolean isReached(GameHistory history) {
+        return this != NO_GOAL && lost(history.now()).isPresent() || this == ON_KAFKA && KafkaElection.loss(history).isPresent();
     }
 
     private Optional<String> lost(ClusterScene now) {
@@ -33,25 +33,25 @@ enum LostRecord implements Judge {
     }
 
     @Override
-    public Finding explain(Facts facts) {
-        var lost = lost(facts.now());
+    public Finding explain(GameHistory history) {
+        var lost = lost(history.now());
         if (lost.isPresent()) {
-            return whyLost(lost.get(), facts);
+            return whyLost(lost.get(), history);
         }
-        var onKafka = LastLeader.loss(facts);
+        var onKafka = KafkaElection.loss(history);
         if (onKafka.isPresent()) {
             var found = onKafka.get();
-            return this == ON_KAFKA && facts.now().setup().equals(Setup.SAFE)
+            return this == ON_KAFKA && history.now().setup().equals(ClusterSetup.SAFE)
                 ? new Finding("You did it, on Apache Kafka.", found.facts(), found.rule(), found.inKafka())
-                : isReached(facts) ? found : whyNotLost(facts).withKafka(found.inKafka());
+                : isReached(history) ? found : whyNotLost(history).withKafka(found.inKafka());
         }
-        var risk = LastLeader.risk(facts);
-        return this == NO_GOAL && risk.isEmpty() ? Finding.NOTHING : whyNotLost(facts).withKafka(risk);
+        var risk = KafkaElection.risk(history);
+        return this == NO_GOAL && risk.isEmpty() ? Finding.NOTHING : whyNotLost(history).withKafka(risk);
     }
 
-    private Finding whyLost(String letter, Facts facts) {
-        var now = facts.now();
-        var fate = facts.of(letter);
+    private Finding whyLost(String letter, GameHistory history) {
+        var now = history.now();
+        var fate = history.of(letter);
         var had = (this == READ ? fate.read : fate.answered).holders(letter);
         var still = now.holders(letter);
         var leader = now.leadership().leader();
@@ -61,13 +61,13 @@ enum LostRecord implements Judge {
             !had.equals(List.copyOf(fate.forgottenBy)) ? forgotten(fate) : "It was only in memory when the power went.",
             leader == NONE ? "" : "Broker " + leader + " then led without it"
                 + (still.isEmpty() ? "." : ", although " + Words.brokers(still) + " still had it.")),
-            ruleOfLoss(letter, had, facts));
+            ruleOfLoss(letter, had, history));
     }
 
-    private static String ruleOfLoss(String letter, List<Integer> had, Facts facts) {
-        var setup = facts.now().setup();
-        var forgotten = facts.of(letter).forgottenBy;
-        var passedOver = facts.elections.stream()
+    private static String ruleOfLoss(String letter, List<Integer> had, GameHistory history) {
+        var setup = history.now().setup();
+        var forgotten = history.of(letter).forgottenBy;
+        var passedOver = history.elections.stream()
             .filter(each -> !each.after().holders(letter).isEmpty() && !each.after().node(each.leader()).has(letter)).toList();
         if (passedOver.stream().anyMatch(Election::isUnclean)) {
             return "An unclean election prefers a leader that lacks records to no leader at all.";
@@ -82,26 +82,26 @@ enum LostRecord implements Judge {
     }
 
     /** Explains the record that came closest to being lost. */
-    private Finding whyNotLost(Facts facts) {
-        var now = facts.now();
+    private Finding whyNotLost(GameHistory history) {
+        var now = history.now();
         var closest = IntStream.range(0, now.writes().records()).mapToObj(Readings::letter).filter(each -> counts(each, now))
-            .sorted(Comparator.comparingInt(each -> 2 * now.holders(each).size() + (escape(each, facts).isEmpty() ? 1 : 0)))
+            .sorted(Comparator.comparingInt(each -> 2 * now.holders(each).size() + (escape(each, history).isEmpty() ? 1 : 0)))
             .findFirst();
         if (closest.isEmpty()) {
             return now.writes().records() == 0 ? new Finding("There is no record to lose, so send one.", "")
-                : Writing.obstacle(now).after("No record was " + verb()
-                    + (facts.of("a").wasRejected ? ": the leader rejected `a` with `NOT_ENOUGH_REPLICAS`." : "."));
+                : WriteGoals.obstacle(now).after("No record was " + verb()
+                    + (history.of("a").wasRejected ? ": the leader rejected `a` with `NOT_ENOUGH_REPLICAS`." : "."));
         }
         var letter = closest.get();
         var holders = now.holders(letter);
         var where = holders.isEmpty() ? "No broker has `" + letter + "` any more, but only a leader can show that it is lost."
             : Words.brokers(holders, "still has", "still have") + " `" + letter + "`.";
         if (!now.hasLeader()) {
-            return Writing.withoutLeader(now).after(where);
+            return WriteGoals.withoutLeader(now).after(where);
         }
         var leader = now.leadership().leader();
         var lacking = now.brokers(node -> now.hasReplica(node.id()) && !node.has(letter));
-        var escape = escape(letter, facts);
+        var escape = escape(letter, history);
         if (lacking.contains(leader)) {
             return new Finding(Words.text(where, "The leader lacks it, but has not told a consumer so yet."), "");
         } else if (escape.isEmpty() && !lacking.isEmpty()) {
@@ -109,24 +109,24 @@ enum LostRecord implements Judge {
         }
         return new Finding(Words.text(where, escape), !escape.isEmpty() ? ""
             : !now.setup().waitsForAll() && holders.size() > 1 ? "Followers copy within milliseconds, unless you stop them."
-            : facts.hasMade(Kind.KILL) ? "A kill removes nothing from a broker's files." : "");
+            : history.hasMade(Action.KILL) ? "A kill removes nothing from a broker's files." : "");
     }
 
     /** Returns the danger that a record has survived, or an empty text. */
-    private static String escape(String letter, Facts facts) {
-        var fate = facts.of(letter);
-        var refetched = facts.losses.stream().filter(each -> each.type() == Type.COPY && each.letters().contains(letter))
-            .map(Message::to).filter(id -> facts.now().node(id).has(letter)).distinct().sorted().toList();
+    private static String escape(String letter, GameHistory history) {
+        var fate = history.of(letter);
+        var refetched = history.losses.stream().filter(each -> each.type() == Type.COPY && each.letters().contains(letter))
+            .map(Message::to).filter(id -> history.now().node(id).has(letter)).distinct().sorted().toList();
         if (!fate.forgottenBy.isEmpty()) {
             return Words.text(forgotten(fate), "Another copy survived.");
         } else if (!fate.forcedBy.isEmpty()) {
             return Words.brokers(List.copyOf(fate.forcedBy)) + " had forced it to disk before the power cut"
-                + (facts.now().setup().isOn(Option.FLUSH) ? "." : "; a start after a crash does that, for example.");
+                + (history.now().setup().isOn(Option.FLUSH) ? "." : "; a start after a crash does that, for example.");
         } else if (fate.timesTaken > 1) {
             return "The producer got no acknowledgement at first, so it sent the record again.";
         } else if (!fate.copiedLateBy.isEmpty()) {
             return "It was already on its way to " + Words.brokers(List.copyOf(fate.copiedLateBy))
-                + " when the leader died" + (facts.now().setup().waitsForAll() ? "." : ", so stop the copies first.");
+                + " when the leader died" + (history.now().setup().waitsForAll() ? "." : ", so stop the copies first.");
         }
         return refetched.isEmpty() ? "" : Words.brokers(refetched) + " fetched it again after the copy was lost.";
     }

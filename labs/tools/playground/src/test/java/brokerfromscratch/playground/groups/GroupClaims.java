@@ -2,8 +2,8 @@ package brokerfromscratch.playground.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import brokerfromscratch.playground.groups.Monitor.Life;
-import brokerfromscratch.playground.groups.Monitor.Standing;
+import brokerfromscratch.playground.groups.ConsumerState.Life;
+import brokerfromscratch.playground.groups.ConsumerState.Standing;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Checks sentences against the states of a game: logs, positions, batches, and what the coordinator has reported. The sentences
  * come from the game's events, so this is a second way to the same facts. A sentence that no rule knows fails.
  */
-final class Claims {
+final class GroupClaims {
     private static final Pattern NUMBER = Pattern.compile("(?<![a-d\\d])\\d+");
     private static final Pattern RECORD = Pattern.compile("`([a-d]\\d)`");
 
@@ -30,7 +30,7 @@ final class Claims {
     private List<Integer> numbers;
     private List<Reading> named;
 
-    Claims(List<GroupScene> scenes) {
+    GroupClaims(List<GroupScene> scenes) {
         this.scenes = scenes;
         now = scenes.get(scenes.size() - 1);
         before = scenes.get(scenes.size() - 2);
@@ -91,7 +91,7 @@ final class Claims {
             new Rule("from offset", () -> times(r(0)) > 1 && n(numbers.size() - 1) <= r(0).offset()
                 && (!says("but crashed") || wentDown(n(0), Life.CRASHED, then -> !isCommitted(then, r(0))))),
             new Rule("and crashed before", () -> times(r(0)) == 0 && wentDown(n(0), Life.CRASHED,
-                then -> then.monitor(n(0)).unfinished().contains(r(0)) && isCommitted(then, r(0)))),
+                then -> then.consumer(n(0)).unfinished().contains(r(0)) && isCommitted(then, r(0)))),
             new Rule("start at the end", () -> times(r(0)) == 0 && now.setup().resetsToLatest()
                 && ever(then -> then.records().contains(r(0)) && !then.committed().containsKey(n(0)))
                 && ever(then -> then.owner(n(0)).filter(owner -> owner.id() == n(1)).isPresent())),
@@ -100,9 +100,9 @@ final class Claims {
             new Rule("both processed and",
                 () -> wentDown(n(0), Life.CRASHED, then -> then.processed().contains(r(0)) && isCommitted(then, r(0)))),
             new Rule("had not taken any", () ->
-                wentDown(n(0), says("crashed") ? Life.CRASHED : Life.STOPPED, then -> then.monitor(n(0)).batch().isEmpty())),
+                wentDown(n(0), says("crashed") ? Life.CRASHED : Life.STOPPED, then -> then.consumer(n(0)).batch().isEmpty())),
             new Rule("without a commit", () -> ever(then -> then.processed().contains(r(0)) && !isCommitted(then, r(0)))),
-            new Rule("stopped cleanly", () -> wentDown(n(0), Life.STOPPED, then -> then.monitor(n(0)).unfinished().isEmpty())),
+            new Rule("stopped cleanly", () -> wentDown(n(0), Life.STOPPED, then -> then.consumer(n(0)).unfinished().isEmpty())),
             new Rule("Each record was processed once", () -> now.records().stream().allMatch(each -> times(each) == 1)),
             new Rule("stable again", () -> now.state().equals("stable")),
             new Rule("No consumer is running", () -> now.running().isEmpty()),
@@ -121,13 +121,13 @@ final class Claims {
                 && says("spare") == now.running().stream().anyMatch(each -> each.positions().isEmpty())),
             new Rule("it will go on", () -> it().isSlow() ? n(1) == it().batch().size() * GroupSetup.SLOW_SECONDS
                 : n(1) == it().batch().size()),
-            new Rule("ran out of time|Nobody was too slow", () -> says("ran out") == ever(then -> then.monitors().stream()
+            new Rule("ran out of time|Nobody was too slow", () -> says("ran out") == ever(then -> then.consumers().stream()
                 .anyMatch(each -> !each.positions().isEmpty() && each.standing() == Standing.OUTSIDE))),
-            new Rule("all the time", () -> now.monitors().stream().anyMatch(this::othersKeptReading)
+            new Rule("all the time", () -> now.consumers().stream().anyMatch(this::othersKeptReading)
                 && (!says("instance id") || now.setup().isStatic() && !it().positions().isEmpty())),
             new Rule("had to give up|stopped reading, too", () -> says("Without an instance") != now.setup().isStatic()
                 || says("silent")),
-            new Rule("No other consumer", () -> ever(then -> then.monitors().stream()
+            new Rule("No other consumer", () -> ever(then -> then.consumers().stream()
                 .allMatch(each -> each.id() == n(0) || each.positions().keySet().stream().noneMatch(each::owns)))),
             new Rule("still down|has no partition", () -> it().positions().isEmpty() && says("down") != it().life().isUp()),
             new Rule("while the group was", () -> now.isRebalancing() && it().batch().containsAll(named)
@@ -166,12 +166,12 @@ final class Claims {
     }
 
     /** Returns the consumer with which the sentence begins. */
-    private Monitor it() {
-        return now.monitor(n(0));
+    private ConsumerState it() {
+        return now.consumer(n(0));
     }
 
-    private Monitor was() {
-        return before.monitor(n(0));
+    private ConsumerState was() {
+        return before.consumer(n(0));
     }
 
     private int times(Reading record) {
@@ -188,13 +188,13 @@ final class Claims {
     }
 
     /** Returns true if, since this consumer was last down, those that are said to have kept partitions have always had some. */
-    private boolean othersKeptReading(Monitor restarted) {
+    private boolean othersKeptReading(ConsumerState restarted) {
         var others = NUMBER.matcher(text.replaceFirst(".*Consumers? (.*) kept.*", "$1")).results()
             .map(each -> Integer.valueOf(each.group())).toList();
-        var down = IntStream.range(0, scenes.size()).filter(i -> scenes.get(i).monitors().stream()
+        var down = IntStream.range(0, scenes.size()).filter(i -> scenes.get(i).consumers().stream()
             .anyMatch(each -> each.id() == restarted.id() && !each.life().isUp())).max();
         return down.isPresent() && !restarted.positions().isEmpty() && scenes.subList(down.getAsInt(), scenes.size() - 1).stream()
-            .allMatch(then -> then.monitors().stream().filter(each -> others.contains(each.id()))
+            .allMatch(then -> then.consumers().stream().filter(each -> others.contains(each.id()))
                 .noneMatch(each -> each.positions().isEmpty()));
     }
 
@@ -206,6 +206,6 @@ final class Claims {
     private boolean wentDown(int id, Life how, Predicate<GroupScene> test) {
         return IntStream.range(1, scenes.size())
             .anyMatch(i -> scenes.get(i - 1).running().stream().anyMatch(each -> each.id() == id)
-            && scenes.get(i).monitor(id).life() == how && test.test(scenes.get(i - 1)));
+            && scenes.get(i).consumer(id).life() == how && test.test(scenes.get(i - 1)));
     }
 }

@@ -1,9 +1,11 @@
 package brokerfromscratch.playground.replication;
 
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
+
 import brokerfromscratch.playground.replication.ClusterScene.Acknowledged;
 import brokerfromscratch.playground.replication.ClusterScene.Attempt;
 import brokerfromscratch.playground.replication.ClusterScene.Writes;
-import brokerfromscratch.playground.replication.Setup.Option;
+import brokerfromscratch.playground.replication.ClusterSetup.Option;
 import brokerfromscratch.testkit.SimProducer;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,13 +22,13 @@ import org.apache.kafka.common.requests.ProduceResponse;
  * Sends one record at a time, and repeats it until a broker acknowledges it. Unlike {@code SimProducer}, it has the settings of
  * the game, goes where the metadata says, and keeps what it was told. Simplified: it has no {@code delivery.timeout.ms}.
  */
-final class Producer {
+final class ClusterProducer {
     static final short PRODUCE_VERSION = 12;               // the newest that contains topic names instead of ids
     private static final int BROKER_TIMEOUT_MS = Route.REQUEST_TIMEOUT_MS - 500;
 
     private final SimNode node;
     private final Route route;
-    private final Setup setup;
+    private final ClusterSetup setup;
     private final long producerId;
     private final List<Acknowledged> acknowledged = new ArrayList<>();
     private short epoch;
@@ -36,7 +38,7 @@ final class Producer {
     private long waitsSinceMs;
     private long sentAtMs;
 
-    Producer(SimNode node, Route route, Setup setup, long producerId) {
+    ClusterProducer(SimNode node, Route route, ClusterSetup setup, long producerId) {
         this.node = node;
         this.route = route;
         this.setup = setup;
@@ -56,7 +58,7 @@ final class Producer {
     }
 
     private void transmit() {
-        if (route.leader() == ClusterScene.NONE) {
+        if (route.leader() == NONE) {
             route.findLeader(this::transmit);
             return;
         }

@@ -1,12 +1,12 @@
 package brokerfromscratch.playground.replication;
 
-import static brokerfromscratch.playground.replication.ClusterScene.NONE;
-import static brokerfromscratch.playground.replication.ClusterScene.PRODUCER;
+import static brokerfromscratch.playground.replication.NodeIds.BROKERS;
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
+import static brokerfromscratch.playground.replication.NodeIds.PRODUCER;
 
 import brokerfromscratch.playground.replication.ClusterScene.Node;
 import brokerfromscratch.playground.replication.ClusterScene.State;
 import brokerfromscratch.playground.replication.Message.Type;
-import brokerfromscratch.playground.replication.Move.Kind;
 import brokerfromscratch.recording.Logs.Entry;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** What has happened in a game, from which all reasons and verdicts are made. It must see each scene. */
-final class Facts {
+final class GameHistory {
     /** The last heartbeat before a fault may be half a second old. */
     private static final int TOO_LONG_MS = Machine.SESSION_TIMEOUT_MS - 600;
 
@@ -41,7 +41,7 @@ final class Facts {
     private int lastLeader;
     private int longestWaitMs;
 
-    Facts(ClusterScene start) {
+    GameHistory(ClusterScene start) {
         now = start;
         lastLeader = start.leadership().leader();
     }
@@ -75,7 +75,7 @@ final class Facts {
     }
 
     private void see(Node was, Node is) {
-        for (int other : Cluster.IDS) {
+        for (int other : BROKERS) {
             talkedAtMs[is.id()][other] = now.canTalk(is.id(), other) ? nowMs : talkedAtMs[is.id()][other];
         }
         if (is.state() == State.WITHOUT_POWER && was.state() != State.WITHOUT_POWER) {
@@ -122,8 +122,8 @@ final class Facts {
         return longestWaitMs;
     }
 
-    boolean hasMade(Kind kind) {
-        return moves.stream().anyMatch(move -> move.kind() == kind);
+    boolean hasMade(Action action) {
+        return moves.stream().anyMatch(move -> move.action() == action);
     }
 
     static <T> List<T> without(List<T> all, List<T> others) {

@@ -12,14 +12,14 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
  * A second consumer that looks for records that seem to be lost, so that each verdict rests on responses to a client. A record is
  * gone if the leader returns another one at its offset, or responds that its log does not reach that far.
  */
-final class Auditor {
+final class LossDetector {
     private final SimNode node;
     private final List<SimClient> brokers;
     private final TreeSet<String> gone = new TreeSet<>();
     private int questions;
     private boolean isBusy;
 
-    Auditor(SimNode node, List<Machine> machines) {
+    LossDetector(SimNode node, List<Machine> machines) {
         this.node = node;
         this.brokers = Route.clients(node, machines, Route.METADATA_TIMEOUT_MS);
     }
@@ -41,11 +41,11 @@ final class Auditor {
     }
 
     private void lookFor(String letter, int offset, SimClient leader) {
-        Reader.fetch(leader, offset + 1, after -> {
+        ClusterConsumer.fetch(leader, offset + 1, after -> {
             if (after.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
                 conclude(letter, true, leader);
             } else {
-                Reader.fetch(leader, offset, at -> conclude(letter, at.records() instanceof MemoryRecords records
+                ClusterConsumer.fetch(leader, offset, at -> conclude(letter, at.records() instanceof MemoryRecords records
                     && Readings.in(records).stream().limit(1).anyMatch(entry -> !entry.value().equals(letter)), leader));
             }
         });

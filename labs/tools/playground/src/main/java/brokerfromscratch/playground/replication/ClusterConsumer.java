@@ -1,5 +1,7 @@
 package brokerfromscratch.playground.replication;
 
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
+
 import brokerfromscratch.playground.replication.ClusterScene.Reads;
 import brokerfromscratch.recording.Logs.Entry;
 import brokerfromscratch.testkit.SimClient;
@@ -17,7 +19,7 @@ import org.apache.kafka.common.requests.FetchResponse;
  * The consumer. It reads the partition, and keeps each record that it has ever seen. After a failed request, it reads from the
  * start again, so it also sees a record that has replaced another one.
  */
-final class Reader {
+final class ClusterConsumer {
     private static final short FETCH_VERSION = 12;         // the newest that contains topic names instead of ids
 
     private final Route route;
@@ -25,7 +27,7 @@ final class Reader {
     private int position;
     private int broker;
 
-    Reader(Route route) {
+    ClusterConsumer(Route route) {
         this.route = route;
     }
 
@@ -50,7 +52,7 @@ final class Reader {
             poll();
         } else {
             position = 0;
-            broker = ClusterScene.NONE;
+            broker = NONE;
             route.findLeader(this::poll);
         }
     }

@@ -1,32 +1,32 @@
 package brokerfromscratch.playground.replication;
 
-import static brokerfromscratch.playground.replication.ClusterScene.NONE;
-import static brokerfromscratch.playground.replication.ClusterScene.PRODUCER;
+import static brokerfromscratch.playground.replication.NodeIds.BROKERS;
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
+import static brokerfromscratch.playground.replication.NodeIds.PRODUCER;
 
-import brokerfromscratch.playground.replication.ClusterScene.Link;
+import brokerfromscratch.playground.game.Words;
 import brokerfromscratch.playground.replication.ClusterScene.State;
-import brokerfromscratch.playground.replication.Move.Kind;
-import brokerfromscratch.playground.replication.Setup.Option;
+import brokerfromscratch.playground.replication.ClusterSetup.Option;
 import java.util.stream.Stream;
 
 /** The goals that are about whether the producer can write. */
-enum Writing implements Judge {
+enum WriteGoals implements Judge {
     GOES_ON {
         @Override
-        public boolean isReached(Facts facts) {
-            return facts.now().node(1).isDown() && facts.now().reads().seen().size() > 1;
+        public boolean isReached(GameHistory history) {
+            return history.now().node(1).isDown() && history.now().reads().seen().size() > 1;
         }
 
         @Override
-        public Finding explain(Facts facts) {
-            var now = facts.now();
+        public Finding explain(GameHistory history) {
+            var now = history.now();
             var leader = now.leadership().leader();
-            if (!isReached(facts) || leader == NONE) {
+            if (!isReached(history) || leader == NONE) {
                 return now.writes().records() < 2 ? Finding.NOTHING : now.hasLeader() ? obstacle(now)
                     : new Finding(Words.text(Words.brokers(now.holders("a"), "has", "have") + " `a`, and nobody leads."),
                         "Only a broker with a copy could take over, so nobody can read or write.");
             }
-            return new Finding("Broker " + leader + " has taken over, and has " + Words.marked(now.node(leader).log()) + ".",
+            return new Finding("Broker " + leader + " has taken over, and has " + Readings.inWords(now.node(leader).log()) + ".",
                 "A follower can do that because it keeps a copy. The next challenges do more damage.")
                 .withKafka("The controller first waits for the dead broker's timeout, which is 9 seconds.");
         }
@@ -34,25 +34,25 @@ enum Writing implements Judge {
 
     STOPS {
         @Override
-        public boolean isReached(Facts facts) {
-            return facts.now().writes().waitedMs() >= 30_000;
+        public boolean isReached(GameHistory history) {
+            return history.now().writes().waitedMs() >= 30_000;
         }
 
         @Override
-        public Finding explain(Facts facts) {
-            var now = facts.now();
+        public Finding explain(GameHistory history) {
+            var now = history.now();
             var obstacle = obstacle(now);
             if (now.writes().isWaiting()) {
                 return obstacle.after("`" + now.writes().current() + "` has waited " + seconds(now.writes().waitedMs()) + ".");
             } else if (obstacle != Finding.NOTHING) {
                 return new Finding("The seconds count only while a record waits, so send one now.", "");
             }
-            var waited = now.writes().records() == 0 ? "" : "The longest wait was " + seconds(facts.longestWaitMs()) + ".";
+            var waited = now.writes().records() == 0 ? "" : "The longest wait was " + seconds(history.longestWaitMs()) + ".";
             return new Finding(Words.text(waited, inSync(now)), !now.setup().waitsForAll()
                 ? "With `acks=1`, the leader waits for no other broker."
                 : "That is enough for `min.insync.replicas=" + now.setup().get(Option.MINIMUM) + "`."
-                    + (facts.hasMade(Kind.START) ? " Undo the start, and leave the broker dead." : ""))
-                .withKafka(now.setup().waitsForAll() && facts.hasMade(Kind.KILL)
+                    + (history.hasMade(Action.START) ? " Undo the start, and leave the broker dead." : ""))
+                .withKafka(now.setup().waitsForAll() && history.hasMade(Action.KILL)
                     ? "After a kill, writes can wait about 9 seconds, until the broker's session has timed out." : "");
         }
     };
@@ -80,7 +80,7 @@ enum Writing implements Judge {
 
     /** Says why no broker serves the partition, and which moves are missing. */
     static Finding withoutLeader(ClusterScene now) {
-        var needed = now.hasMajority() && !now.awaited().isEmpty() ? now.awaited() : Cluster.IDS;
+        var needed = now.hasMajority() && !now.awaited().isEmpty() ? now.awaited() : BROKERS;
         var down = now.brokers(node -> needed.contains(node.id()) && node.isDown());
         var paused = now.brokers(node -> needed.contains(node.id()) && node.state() == State.PAUSED);
         var start = "start " + (down.size() == 2 ? "broker " + down.get(0) + " or " + down.get(1) : Words.brokers(down));
