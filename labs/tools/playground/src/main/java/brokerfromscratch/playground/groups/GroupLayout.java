@@ -1,66 +1,93 @@
 package brokerfromscratch.playground.groups;
 
-import brokerfromscratch.playground.game.BoardScene;
+import brokerfromscratch.playground.game.Box;
+import brokerfromscratch.playground.game.Point;
 
-/**
- * Where the parts of a {@link GroupPicture} are. There is room for all that the rules allow, so nothing jumps during a game.
- *
- * <pre>
- *   wide:  key ──▶ partition ──▶ consumer        narrow:  key key key key
- *          key ──▶ partition ──▶ consumer                 partition
- *          processed: a1 c1 a2                            partition
- *                                                         consumer consumer
- *                                                         processed: a1 c1 a2
- * </pre>
- */
-record GroupLayout(boolean isWide, int partitions, int consumers) {
-    private static final int TOP = 20;                     // of the three columns
-    private static final int COLUMN = 280;                 // their height
+/** Where the parts of a {@link GroupPicture} are. There is room for all that the rules allow, so nothing jumps during a game. */
+sealed interface GroupLayout permits WideLayout, NarrowLayout {
+    /** A partition shows this many records, the last ones. */
+    int SLOTS = 7;
+    int RECORD_WIDTH = 30;
+    int RECORD_PITCH = 35;
+    int STORED_HEIGHT = 32;                                // of a record with its offset
+    int RECORD_HEIGHT = 20;                                // of one without
+    int LETTER_WIDTH = 8;
 
-    record Box(int x, int y, int width, int height) {
-        int right() {
-            return x + width;
-        }
+    // the widths of the words to the left of a row of records
+    int PARTITION_INDENT = 102;
+    int BATCH_INDENT = 84;
+    int RESULTS_INDENT = 82;
 
-        /** Returns the baseline of the first, second or third line of text, from the top of the box. */
-        int line(int number) {
-            return height / 2 + 4 + (number - 2) * (height * 2 / 7);
-        }
+    /** The width of a card decides how long and how large its words are. */
+    enum CardSize {
+        SMALL, MEDIUM, LARGE;
 
-        int middle() {
-            return y + height / 2;
+        static CardSize of(Box card) {
+            if (card.width() > 150) {
+                return LARGE;
+            }
+            return card.width() > 100 ? MEDIUM : SMALL;
         }
     }
 
-    int width() {
-        return isWide ? BoardScene.WIDTH : 360;
+    int width();
+
+    int height();
+
+    Box key(int key);
+
+    Box partition(int partition);
+
+    Box consumer(int id);
+
+    /** Returns the start of the heading above the column or row that begins with this card. */
+    Point heading(Box firstCard);
+
+    /** Returns how many records each list of damage has room for. */
+    int damageNamed();
+
+    /** Returns a place for a record, from the corner of a partition's card. */
+    default Box slot(int slot) {
+        var top = partition(0).height() / 2 - STORED_HEIGHT / 2;
+        return new Box(PARTITION_INDENT + slot * RECORD_PITCH, top, RECORD_WIDTH, STORED_HEIGHT);
     }
 
-    int height() {
-        return isWide ? BoardScene.HEIGHT : consumer(1).y + consumer(1).height + 27;
+    default Box stored(int partition, int slot) {
+        var card = partition(partition);
+        return new Box(card.x() + slot(slot).x(), card.y() + slot(slot).y(), RECORD_WIDTH, STORED_HEIGHT);
     }
 
-    Box key(int key) {
-        return isWide ? inColumn(2, 96, 36, key, Reading.KEYS.size()) : new Box(2 + key * 90, 1, 86, 28);
+    /** Returns how far a pin reaches from the middle of its row. It is longer in a higher card. */
+    default int pinLength() {
+        return 20 + (partition(0).height() - 62) / 4;
     }
 
-    Box partition(int partition) {
-        var height = partitions < GroupSetup.MOST_PARTITIONS ? 70 : 63;
-        return isWide ? inColumn(146, 356, cardHeight(partitions), partition, partitions)
-            : new Box(2, 32 + partition * (height + 2), 356, height);
+    /** Returns how many records of a batch fit into a consumer's card. */
+    default int batchSlots() {
+        return (consumer(1).width() - BATCH_INDENT) / RECORD_PITCH;
     }
 
-    Box consumer(int id) {
-        var pitch = 360 / consumers;
-        return isWide ? inColumn(556, 202, cardHeight(consumers), id - 1, consumers)
-            : new Box(2 + (id - 1) * pitch, partition(partitions).y + 18, pitch - 4, 60);
+    default Box taken(int id, int slot) {
+        var card = consumer(id);
+        var top = card.centre().y() - RECORD_HEIGHT / 2;
+        return new Box(card.x() + BATCH_INDENT + slot * RECORD_PITCH, top, RECORD_WIDTH, RECORD_HEIGHT);
     }
 
-    private static int cardHeight(int count) {
-        return Math.min(82, COLUMN / count - 4);
+    // ---- the last line: a label, the processed records, and the damage ----
+
+    default Point resultsStart() {
+        return new Point(4, height() - 7);
     }
 
-    private static Box inColumn(int x, int width, int height, int index, int count) {
-        return new Box(x, TOP + COLUMN * (2 * index + 1) / (2 * count) - height / 2, width, height);
+    default Point resultsEnd() {
+        return new Point(width() - 2, resultsStart().y());
+    }
+
+    default int resultSlots(String damage) {
+        return (width() - RESULTS_INDENT - LETTER_WIDTH * damage.length()) / RECORD_PITCH;
+    }
+
+    default Box result(int slot) {
+        return new Box(RESULTS_INDENT + slot * RECORD_PITCH, height() - RECORD_HEIGHT - 2, RECORD_WIDTH, RECORD_HEIGHT);
     }
 }

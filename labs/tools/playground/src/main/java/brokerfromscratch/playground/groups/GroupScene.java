@@ -29,6 +29,11 @@ record GroupScene(GroupSetup setup, GroupRules rules, int partitions, List<Integ
         return consumers.stream().filter(each -> each.life().isUp()).toList();
     }
 
+    /** Returns how many partitions the topic can get in this game. */
+    int mostPartitions() {
+        return rules.mayAddPartition() ? GroupSetup.MOST_PARTITIONS : partitions;
+    }
+
     List<Reading> log(int partition) {
         return records.stream().filter(record -> record.partition() == partition).toList();
     }
@@ -112,11 +117,11 @@ record GroupScene(GroupSetup setup, GroupRules rules, int partitions, List<Integ
 
     @Override
     public String svg(Scene before) {
-        return new GroupPicture(this, false).svg();
+        return new GroupPicture(this, new NarrowLayout(mostPartitions(), rules.mostConsumers())).svg();
     }
 
     @Override
     public String wideSvg(Scene before) {
-        return new GroupPicture(this, true).svg();
+        return new GroupPicture(this, new WideLayout(mostPartitions(), rules.mostConsumers())).svg();
     }
 }

@@ -5,7 +5,7 @@ import static brokerfromscratch.playground.replication.NodeIds.NONE;
 import brokerfromscratch.playground.game.Board;
 import brokerfromscratch.playground.game.BoardScene;
 import brokerfromscratch.playground.game.Words;
-import brokerfromscratch.playground.replication.ClusterScene.Marks;
+import brokerfromscratch.playground.replication.ClusterScene.Overlay;
 import brokerfromscratch.playground.replication.ClusterScene.State;
 import brokerfromscratch.playground.replication.Judge.Finding;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ final class ClusterBoard implements Board {
     private final ClientNews clientNews;
     private final long beganMs;
     private final ClusterScene start;
-    private Marks marks = new Marks(Optional.empty(), 0);
+    private Overlay overlay;
     private int lastMoveMs;
     private int lastNewsMs;
     private boolean isQuiet = true;
@@ -47,7 +47,7 @@ final class ClusterBoard implements Board {
         beganMs = cluster.simulation.nowMs();
         history = new GameHistory(cluster.look());
         clientNews = new ClientNews(history);
-        start = marked();
+        start = withOverlay();
     }
 
     @Override
@@ -86,7 +86,7 @@ final class ClusterBoard implements Board {
         var frame = frame(news);
         var needsTime = challenge.judge() == WriteGoals.STOPS && !isWon && history.now().writes().isWaiting();
         isQuiet = news.isEmpty() && (nowMs() - lastMoveMs >= LONGEST_WAIT_MS
-            || !needsTime && marks.timer().isEmpty() && (isAtRest(history.now()) || nowMs() - lastNewsMs >= PATIENCE_MS));
+            || !needsTime && overlay.timer().isEmpty() && (isAtRest(history.now()) || nowMs() - lastNewsMs >= PATIENCE_MS));
         return frame;
     }
 
@@ -113,12 +113,12 @@ final class ClusterBoard implements Board {
         var told = news.stream().reduce(News::and).orElse(!isJustWon ? News.routine("")
             : News.major("The producer has waited for " + history.now().writes().waitedMs() / 1000 + " seconds."));
         lastNewsMs = told.sentence().isEmpty() ? lastNewsMs : nowMs();
-        return new Frame(marked(), isMine ? told.withoutRules() : told.sentence(), told.isMajor(), nowMs());
+        return new Frame(withOverlay(), isMine ? told.withoutRules() : told.sentence(), told.isMajor(), nowMs());
     }
 
-    private ClusterScene marked() {
-        marks = new Marks(timers.next(history.now()), Math.max(challenge.words(history.now()), marks.words()));
-        return history.now().with(marks);
+    private ClusterScene withOverlay() {
+        overlay = new Overlay(timers.next(history.now()), challenge.detail(history.now()));
+        return history.now().with(overlay);
     }
 
     @Override

@@ -2,6 +2,7 @@ package brokerfromscratch.playground.replication;
 
 import brokerfromscratch.playground.game.Board;
 import brokerfromscratch.playground.game.Challenge;
+import brokerfromscratch.playground.replication.ClusterScene.Detail;
 import brokerfromscratch.playground.replication.ClusterScene.Node;
 import brokerfromscratch.playground.replication.ClusterSetup.Option;
 import java.util.List;
@@ -12,10 +13,15 @@ import java.util.stream.Stream;
 /** A challenge for the three brokers: a goal, and what the reader may do to reach it. */
 record ClusterChallenge(String name, String title, String goal, String opening, String chapter, ClusterSetup setup,
         ClusterRules rules, Judge judge, List<String> hints, String solution, Optional<Change> change) implements Challenge {
-    /** Returns how many words the picture needs; see {@link ClusterScene.Marks}. A guide adds them when they matter. */
-    int words(ClusterScene scene) {
-        return rules.guide().isEmpty() ? 3 : scene.nodes().stream().anyMatch(Node::isDown) ? 2
-            : scene.node(1).log().isEmpty() ? 0 : 1;
+    /** Returns how much the picture shows. A guide adds the roles with the first record, and the controller with the kill. */
+    Detail detail(ClusterScene scene) {
+        if (rules.guide().isEmpty()) {
+            return Detail.EVERYTHING;
+        }
+        if (scene.nodes().stream().anyMatch(Node::isDown)) {
+            return Detail.CONTROLLER;
+        }
+        return scene.node(1).log().isEmpty() ? Detail.NAMES : Detail.ROLES;
     }
 
     @Override

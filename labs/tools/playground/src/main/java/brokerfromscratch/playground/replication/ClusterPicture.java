@@ -1,247 +1,264 @@
 package brokerfromscratch.playground.replication;
 
+import static brokerfromscratch.playground.game.Canvas.when;
 import static brokerfromscratch.playground.replication.NodeIds.CONSUMER;
 import static brokerfromscratch.playground.replication.NodeIds.NONE;
 import static brokerfromscratch.playground.replication.NodeIds.PRODUCER;
 
-import brokerfromscratch.playground.game.Words;
-import brokerfromscratch.playground.replication.ClusterLayout.Point;
+import brokerfromscratch.playground.game.Canvas;
 import brokerfromscratch.playground.replication.ClusterScene.Attempt;
+import brokerfromscratch.playground.replication.ClusterScene.Detail;
 import brokerfromscratch.playground.replication.ClusterScene.Node;
+import brokerfromscratch.playground.replication.ClusterScene.Reads;
 import brokerfromscratch.playground.replication.ClusterScene.State;
-import brokerfromscratch.playground.replication.ClusterScene.Timer;
+import brokerfromscratch.playground.replication.ClusterScene.Writes;
 import brokerfromscratch.playground.replication.Message.Type;
 import brokerfromscratch.recording.LogRows;
 import brokerfromscratch.recording.LogRows.Caption;
+import brokerfromscratch.recording.Logs.Entry;
 import brokerfromscratch.recording.Markup;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Draws a {@link ClusterScene}. The logs are drawn as in the recordings, and all looks come from {@code scene.css}. */
+/**
+ * Decides what the picture of a {@link ClusterScene} shows, and with which classes of {@code scene.css}. The places are in
+ * {@link ClusterLayout}, and the markup is in {@link ClusterShapes}. What differs from the scene before is highlighted.
+ */
 final class ClusterPicture {
+    private static final String LOST_LOOKS = "promised lost struck";
+    private static final int EPOCH_COLOURS = 4;
+
     private final ClusterScene now;
     private final ClusterScene before;
     private final ClusterLayout layout;
-    private final Markup svg = new Markup();
+    private final Canvas canvas = new Canvas(new Markup());
+    private final ClusterShapes shapes;
     private final LogRows rows;
 
     ClusterPicture(ClusterScene now, ClusterScene before, ClusterLayout layout) {
         this.now = now;
         this.before = before;
         this.layout = layout;
-        this.rows = layout.rows(svg, now.nodes().stream().mapToInt(node -> Math.max(node.log().size(), node.kept().size()))
-            .max().orElse(0));
+        this.shapes = new ClusterShapes(canvas, layout);
+        var longestLog = now.nodes().stream().mapToInt(node -> Math.max(node.log().size(), node.kept().size())).max().orElse(0);
+        this.rows = layout.rows(canvas.svg(), longestLog);
     }
 
     String svg() {
-        svg.scene(layout.size.x(), layout.size.y() - lift(), String.join(". ", now.facts()));
-        rows.offsets();
-        Link.CUTTABLE.forEach(this::link);
-        if (now.reads().broker() != NONE) {
-            link(new Link(CONSUMER, now.reads().broker()));
-        }
-        now.nodes().forEach(this::broker);
-        producer();
-        consumer();
-        now.nodes().forEach(this::log);
-        if (now.marks().words() > 1) {
-            controller();
-            now.marks().timer().ifPresentOrElse(this::timer, () -> now.obstacle().ifPresent(this::obstacle));
-        }
-        messages();
-        return svg.raw("</svg>").toString();
+        return canvas.picture(layout.width(), layout.height(), now.facts(), () -> {
+            rows.offsets();
+            drawLinks();
+            now.nodes().forEach(this::drawBroker);
+            drawProducer();
+            drawConsumer();
+            now.nodes().forEach(this::drawLog);
+            if (now.shows(Detail.CONTROLLER)) {
+                drawController();
+            }
+            drawMessages();
+        });
     }
 
     // ---- the network ----
 
-    private void link(Link link) {
-        var wire = layout.wire(link);
-        var isCut = now.network().cuts().contains(link);
-        var isEmpty = Stream.concat(now.network().messages().stream(), now.network().losses().stream())
-            .noneMatch(message -> message.link().equals(link));
-        var attempt = now.writes().attempt();
-        var isIdle = now.node(link.second()).isDown() || link.first() > 0 && now.node(link.first()).isDown()
-            || link.first() == PRODUCER && link.second() != (attempt.broker() != NONE ? attempt.broker() : now.writes().leader());
-        svg.part(link.key(), "link" + when(isCut, "broken") + when(isIdle, "idle"), 0, 0)
-            .add("><path d='%s'/><path class='reach' d='%s'/>", wire.path(), wire.path())
-            .add("<circle class='handle%s' cx='%d' cy='%d' r='10'/>", when(!isCut && isEmpty, "spot"), wire.spot().x(),
-                wire.spot().y())
-            .raw(isCut ? "<path class='cross' d='M" + wire.spot().plus(-4, -4) + "l8 8m0-8l-8 8'/></g>" : "</g>");
+    private void drawLinks() {
+        Link.CUTTABLE.forEach(this::drawLink);
+        if (now.reads().broker() != NONE) {
+            drawLink(new Link(CONSUMER, now.reads().broker()));
+        }
     }
 
-    private void messages() {
+    private void drawLink(Link link) {
         var network = now.network();
-        var shown = new ArrayList<>(GameHistory.without(network.shown(), network.losses()));
-        for (var message : shown) {
-            if (!network.stops(message)) {
-                var wire = layout.wire(message.from(), message.to());
-                svg.part("way of " + message.key(), "way", 0, 0)
-                    .add("><path class='flow' d='%s'/><path class='tip' d='%s'/></g>", wire.path(), wire.tip());
-            }
+        var isCut = network.cuts().contains(link);
+        var hasMessage = countOn(link, network.messages()) + countOn(link, network.losses()) > 0;
+        shapes.link(link, "link" + when(isCut, "broken") + when(isIdle(link), "idle"), isCut, !isCut && !hasMessage);
+    }
+
+    private boolean isIdle(Link link) {
+        if (now.node(link.second()).isDown()) {
+            return true;
         }
+        return switch (link.first()) {
+            case PRODUCER -> link.second() != now.writes().broker();
+            case CONSUMER -> false;
+            default -> now.node(link.first()).isDown();
+        };
+    }
+
+    private void drawMessages() {
+        var network = now.network();
+        var shown = new ArrayList<>(network.shown());
+        shown.removeAll(network.losses());
+        shown.stream().filter(message -> !network.stops(message)).forEach(shapes::way);
         shown.addAll(network.losses());
         for (var message : shown) {
-            var above = shown.subList(0, shown.indexOf(message)).stream().filter(each -> each.link().equals(message.link()));
-            message(message, 24 * (int) above.count());
+            var above = countOn(message.link(), shown.subList(0, shown.indexOf(message)));
+            shapes.message(message, looksOf(message), above, network.losses().contains(message));
         }
     }
 
-    private void message(Message message, int lower) {
-        var wire = layout.wire(message.from(), message.to());
-        var isLost = now.network().losses().contains(message);
-        var looks = isLost || message.type() == Type.ERROR ? " wrong" : now.network().stops(message) ? " held"
-            : when(message.type() == Type.ACKNOWLEDGEMENT, "good") + when(message.type() == Type.FETCH, "minor");
-        var indent = layout == ClusterLayout.NARROW ? 5 : 0;      // for an arrow, because the message hides that of a short wire
-        var half = 7 * message.label().length() / 2 + 11 + indent;
-        svg.part(message.key(), "message travels" + looks, Math.max(half, Math.min(wire.spot().x(), layout.size.x() - half)),
-                wire.spot().y() + lower).add(" data-from='%s'>", wire.start().toString())
-            .add("<rect class='handle' x='%d' y='-11' width='%d' height='22' rx='11'/>", -half, 2 * half)
-            .add("<text class='middle' x='%d' y='4.5'>%s</text>", indent, message.label())
-            .add(indent == 0 ? "" : wire.end().y() > wire.start().y() ? "<polygon points='%d,-3 %d,4 %d,-3'/>"
-                : "<polygon points='%d,3 %d,-4 %d,3'/>", 7 - half, 11 - half, 15 - half)
-            .raw(isLost ? "<path d='M" + (6 - half) + " 0H" + (half - 6) + "'/></g>" : "</g>");
+    private static int countOn(Link link, List<Message> messages) {
+        return (int) messages.stream().filter(message -> message.link().equals(link)).count();
     }
 
-    /** Returns where the last message for a machine was, from where its new record comes. */
-    private Point arrival(int receiver, Point otherwise) {
-        return before.network().shown().stream().filter(each -> each.to() == receiver && each.type() != Type.FETCH).findFirst()
-            .map(each -> layout.wire(each.link()).spot()).orElse(otherwise);
+    private String looksOf(Message message) {
+        var type = message.type();
+        if (type == Type.ERROR || now.network().losses().contains(message)) {
+            return "message travels wrong";
+        }
+        if (now.network().stops(message)) {
+            return "message travels held";
+        }
+        return "message travels" + when(type == Type.ACKNOWLEDGEMENT, "good") + when(type == Type.FETCH, "minor");
+    }
+
+    /** Returns the link on which the picture before showed a record for this machine. */
+    private Optional<Link> linkOfArrival(int receiver) {
+        return before.network().shown().stream().filter(each -> each.to() == receiver && each.type() != Type.FETCH)
+            .findFirst().map(Message::link);
     }
 
     // ---- the brokers ----
 
-    private void broker(Node node) {
+    private void drawBroker(Node node) {
         var id = node.id();
         var role = now.role(id);
-        rows.card(id, "row " + (node.isDown() ? "killed" : role.replace(' ', '-')) + when(!now.hasReplica(id), "without-log"),
-            new Caption("broker " + id, role, ""), !role.equals(before.role(id)) && !before.role(id).isEmpty());
+        var looks = "row " + (node.isDown() ? "killed" : role.replace(' ', '-')) + when(!now.hasReplica(id), "without-log");
+        var hasNewRole = !role.equals(before.role(id)) && !before.role(id).isEmpty();
+        rows.card(id, looks, new Caption("broker " + id, role, ""), hasNewRole);
     }
 
-    private void log(Node node) {
+    private void drawLog(Node node) {
         var id = node.id();
         var old = before.node(id);
-        var leader = now.leadership().leader();
-        var source = arrival(id, layout.wire(leader == id || leader == NONE ? PRODUCER : leader, id).spot()).plus(-29, -20);
-        node.kept().stream().filter(rows::isShown).forEach(entry -> rows.entry(id, entry,
-            when(entry.offset() < node.highWatermark(), "committed") + when(now.lost().contains(entry.value()), "lost")
-                + when(node.isDown(), "faded"), source.toString(), !old.kept().contains(entry)));
+        var source = layout.recordOn(linkOfArrival(id).orElse(usualLinkOfArrival(id)));
+        node.kept().stream().filter(rows::isShown)
+            .forEach(entry -> rows.entry(id, entry, looksInLog(entry, node), source.toString(), !old.kept().contains(entry)));
         old.log().stream().skip(node.kept().size()).filter(rows::isShown).forEach(entry -> rows.removed(id, entry));
-        if (now.marks().words() > 0 && now.hasReplica(id) && !node.isDown() && node.state() != State.STARTING) {
+        var hasHighWatermark = now.hasReplica(id) && !node.isDown() && node.state() != State.STARTING;
+        if (hasHighWatermark && now.shows(Detail.ROLES)) {
             rows.highWatermark(id, node.highWatermark(), node.highWatermark() != old.highWatermark());
         }
     }
 
-    private void controller() {
+    private Link usualLinkOfArrival(int broker) {
+        var leader = now.leadership().leader();
+        var isFollower = leader != NONE && leader != broker;
+        return Link.between(isFollower ? leader : PRODUCER, broker);
+    }
+
+    private String looksInLog(Entry entry, Node node) {
+        return when(entry.offset() < node.highWatermark(), "committed") + when(now.lost().contains(entry.value()), "lost")
+            + when(node.isDown(), "faded");
+    }
+
+    private void drawController() {
         if (now.controller() != NONE) {
-            svg.part("controller", "badge", rows.x() + 11, rows.top(now.controller()) + 48);
-            svg.raw("><rect width='86' height='18' rx='9'/><text class='middle' x='43' y='13.5'>controller</text></g>");
+            shapes.controllerBadge(layout.controllerBadge(rows, now.controller()));
         }
-        if (now.marks().words() > 2) {
-            var leadership = now.leadership();
-            svg.add("<text class='%s' x='%d' y='%d'>in sync: %s</text>",
-                leadership.isr().equals(before.leadership().isr()) ? "soft" : "news", layout.status.x(), layout.status.y(),
-                leadership.isr().isEmpty() ? "nobody" : Words.listed(leadership.isr()));
-            var missing = now.controller() == NONE ? leadership.leader() == NONE ? "no controller, no leader" : "no controller"
-                : leadership.leader() == NONE ? "no leader" : "";
-            svg.add("<text class='%s end' x='358' y='%d'>%s</text>", missing.isEmpty() ? "soft" : "alarm", layout.status.y(),
-                missing.isEmpty() ? "leader epoch " + leadership.epoch() : missing);
+        if (now.shows(Detail.EVERYTHING)) {
+            var isSame = now.leadership().isr().equals(before.leadership().isr());
+            canvas.text(isSame ? "soft" : "news", layout.statusStart(), "in sync: " + now.leadership().isrInWords());
+            drawEpochOrVacancies();
         }
+        now.overlay().timer().ifPresentOrElse(shapes::timer,
+            () -> now.obstacle().ifPresent(words -> canvas.text("alarm middle", layout.obstacle(), words)));
     }
 
-    /** The timer is no part, because its text must not fade in. */
-    private void timer(Timer timer) {
-        svg.add("<g class='countdown' transform='translate(%s)'>", layout.timer.plus(0, -lift()).toString())
-            .add("<rect class='slot' width='356' height='22' rx='6'/><rect class='rest' width='%d' height='22' rx='6'/>",
-                356 * timer.leftMs() / timer.totalMs())
-            .add("<text x='8' y='15.5'>%s</text></g>", timer.toString());
-    }
-
-    private void obstacle(String text) {
-        var place = layout.timer.plus(178, 15 - lift());
-        svg.add("<text class='alarm middle' x='%d' y='%d'>%s</text>", place.x(), place.y(), text);
-    }
-
-    /** The first challenge has no line with the in-sync replicas, so a timer below that line moves up. */
-    private int lift() {
-        return layout == ClusterLayout.NARROW && now.marks().words() < 3 ? 20 : 0;
+    private void drawEpochOrVacancies() {
+        var vacancies = new ArrayList<String>();
+        if (now.controller() == NONE) {
+            vacancies.add("no controller");
+        }
+        if (now.leadership().leader() == NONE) {
+            vacancies.add("no leader");
+        }
+        if (vacancies.isEmpty()) {
+            canvas.text("soft end", layout.statusEnd(), "leader epoch " + now.leadership().epoch());
+        } else {
+            canvas.text("alarm end", layout.statusEnd(), String.join(", ", vacancies));
+        }
     }
 
     // ---- the clients ----
 
-    private void producer() {
+    private void drawProducer() {
         var writes = now.writes();
-        var done = writes.acknowledged().size();
-        var status = writes.records() == 0 ? "writes records"
-            : !writes.isWaiting() ? "told: " + Readings.letter(done - 1) + " is stored"
-            : switch (writes.attempt().failure()) {
-                case "" -> "waits for a response";
-                case Attempt.NO_CONNECTION, Attempt.NO_RESPONSE -> writes.attempt().failure();
-                case "NOT_ENOUGH_REPLICAS", "NOT_ENOUGH_REPLICAS_AFTER_APPEND" -> "told: too few in sync";
-                case "REQUEST_TIMED_OUT" -> "told: timed out";
-                case "NOT_LEADER_OR_FOLLOWER" -> "told: not the leader";
-                default -> "told: error";
-            };
-        var isLate = writes.waitedMs() >= 1_000;
-        client(PRODUCER, isLate ? writes.current() + " has waited " + writes.waitedMs() / 1_000 + " s" : status, isLate);
-        var shown = last(writes.records(), number -> now.lost().contains(Readings.letter(number)) || number == done);
+        if (writes.waitedMs() >= 1_000) {
+            shapes.client(PRODUCER, "alarm", writes.current() + " has waited " + writes.waitedMs() / 1_000 + " s");
+        } else {
+            shapes.client(PRODUCER, "role", statusOf(writes));
+        }
+        var current = writes.acknowledged().size();
+        var shown = fitting(writes.records(), number -> number == current || now.lost().contains(Readings.letter(number)));
         for (int number : shown) {
             var letter = Readings.letter(number);
-            var place = chip(PRODUCER, shown.indexOf(number));
-            var looks = number >= done ? "entry void" : "promised" + when(now.lost().contains(letter), "lost struck");
-            record("sent " + letter, looks, letter, place, place, number < done && !before.isAcknowledged(letter));
+            var place = layout.clientRecord(PRODUCER, shown.indexOf(number));
+            var isNew = now.isAcknowledged(letter) && !before.isAcknowledged(letter);
+            shapes.clientRecord("sent " + letter, looksOfSent(letter), letter, place, place.centre(), isNew);
         }
     }
 
-    private void consumer() {
-        var reads = now.reads();
-        client(CONSUMER, reads.broker() == NONE ? "looks for the leader" : reads.seen().isEmpty() ? "reads records"
-            : "has read " + reads.seen().get(reads.seen().size() - 1).value(), false);
-        var shown = last(reads.seen().size(), number -> now.lost().contains(reads.seen().get(number).value()));
-        for (int number : shown) {
-            var entry = reads.seen().get(number);
-            var place = chip(CONSUMER, shown.indexOf(number));
-            var looks = now.lost().contains(entry.value()) ? "promised lost struck" : reads.isRepeated(entry) ? "entry wrong"
-                : "entry committed epoch-" + entry.epoch() % 4;
-            record("read " + number, looks, entry.value(), place, arrival(CONSUMER, place.plus(12, 12)).plus(-12, -12),
-                !before.reads().seen().contains(entry));
+    private static String statusOf(Writes writes) {
+        if (writes.records() == 0) {
+            return "writes records";
         }
+        if (!writes.isWaiting()) {
+            return "told: " + Readings.letter(writes.records() - 1) + " is stored";
+        }
+        return switch (writes.attempt().failure()) {
+            case "" -> "waits for a response";
+            case Attempt.NO_CONNECTION, Attempt.NO_RESPONSE -> writes.attempt().failure();
+            case "NOT_ENOUGH_REPLICAS", "NOT_ENOUGH_REPLICAS_AFTER_APPEND" -> "told: too few in sync";
+            case "REQUEST_TIMED_OUT" -> "told: timed out";
+            case "NOT_LEADER_OR_FOLLOWER" -> "told: not the leader";
+            default -> "told: error";
+        };
+    }
+
+    private String looksOfSent(String letter) {
+        if (!now.isAcknowledged(letter)) {
+            return "entry void";
+        }
+        return now.lost().contains(letter) ? LOST_LOOKS : "promised";
+    }
+
+    private void drawConsumer() {
+        var seen = now.reads().seen();
+        shapes.client(CONSUMER, "role", statusOf(now.reads()));
+        var shown = fitting(seen.size(), number -> now.lost().contains(seen.get(number).value()));
+        for (int number : shown) {
+            var entry = seen.get(number);
+            var place = layout.clientRecord(CONSUMER, shown.indexOf(number));
+            var source = linkOfArrival(CONSUMER).map(link -> layout.wire(link).spot()).orElse(place.centre());
+            var isNew = !before.reads().seen().contains(entry);
+            shapes.clientRecord("read " + number, looksOfRead(entry), entry.value(), place, source, isNew);
+        }
+    }
+
+    private static String statusOf(Reads reads) {
+        if (reads.broker() == NONE) {
+            return "looks for the leader";
+        }
+        return reads.seen().isEmpty() ? "reads records" : "has read " + reads.seen().get(reads.seen().size() - 1).value();
+    }
+
+    private String looksOfRead(Entry entry) {
+        if (now.lost().contains(entry.value())) {
+            return LOST_LOOKS;
+        }
+        return now.reads().isRepeated(entry) ? "entry wrong" : "entry committed epoch-" + entry.epoch() % EPOCH_COLOURS;
     }
 
     /** Returns the numbers of the records that fit into a client's card: the important ones, and otherwise the last. */
-    private List<Integer> last(int records, Predicate<Integer> isImportant) {
-        return IntStream.range(0, records).boxed()
-            .sorted(Comparator.comparingInt(number -> -number - (isImportant.test(number) ? records : 0)))
-            .limit(layout.chips).sorted().toList();
-    }
-
-    private void client(int id, String status, boolean isAlarm) {
-        var name = id == PRODUCER ? "producer" : "consumer";
-        var size = layout.clientSize;
-        svg.part(name, "node", layout.client(id).x(), layout.client(id).y())
-            .add("><rect class='card handle' width='%d' height='%d' rx='9'/>", size.x(), size.y())
-            .add("<text class='name' x='7' y='22'>%s</text>", name)
-            .add("<text class='%s' x='7' y='%d'>%s</text>", isAlarm ? "alarm" : "role", size.y() * 7 / 8, status);
-        IntStream.range(0, layout.chips).mapToObj(layout::chip)
-            .forEach(place -> svg.add("<rect class='slot' x='%d' y='%d' width='24' height='24' rx='5'/>", place.x(), place.y()));
-        svg.raw("</g>");
-    }
-
-    private Point chip(int client, int place) {
-        return layout.client(client).plus(layout.chip(place).x(), layout.chip(place).y());
-    }
-
-    private void record(String key, String classes, String value, Point place, Point source, boolean isNew) {
-        svg.part(key, classes, place.x(), place.y()).add(" data-from='%s'>", source.toString())
-            .raw(isNew ? "<rect class='halo' x='-3' y='-3' width='30' height='30' rx='7'/>" : "")
-            .add("<rect class='cell' width='24' height='24' rx='5'/><text class='value middle' x='12' y='17'>%s</text>", value)
-            .raw(classes.endsWith("struck") ? "<path d='M3 21L21 3'/></g>" : "</g>");
-    }
-
-    private static String when(boolean applies, String word) {
-        return applies ? " " + word : "";
+    private List<Integer> fitting(int records, Predicate<Integer> isImportant) {
+        var newestFirst = IntStream.range(0, records).mapToObj(age -> records - 1 - age).toList();
+        return Stream.concat(newestFirst.stream().filter(isImportant), newestFirst.stream().filter(isImportant.negate()))
+            .limit(layout.clientSlots().size()).sorted().toList();
     }
 }

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * @param lost       the records that were acknowledged or read, and that the {@link LossDetector} does not find any more
  */
 record ClusterScene(ClusterSetup setup, List<Node> nodes, Leadership leadership, int controller, Writes writes, Reads reads,
-        Network network, List<String> lost, Marks marks) implements BoardScene {
+        Network network, List<String> lost, Overlay overlay) implements BoardScene {
     enum State { RUNNING, STARTING, PAUSED, KILLED, WITHOUT_POWER }
 
     /**
@@ -50,6 +50,10 @@ record ClusterScene(ClusterSetup setup, List<Node> nodes, Leadership leadership,
         boolean isCandidate(int id) {
             return isr.contains(id) || eligible.contains(id) || lastKnown.contains(id);
         }
+
+        String isrInWords() {
+            return isr.isEmpty() ? "nobody" : Words.listed(isr);
+        }
     }
 
     record Acknowledged(String value, int offset, int broker, int attempts) {}
@@ -65,6 +69,11 @@ record ClusterScene(ClusterSetup setup, List<Node> nodes, Leadership leadership,
     record Writes(int records, List<Acknowledged> acknowledged, Attempt attempt, int leader, int waitedMs) {
         boolean isWaiting() {
             return acknowledged.size() < records;
+        }
+
+        /** Returns the broker of the current request, or else that of the next one. */
+        int broker() {
+            return attempt.broker() == NONE ? leader : attempt.broker();
         }
 
         /** Returns the record that is being sent. */
@@ -108,16 +117,19 @@ record ClusterScene(ClusterSetup setup, List<Node> nodes, Leadership leadership,
         }
     }
 
-    /**
-     * What a step adds to the picture.
-     *
-     * @param words 0 for only the names of the machines, 1 with their roles, 2 with the controller, and 3 for everything
-     */
-    record Marks(Optional<Timer> timer, int words) {
-        static final Marks NONE = new Marks(Optional.empty(), 3);
+    /** How much the picture shows. Each level includes those before it, so a guide can introduce one idea at a time. */
+    enum Detail { NAMES, ROLES, CONTROLLER, EVERYTHING }
+
+    /** What the board adds to the state of the cluster for the picture. */
+    record Overlay(Optional<Timer> timer, Detail detail) {
+        static final Overlay NONE = new Overlay(Optional.empty(), Detail.EVERYTHING);
     }
 
-    ClusterScene with(Marks added) {
+    boolean shows(Detail detail) {
+        return overlay.detail().compareTo(detail) >= 0;
+    }
+
+    ClusterScene with(Overlay added) {
         return new ClusterScene(setup, nodes, leadership, controller, writes, reads, network, lost, added);
     }
 
@@ -195,10 +207,24 @@ record ClusterScene(ClusterSetup setup, List<Node> nodes, Leadership leadership,
             case WITHOUT_POWER -> "no power";
             case PAUSED -> "paused";
             case STARTING -> "starting";
-            case RUNNING -> marks.words() == 0 ? "" : isOldLeader(id) ? "old leader" : leadership.leader() == id ? "leader"
-                : node(id).isFenced() ? "fenced" : !hasReplica(id) ? "no replica"
-                : leadership.isr().contains(id) ? "follower" : "not in sync";
+            case RUNNING -> shows(Detail.ROLES) ? roleInPartition(id) : "";
         };
+    }
+
+    private String roleInPartition(int id) {
+        if (isOldLeader(id)) {
+            return "old leader";
+        }
+        if (leadership.leader() == id) {
+            return "leader";
+        }
+        if (node(id).isFenced()) {
+            return "fenced";
+        }
+        if (!hasReplica(id)) {
+            return "no replica";
+        }
+        return leadership.isr().contains(id) ? "follower" : "not in sync";
     }
 
     @Override
@@ -207,13 +233,13 @@ record ClusterScene(ClusterSetup setup, List<Node> nodes, Leadership leadership,
         for (var node : nodes) {
             facts.add("Broker " + node.id() + (role(node.id()).isEmpty() ? "" : ", " + role(node.id()) + ",") + " has "
                 + Readings.listed(node.kept()));
-            if (marks.words() > 0 && hasReplica(node.id()) && node.state() == State.RUNNING) {
+            if (shows(Detail.ROLES) && hasReplica(node.id()) && node.state() == State.RUNNING) {
                 facts.add("Its high watermark is " + node.highWatermark());
             }
         }
-        if (marks.words() > 1) {
+        if (shows(Detail.CONTROLLER)) {
             facts.add(controller == NONE ? "There is no controller" : "Broker " + controller + " is the controller");
-            facts.add("In sync: " + (leadership.isr().isEmpty() ? "nobody" : Words.listed(leadership.isr())));
+            facts.add("In sync: " + leadership.isrInWords());
             obstacle().ifPresent(facts::add);
         }
         network.cuts().forEach(link -> facts.add(Words.capital(link.inWords()) + " is cut"));
@@ -226,7 +252,7 @@ record ClusterScene(ClusterSetup setup, List<Node> nodes, Leadership leadership,
         if (!lost.isEmpty()) {
             facts.add("Lost: " + Words.listed(lost));
         }
-        marks.timer().ifPresent(timer -> facts.add(timer.toString()));
+        overlay.timer().ifPresent(timer -> facts.add(timer.toString()));
         return facts;
     }
 
@@ -237,11 +263,11 @@ record ClusterScene(ClusterSetup setup, List<Node> nodes, Leadership leadership,
 
     @Override
     public String svg(Scene before) {
-        return new ClusterPicture(this, (ClusterScene) before, ClusterLayout.NARROW).svg();
+        return new ClusterPicture(this, (ClusterScene) before, new NarrowLayout(shows(Detail.EVERYTHING))).svg();
     }
 
     @Override
     public String wideSvg(Scene before) {
-        return new ClusterPicture(this, (ClusterScene) before, ClusterLayout.WIDE).svg();
+        return new ClusterPicture(this, (ClusterScene) before, new WideLayout()).svg();
     }
 }

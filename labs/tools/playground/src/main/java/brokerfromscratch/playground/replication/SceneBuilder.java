@@ -4,9 +4,9 @@ import static brokerfromscratch.playground.replication.NodeIds.BROKERS;
 import static brokerfromscratch.playground.replication.NodeIds.NONE;
 
 import brokerfromscratch.playground.replication.ClusterScene.Leadership;
-import brokerfromscratch.playground.replication.ClusterScene.Marks;
 import brokerfromscratch.playground.replication.ClusterScene.Network;
 import brokerfromscratch.playground.replication.ClusterScene.Node;
+import brokerfromscratch.playground.replication.ClusterScene.Overlay;
 import brokerfromscratch.playground.replication.ClusterScene.Reads;
 import brokerfromscratch.playground.replication.ClusterScene.Writes;
 import java.util.List;
@@ -44,7 +44,7 @@ final class SceneBuilder {
         machines.forEach(this::readMetadata);
         var nodes = machines.stream().map(machine -> machine.look(partition, isFenced[machine.id - 1])).toList();
         nodes.stream().filter(node -> node.leadsEpoch() == leadership.epoch()).forEach(leader -> findLost(leader, writes, reads));
-        return new ClusterScene(setup, nodes, leadership, controller, writes, reads, network, lost, Marks.NONE);
+        return new ClusterScene(setup, nodes, leadership, controller, writes, reads, network, lost, Overlay.NONE);
     }
 
     /** The controller is the broker that has last become one, for as long as it acts as one. */

@@ -107,7 +107,7 @@ class PlaygroundTest {
     @Test
     @DisplayName("shows no timer for a killed broker, unless a cut hides that it refuses connections")
     void killedLeader() {
-        assertThat(after(FREE + "kill-1").marks().timer()).isEmpty();
+        assertThat(after(FREE + "kill-1").overlay().timer()).isEmpty();
         assertThat(played(FREE + "kill-1,next").now().sentence()).contains("that broker refuses connections");
         assertThat(after(FREE + "cut-1-3,kill-1").facts()).contains("The controller gives up on broker 1 in 3 s");
         assertThat(played(FREE + "cut-1-3,kill-1,next").now().sentence()).contains("silent for too long");
