@@ -55,7 +55,9 @@ public record Address(Challenge challenge, long seed, Map<String, String> settin
                 throw new Unplayable(
                     "In this address, " + setting.key() + " must be " + String.join(" or ", setting.choices()) + ".");
             }
-            address = value == null ? address : address.with(setting.key(), value);
+            if (value != null) {
+                address = address.with(setting.key(), value);
+            }
         }
         return address.settings;
     }
@@ -104,13 +106,21 @@ public record Address(Challenge challenge, long seed, Map<String, String> settin
                 text.append('&').append(setting.key()).append('=').append(settings.get(setting.key()));
             }
         }
+        return text.append("&moves=").append(String.join(",", words())).toString();
+    }
+
+    /** Returns the moves, with three steps in a row as {@code step3}. */
+    private List<String> words() {
         var words = new ArrayList<String>();
-        for (int i = 0, steps = 1; i < moves.size(); i++, steps++) {
-            if (!moves.get(i).equals(Game.STEP) || i + 1 == moves.size() || !moves.get(i + 1).equals(Game.STEP)) {
-                words.add(moves.get(i) + (steps > 1 ? Integer.toString(steps) : ""));
-                steps = 0;
+        var stepsInRow = 0;
+        for (var move : moves) {
+            stepsInRow = move.equals(Game.STEP) ? stepsInRow + 1 : 0;
+            if (stepsInRow > 1) {
+                words.set(words.size() - 1, Game.STEP + stepsInRow);
+            } else {
+                words.add(move);
             }
         }
-        return text.append("&moves=").append(String.join(",", words)).toString();
+        return words;
     }
 }

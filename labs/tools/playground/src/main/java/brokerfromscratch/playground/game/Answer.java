@@ -3,8 +3,10 @@ package brokerfromscratch.playground.game;
 import brokerfromscratch.playground.game.Board.Offer;
 import brokerfromscratch.playground.game.Board.Thing;
 import brokerfromscratch.playground.game.Board.Verdict;
+import brokerfromscratch.playground.game.Challenge.Change;
 import brokerfromscratch.playground.game.Challenge.Setting;
 import brokerfromscratch.playground.game.Game.Step;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -23,24 +25,40 @@ public record Answer(Game game, String mine) {
         return new Json().put("error", why).toString();
     }
 
-    /** @param withFilm true to add the pictures of the last steps, so that the page can play them again */
+    /** Returns the answer. With a film, it has the pictures of the last steps, so that the page can play them again. */
     public String json(boolean withFilm) {
-        var history = game.history();
-        var last = history.size() - 1;
-        var first = Math.max(0, last + 1 - STEPS_LISTED);
-        var isNews = game.now() == history.get(last);
+        var last = game.history().size() - 1;
+        var isNews = game.now() == game.history().get(last);
+        var frame = isNews ? frameAt(last) : frame(game.now(), game.history().get(last));
+        var film = withFilm ? listedSteps().mapToObj(this::frameAt).toList() : List.<Json>of();
         var controls = game.board().controls();
-        return frame(game.now(), history.get(isNews ? Math.max(0, last - 1) : last))
-            .put("address", game.address().toString()).put("hash", game.board().hash()).put("mine", mine)
-            .put("isNews", isNews).put("isQuiet", game.isQuiet()).put("undo", undo()).put("limit", limit())
+        return frame
+            .put("address", game.address().toString())
+            .put("hash", game.board().hash())
+            .put("mine", mine)
+            .put("isNews", isNews)
+            .put("isQuiet", game.isQuiet())
+            .put("undo", undo())
+            .put("limit", limit())
             .put("buttons", controls.buttons().stream().map(this::offer).toList())
             .put("things", controls.things().stream().map(this::thing).toList())
-            .put("prompt", controls.prompt()).put("isGuided", controls.isGuided()).put("setup", game.board().setup())
+            .put("prompt", controls.prompt())
+            .put("isGuided", controls.isGuided())
+            .put("setup", game.board().setup())
             .put("settings", game.challenge().settings().stream().map(this::setting).toList())
             .put("verdict", game.verdict().map(this::verdict).orElse(null))
-            .put("history", history.subList(first, last + 1).stream().map(this::line).toList())
-            .put("film", IntStream.rangeClosed(first, withFilm ? last : -1)
-                .mapToObj(step -> frame(history.get(step), history.get(Math.max(0, step - 1)))).toList()).toString();
+            .put("history", listedSteps().mapToObj(game.history()::get).map(this::line).toList())
+            .put("film", film)
+            .toString();
+    }
+
+    /** Returns the indexes of the last steps in the history. */
+    private IntStream listedSteps() {
+        return IntStream.range(Math.max(0, game.history().size() - STEPS_LISTED), game.history().size());
+    }
+
+    private Json frameAt(int index) {
+        return frame(game.history().get(index), game.history().get(Math.max(0, index - 1)));
     }
 
     private static Json frame(Step step, Step before) {
@@ -91,26 +109,41 @@ public record Answer(Game game, String mine) {
     }
 
     private Json verdict(Verdict verdict) {
-        var isWon = game.wonAt() >= 0;
-        var change = game.challenge().change();
-        if (change.isEmpty()) {
+        if (!game.challenge().hasGoal()) {
             return verdict(verdict, "missed", "");
-        } else if (game.hasUsualSettings()) {
-            return !isWon ? verdict(verdict, "missed", "Not yet.") : verdict(verdict, "won", "You did it.")
-                .put("replay", replay("Same moves with " + change.get().label(), change.get().key(), change.get().value()));
         }
-        var suggested = Address.of(game.challenge()).with(change.get().key(), change.get().value());
-        var with = "With " + (suggested.settings().equals(game.address().settings()) ? change.get().label() : "other settings");
-        return isWon ? verdict(verdict, "other", with + ", these moves reach the goal.")
-            : verdict(verdict, "changed", with + ", these moves miss the goal.");
+        var change = game.challenge().change().orElseThrow();
+        if (!game.hasUsualSettings()) {
+            return verdictWithOtherSettings(verdict, change);
+        }
+        if (!game.isWon()) {
+            return verdict(verdict, "missed", "Not yet.");
+        }
+        return verdict(verdict, "won", "You did it.")
+            .put("replay", replay("Same moves with " + change.label(), change.key(), change.value()));
     }
 
-    /** A win is explained as of its moment, so the text names that moment if the reader has moved on. */
+    private Json verdictWithOtherSettings(Verdict verdict, Change suggested) {
+        var suggestedSettings = Address.of(game.challenge()).with(suggested.key(), suggested.value()).settings();
+        var settings = suggestedSettings.equals(game.address().settings()) ? suggested.label() : "other settings";
+        if (game.isWon()) {
+            return verdict(verdict, "other", "With " + settings + ", these moves reach the goal.");
+        }
+        return verdict(verdict, "changed", "With " + settings + ", these moves miss the goal.");
+    }
+
     private Json verdict(Verdict verdict, String kind, String usualTitle) {
-        var won = game.history().get(Math.max(0, game.wonAt()));
-        var isEarlier = game.wonAt() >= 0 && !game.address().moves().stream().skip(won.moves()).allMatch(Game::isTime);
         return new Json().put("kind", kind).put("title", verdict.title().isEmpty() ? usualTitle : verdict.title())
-            .put("text", (isEarlier ? "At " + won.atMs() / 1000 + " s: " : "") + verdict.text())
-            .put("inKafka", verdict.inKafka());
+            .put("text", momentOfWin() + verdict.text()).put("inKafka", verdict.inKafka());
+    }
+
+    /** Returns "At 30 s: " if the reader has made a move since the win, because the verdict describes that earlier moment. */
+    private String momentOfWin() {
+        if (!game.isWon()) {
+            return "";
+        }
+        var win = game.history().get(game.wonAt());
+        var hasOnlyWaited = game.address().moves().stream().skip(win.moves()).allMatch(Game::isTime);
+        return hasOnlyWaited ? "" : "At " + win.atMs() / 1000 + " s: ";
     }
 }

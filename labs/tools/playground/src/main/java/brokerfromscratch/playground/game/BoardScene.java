@@ -9,9 +9,4 @@ public interface BoardScene extends Scene {
 
     /** Returns the same parts as {@link #svg}, arranged in {@link #WIDTH} by {@link #HEIGHT} units for a laptop or a slide. */
     String wideSvg(Scene before);
-
-    /** Returns true if paper should show this scene before the end of a solution. */
-    default boolean isTurningPoint() {
-        return false;
-    }
 }

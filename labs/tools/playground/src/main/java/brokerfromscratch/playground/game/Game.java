@@ -23,7 +23,7 @@ public final class Game {
     /** Time passes until nothing more happens. */
     public static final String WAIT = "wait";
 
-    /** @param moves how many of the game's moves lead here; they are followed by {@code steps} times {@link #STEP} */
+    /** A frame, and the way to it: the first {@code moves} moves of the game, and then {@code steps} times {@link #STEP}. */
     public record Step(BoardScene scene, String sentence, boolean isMajor, int atMs, int moves, int steps) {}
 
     private final Address start;
@@ -55,10 +55,7 @@ public final class Game {
             return;
         }
         if (isTime(move)) {
-            var known = history.size();
-            do {
-                step();
-            } while (!isQuiet && (move.equals(WAIT) || move.equals(NEXT) && history.size() == known));
+            passTime(move);
             return;
         }
         moves.addAll(Collections.nCopies(steps, STEP));
@@ -66,6 +63,16 @@ public final class Game {
         steps = 0;
         isQuiet = false;
         show(board.make(move));
+    }
+
+    private void passTime(String move) {
+        var known = history.size();
+        var isFarEnough = false;
+        while (!isFarEnough) {
+            step();
+            var hasNews = history.size() > known;
+            isFarEnough = isQuiet || move.equals(STEP) || move.equals(NEXT) && hasNews;
+        }
     }
 
     public boolean isPossible(String move) {
@@ -96,7 +103,7 @@ public final class Game {
         if (isNews) {
             history.add(now);
         }
-        if (wonAt < 0 && board.isReached()) {
+        if (!isWon() && board.isReached()) {
             wonAt = history.size() - 1;
             win = board.verdict();
         }
@@ -127,6 +134,10 @@ public final class Game {
         return isQuiet;
     }
 
+    boolean isWon() {
+        return wonAt >= 0;
+    }
+
     /** Returns the index in the history at which the goal was reached, or -1. */
     public int wonAt() {
         return wonAt;
@@ -134,7 +145,10 @@ public final class Game {
 
     /** Returns why the goal was reached; or, when the moves have had all their effects, why it was not. */
     public Optional<Verdict> verdict() {
-        return wonAt >= 0 ? win : isQuiet && !made().isEmpty() ? board.verdict() : Optional.empty();
+        if (isWon()) {
+            return win;
+        }
+        return isQuiet && !made().isEmpty() ? board.verdict() : Optional.empty();
     }
 
     boolean hasUsualSettings() {

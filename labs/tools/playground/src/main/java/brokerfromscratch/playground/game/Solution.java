@@ -1,5 +1,6 @@
 package brokerfromscratch.playground.game;
 
+import brokerfromscratch.playground.game.Board.Verdict;
 import brokerfromscratch.playground.game.Game.Step;
 import brokerfromscratch.recording.Recording;
 import java.util.List;
@@ -21,23 +22,32 @@ public record Solution(String start, Recording recording, String moves, String l
         var game = new Game(Address.of(challenge), false);
         var start = new Answer(game).json(false);
         Address.moves(challenge, challenge.solution()).forEach(game::play);
-        var isWon = game.wonAt() >= 0;
-        var title = !challenge.hasGoal() ? "An example" : "A solution" + (isWon ? "" : UNEXPECTED);
-        var steps = game.history().subList(0, isWon ? game.wonAt() + 1 : game.history().size());
-        var stills = stills(steps);
-        var run = new Recording.Run("", steps.stream().map(step ->
-            new Recording.Step(step.scene(), step.sentence(), List.of(), stills.contains(step))).toList());
-        return new Solution(start, new Recording(title, run),
-            game.made().stream().map(move -> challenge.inWords(move).orElseThrow()).collect(Collectors.joining(", ")),
-            game.verdict().map(verdict -> verdict.text() + (verdict.inKafka().isEmpty() ? "" : " In Kafka: " + verdict.inKafka()))
-                .orElse(""));
+        var moves = game.made().stream().map(move -> challenge.inWords(move).orElseThrow()).collect(Collectors.joining(", "));
+        return new Solution(start, recording(game), moves, game.verdict().map(Solution::lesson).orElse(""));
     }
 
-    /** Returns the last step, and the last one before it that is a turning point, or else a move. */
+    private static Recording recording(Game game) {
+        var steps = game.isWon() ? game.history().subList(0, game.wonAt() + 1) : game.history();
+        var stills = stills(steps);
+        return new Recording(title(game), new Recording.Run("", steps.stream()
+            .map(step -> new Recording.Step(step.scene(), step.sentence(), List.of(), stills.contains(step))).toList()));
+    }
+
+    private static String title(Game game) {
+        if (!game.challenge().hasGoal()) {
+            return "An example";
+        }
+        return game.isWon() ? "A solution" : "A solution" + UNEXPECTED;
+    }
+
+    private static String lesson(Verdict verdict) {
+        return verdict.inKafka().isEmpty() ? verdict.text() : verdict.text() + " In Kafka: " + verdict.inKafka();
+    }
+
+    /** Returns the two steps that paper shows: the reader's last move, and the end. */
     private static List<Step> stills(List<Step> steps) {
-        var earlier = steps.subList(0, steps.size() - 1);
-        var turns = earlier.stream().filter(step -> step.scene().isTurningPoint()).toList();
-        var chosen = turns.isEmpty() ? earlier.stream().filter(step -> step.steps() == 0).toList() : turns;
-        return List.of(chosen.get(chosen.size() - 1), steps.get(steps.size() - 1));
+        var last = steps.size() - 1;
+        var moves = steps.subList(0, last).stream().filter(step -> step.steps() == 0).toList();
+        return List.of(moves.get(moves.size() - 1), steps.get(last));
     }
 }

@@ -11,6 +11,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** The protocol of KIP-848, {@code group.protocol=consumer}: a heartbeat reports what the member owns, and returns its share. */
 final class ConsumerMembership extends Membership {
+    // the epochs that have a special meaning in a request
+    private static final int JOINS = 0;
     private static final int LEAVES = -1;
     private static final int LEAVES_FOR_A_WHILE = -2;
 
@@ -30,7 +32,10 @@ final class ConsumerMembership extends Membership {
 
     @Override
     boolean poll(Set<Integer> owned, int knownPartitions) {
-        return isMember() || !owned.isEmpty() || exchange(0, owned) != Errors.UNRELEASED_INSTANCE_ID;
+        if (isMember() || !owned.isEmpty()) {              // it drops its old partitions before it joins again
+            return true;
+        }
+        return exchange(JOINS, owned) != Errors.UNRELEASED_INSTANCE_ID;
     }
 
     @Override

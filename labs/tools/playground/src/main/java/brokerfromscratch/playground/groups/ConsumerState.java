@@ -1,5 +1,6 @@
 package brokerfromscratch.playground.groups;
 
+import brokerfromscratch.playground.groups.GroupSetup.Commit;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -36,11 +37,16 @@ record ConsumerState(int id, Life life, Standing standing, boolean isSlow, Sorte
     String activity(GroupSetup setup) {
         if (!life.isUp()) {
             return life == Life.CRASHED ? "crashed" : "stopped";
-        } else if (!unfinished().isEmpty()) {
+        }
+        if (!unfinished().isEmpty()) {
             return "works on " + unfinished().get(0).name();
-        } else if (!batch.isEmpty() && setup.commits("after")) {
+        }
+        if (!batch.isEmpty() && setup.commits(Commit.AFTER)) {
             return "will commit";
         }
-        return standing != Standing.MEMBER ? "joining" : positions.isEmpty() ? "no partition" : "polling";
+        if (standing != Standing.MEMBER) {
+            return "joining";
+        }
+        return positions.isEmpty() ? "no partition" : "polling";
     }
 }

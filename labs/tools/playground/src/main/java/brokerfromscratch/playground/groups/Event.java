@@ -6,11 +6,12 @@ import java.util.SortedMap;
 /**
  * Something that has happened. All sentences and verdicts are made from these.
  *
- * @param consumer its number, or 0
- * @param offsets  the partitions that it is about, each with an offset
- * @param number   explained at the kinds that have one
+ * @param consumer      its number, or 0
+ * @param offsets       the partitions that it is about, each with an offset
+ * @param silentSeconds for {@code REMOVED}, the time since the member's last heartbeat; otherwise 0
  */
-record Event(int second, Kind kind, int consumer, List<Reading> records, SortedMap<Integer, Integer> offsets, int number) {
+record Event(int second, Kind kind, int consumer, List<Reading> records, SortedMap<Integer, Integer> offsets,
+        int silentSeconds) {
     enum Kind {
         // the reader's moves
         SENT, ADDED_PARTITION, STARTED, TOLD_TO_STOP, CRASHED, SLOWED, SPED_UP,
@@ -34,9 +35,7 @@ record Event(int second, Kind kind, int consumer, List<Reading> records, SortedM
         REFUSED,
 
         // the coordinator
-        REBALANCE_BEGAN,
-        /** The number is the seconds since the member's last heartbeat. */
-        REMOVED
+        REBALANCE_BEGAN, REMOVED
     }
 
     boolean is(Kind... kinds) {
@@ -44,7 +43,7 @@ record Event(int second, Kind kind, int consumer, List<Reading> records, SortedM
     }
 
     boolean isMove() {
-        return kind.compareTo(Kind.SPED_UP) <= 0;
+        return is(Kind.SENT, Kind.ADDED_PARTITION, Kind.STARTED, Kind.TOLD_TO_STOP, Kind.CRASHED, Kind.SLOWED, Kind.SPED_UP);
     }
 
     Reading record() {

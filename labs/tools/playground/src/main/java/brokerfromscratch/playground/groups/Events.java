@@ -27,6 +27,11 @@ record Events(List<Event> list) {
         return where(event -> event.offsets().containsKey(partition));
     }
 
+    /** Selects the events whose offset in this record's partition is after the record. */
+    Events past(Reading record) {
+        return where(event -> event.offsets().getOrDefault(record.partition(), 0) > record.offset());
+    }
+
     Events from(int index) {
         return new Events(list.subList(index, list.size()));
     }

@@ -55,7 +55,7 @@ final class GroupBoard implements Board {
         group.tick();
         var frame = look();
         var isCircle = scene.events().of(Kind.TIMED_OUT).last().filter(last -> last.second() == group.second()).isPresent()
-            && MemberGoals.endless(scene).isReached();
+            && new EndlessRebalanceGoal().check(scene).isReached();
         isQuiet = scene.isAtRest() || isCircle || group.second() - movedAt >= LONGEST_WAIT_SECONDS;
         return isCircle ? new Frame(scene, frame.sentence() + " From here on, it all repeats.", true, frame.atMs()) : frame;
     }
@@ -63,7 +63,7 @@ final class GroupBoard implements Board {
     private Frame look() {
         var before = scene;
         scene = group.look(challenge.rules());
-        var news = new GroupNews(before, scene);
+        var news = GroupNews.between(before, scene);
         return new Frame(scene, news.text(), news.isMajor(), (group.second() - beganAt) * 1_000);
     }
 
@@ -74,15 +74,14 @@ final class GroupBoard implements Board {
 
     @Override
     public boolean isReached() {
-        return challenge.judge().apply(scene).isReached();
+        return challenge.condition().check(scene).isReached();
     }
 
     /** A miss is explained only if the group has come to rest, because the explanations speak of finished work. */
     @Override
     public Optional<Verdict> verdict() {
-        var finding = challenge.judge().apply(scene);
-        return Optional.of(finding.isReached() || scene.isAtRest() ? finding.text() : "").filter(text -> !text.isEmpty())
-            .map(Verdict::new);
+        var finding = challenge.condition().check(scene);
+        return finding.isReached() || scene.isAtRest() ? finding.verdict() : Optional.empty();
     }
 
     @Override

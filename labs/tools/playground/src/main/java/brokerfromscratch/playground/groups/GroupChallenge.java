@@ -3,14 +3,15 @@ package brokerfromscratch.playground.groups;
 import brokerfromscratch.playground.game.Board;
 import brokerfromscratch.playground.game.Challenge;
 import brokerfromscratch.playground.game.Challenge.Change;
+import brokerfromscratch.playground.game.Goal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
-/** A challenge of this board. {@code judge} finds out from a scene whether its goal is reached. */
-record GroupChallenge(String name, String title, String goal, String opening, String chapter, GroupSetup setup, GroupRules rules,
-        Function<GroupScene, Finding> judge, List<String> hints, String solution, Optional<Change> change) implements Challenge {
+/** A challenge for the consumer group: {@code condition} checks its goal, and {@code rules} limit the moves. */
+record GroupChallenge(String name, String title, String goal, String opening, String chapter, GroupSetup setup,
+        GroupRules rules, Goal<GroupScene> condition, List<String> hints, String solution, Optional<Change> change)
+        implements Challenge {
     @Override
     public List<Setting> settings() {
         return setup.settings();

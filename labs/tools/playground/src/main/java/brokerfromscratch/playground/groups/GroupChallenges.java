@@ -3,6 +3,7 @@ package brokerfromscratch.playground.groups;
 import brokerfromscratch.playground.game.Address;
 import brokerfromscratch.playground.game.Challenge;
 import brokerfromscratch.playground.game.Challenge.Change;
+import brokerfromscratch.playground.game.Finding;
 import brokerfromscratch.playground.game.Game;
 import brokerfromscratch.playground.game.Guide.Prompt;
 import brokerfromscratch.playground.game.Series;
@@ -26,18 +27,18 @@ public final class GroupChallenges {
                 new Prompt("Which mark survives a stop?", "Stop consumer 1", "stop-1", "The position was in its memory."),
                 new Prompt("The ships keep writing.", "Send apples", "send-a", "Same key, same partition."),
                 new Prompt("Where will it begin?", "Start consumer 1", "start-1", "It asks for the committed offsets.")),
-            RecordGoals::resumed, List.of("Press the coloured button, and watch the two marks of partition 0."),
+            DeliveryGoals::resumed, List.of("Press the coloured button, and watch the two marks of partition 0."),
             "send-a,wait,send-c,wait,stop-1,wait,send-a,wait,start-1,wait", change("commit", "never", "no commits")),
 
         new GroupChallenge("idle-consumer", "One too many", "Add a consumer that does not help.",
             "The consumers of a group share its partitions. When one comes or goes, they divide them again: a rebalance.",
-            "07-groups", USUAL, GroupRules.consumers(1, 4), MemberGoals::idle,
+            "07-groups", USUAL, GroupRules.consumers(1, 4), new IdleConsumerGoal(),
             List.of("Can two consumers share one partition?", "Add consumers until there are more of them than partitions."),
             "start-2,wait,start-3,wait,start-4,wait", change("partitions", "4", "four partitions")),
 
         new GroupChallenge("processed-twice", "The second alarm", "Get a record processed twice.",
             "Each consumer takes a batch of records, processes them, and then commits. Click a consumer to disturb it.",
-            "07-groups", USUAL, GroupRules.consumers(2, 3), RecordGoals::twice,
+            "07-groups", USUAL, GroupRules.consumers(2, 3), DeliveryGoals::twice,
             List.of("The next owner of a partition starts at the committed offset. When is that behind the work?",
                 "Time waits while a menu is open. A slow consumer with three records gives you even longer.",
                 "Send apples. Crash consumer 1 as soon as it has processed the record, before it commits."),
@@ -45,7 +46,7 @@ public final class GroupChallenges {
 
         new GroupChallenge("never-processed", "The missing alarm", "Make the group skip a record for ever.",
             "To avoid duplicates, these consumers commit a batch first, and process it afterwards.",
-            "09-offsets", USUAL.with("commit", "before"), GroupRules.consumers(2, 3), RecordGoals::never,
+            "09-offsets", USUAL.with("commit", "before"), GroupRules.consumers(2, 3), DeliveryGoals::never,
             List.of("When is the committed offset ahead of the work?",
                 "Slow down consumer 1, and send apples. Crash the consumer while it works on the record."),
             "slow-1,send-a,step2,crash-1,wait", change("commit", "after", "the commit last")),
@@ -53,7 +54,7 @@ public final class GroupChallenges {
         new GroupChallenge("skipped", "A late start", "Skip a record without a crash.",
             "This consumer commits after its work, and has Kafka's default, `auto.offset.reset=latest`.",
             "09-offsets", USUAL.with("reset", "latest"), GroupRules.consumers(1, 3).withoutCrashes().addingPartitions(),
-            RecordGoals::skipped,
+            DeliveryGoals::skipped,
             List.of("Where does a consumer start in a partition that has no committed offset?",
                 "A new group has no committed offsets, and neither has a new partition.",
                 "Add a partition, and send dates before the consumer has noticed it."),
@@ -61,21 +62,21 @@ public final class GroupChallenges {
 
         new GroupChallenge("quiet-restart", "Back in a moment", "Restart a consumer without stopping the others.",
             "Each consumer has a `group.instance.id`, which makes it a static member. A session ends after 6 seconds of silence.",
-            "07-groups", USUAL.with("static", "on"), GroupRules.consumers(3, 3), MemberGoals::quietRestart,
+            "07-groups", USUAL.with("static", "on"), GroupRules.consumers(3, 3), new QuietRestartGoal(),
             List.of("How long does the coordinator keep the place of a silent member?",
                 "Stop consumer 2, and start it again before its session ends. Time waits while a menu is open."),
             "stop-2,step3,start-2,wait", change("static", "off", "no instance ids")),
 
         new GroupChallenge("keep-reading", "No pause", "Let a consumer take a record in the middle of a rebalance.",
             "This group rebalances cooperatively: a consumer keeps its partitions while it joins again.",
-            "08-assignment", USUAL.with("protocol", "cooperative"), GroupRules.consumers(2, 3), MemberGoals::keepsReading,
+            "08-assignment", USUAL.with("protocol", "cooperative"), GroupRules.consumers(2, 3), new KeepReadingGoal(),
             List.of("A rebalance waits for all members, and a member joins again only between two batches.",
                 "Slow down consumer 2, send it three cherries, and add a consumer. Send apples once the group is rebalancing."),
             "slow-2,burst-c,step,start-3,step3,send-a,wait", change("protocol", "eager", "eager rebalances")),
 
         new GroupChallenge("endless-rebalance", "Round and round", "Make the group rebalance for ever, without a crash.",
             "A consumer leaves the group if it does not poll for `max.poll.interval.ms`, which is 8 seconds here.",
-            "10-clients", USUAL.with("interval", "8000"), GroupRules.consumers(2, 3).withoutCrashes(), MemberGoals::endless,
+            "10-clients", USUAL.with("interval", "8000"), GroupRules.consumers(2, 3).withoutCrashes(), new EndlessRebalanceGoal(),
             List.of("A consumer polls only between two batches. How long can a batch take?",
                 "A consumer that takes over must not do any better.",
                 "Slow down both consumers. Then click a key, and send three records together."),
@@ -83,7 +84,7 @@ public final class GroupChallenges {
 
         new GroupChallenge("wrong-order", "Overtaken", "Process a key's records out of order.",
             "A key's partition is its hash, modulo the number of partitions. These consumers take one record at a time.",
-            "10-clients", USUAL.with("records", "1"), GroupRules.consumers(2, 3).addingPartitions(), RecordGoals::wrongOrder,
+            "10-clients", USUAL.with("records", "1"), GroupRules.consumers(2, 3).addingPartitions(), new OrderGoal(),
             List.of("A partition is read in order. How can one key get into two of them?",
                 "The older record must still be waiting when the newer one is processed.",
                 "Slow down consumer 1, and send three apples. Add a partition, and send apples again."),

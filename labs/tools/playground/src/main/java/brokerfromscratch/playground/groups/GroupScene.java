@@ -4,6 +4,7 @@ import brokerfromscratch.playground.game.BoardScene;
 import brokerfromscratch.playground.game.Words;
 import brokerfromscratch.playground.groups.ConsumerState.Standing;
 import brokerfromscratch.playground.groups.Event.Kind;
+import brokerfromscratch.playground.groups.GroupSetup.Commit;
 import brokerfromscratch.recording.Scene;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,16 +64,15 @@ record GroupScene(GroupSetup setup, GroupRules rules, int partitions, List<Integ
             : resetPast(record).isPresent();
     }
 
-    /** A late commit of the newer consumer can still succeed, and set the group back. */
+    /** Returns true if a late commit can still set the group back to this record, as {@code group.protocol=consumer} allows. */
     private boolean mayGoBack(Reading record) {
-        return !setup.isClassic() && setup.commits("after") && consumers.stream().anyMatch(each -> !each.batch().isEmpty()
+        return !setup.isClassic() && setup.commits(Commit.AFTER) && consumers.stream().anyMatch(each -> !each.batch().isEmpty()
             && each.positions().getOrDefault(record.partition(), Integer.MAX_VALUE) <= record.offset());
     }
 
     /** Returns the first time that {@code auto.offset.reset} made a consumer start after this record. */
     Optional<Event> resetPast(Reading record) {
-        return events.of(Kind.RESET).where(reset -> reset.offsets().getOrDefault(record.partition(), 0) > record.offset())
-            .first();
+        return events.of(Kind.RESET).past(record).first();
     }
 
     /** Returns a later record of the same key that was processed before the first time that this one was. */
@@ -91,24 +91,39 @@ record GroupScene(GroupSetup setup, GroupRules rules, int partitions, List<Integ
             : late.stream().filter(each -> !each.batch().isEmpty()).map(ConsumerState::id).toList();
     }
 
+    boolean hasConsumer(Standing standing) {
+        return consumers.stream().anyMatch(each -> each.standing() == standing);
+    }
+
+    /** Returns true if the reader has started a consumer, beyond those with which the game began. */
+    boolean hasStartedAny() {
+        return events.of(Kind.STARTED).size() > rules.running();
+    }
+
     String state() {
-        return isRebalancing ? "rebalancing" : silent.isEmpty()
-            && consumers.stream().allMatch(each -> each.standing() == Standing.OUTSIDE) ? "empty" : "stable";
+        if (isRebalancing) {
+            return "rebalancing";
+        }
+        var hasMembers = !silent.isEmpty() || hasConsumer(Standing.MEMBER) || hasConsumer(Standing.WAITING);
+        return hasMembers ? "stable" : "empty";
     }
 
     @Override
     public List<String> facts() {
         var facts = new ArrayList<>(List.of("the group is " + state()));
-        IntStream.range(0, partitions).forEach(partition -> facts.add("partition " + partition + " has " + names(log(partition))
-            + ", ends at " + log(partition).size() + ", "
-            + (committed.containsKey(partition) ? "committed offset " + committed.get(partition) : "no committed offset") + ", "
-            + owner(partition).map(owner -> "consumer " + owner.id() + " at position " + owner.positions().get(partition))
-                .orElse("no owner")));
+        IntStream.range(0, partitions).forEach(partition -> facts.add(describe(partition)));
         consumers.forEach(each -> facts.add("consumer " + each.id() + ": " + (each.isSlow() ? "slow, " : "")
             + each.activity(setup)));
         facts.add("processed: " + names(processed()));
         facts.add("never processed: " + names(skipped()));
         return facts;
+    }
+
+    private String describe(int partition) {
+        var commit = committed.containsKey(partition) ? "committed offset " + committed.get(partition) : "no committed offset";
+        var position = owner(partition).map(each -> "consumer " + each.id() + " at position " + each.positions().get(partition));
+        return "partition " + partition + " has " + names(log(partition)) + ", ends at " + log(partition).size() + ", " + commit
+            + ", " + position.orElse("no owner");
     }
 
     private static String names(List<Reading> records) {

@@ -2,9 +2,11 @@ package brokerfromscratch.playground.groups;
 
 import brokerfromscratch.playground.game.Challenge.Setting;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The settings of a game, by their keys in an address. */
 record GroupSetup(Map<String, String> values) {
@@ -34,6 +36,9 @@ record GroupSetup(Map<String, String> values) {
 
     static final GroupSetup USUAL = new GroupSetup(SETTINGS.stream().collect(Collectors.toMap(Setting::key, Setting::usual)));
 
+    /** When the program commits: after or before it processes a batch, every few seconds, or never. */
+    enum Commit { AFTER, BEFORE, AUTO, NEVER }
+
     GroupSetup with(String key, String value) {
         var changed = new TreeMap<>(values);
         changed.put(key, value);
@@ -46,8 +51,12 @@ record GroupSetup(Map<String, String> values) {
             .map(each -> new Setting(each.key(), each.name(), each.meaning(), each.choices(), values.get(each.key()))).toList();
     }
 
-    boolean commits(String when) {
-        return values.get("commit").equals(when);
+    Commit commit() {
+        return Commit.valueOf(values.get("commit").toUpperCase(Locale.ROOT));
+    }
+
+    boolean commits(Commit when) {
+        return commit() == when;
     }
 
     boolean resetsToLatest() {
@@ -84,11 +93,27 @@ record GroupSetup(Map<String, String> values) {
 
     /** Returns the two settings that always matter, and the others if they differ from {@link #USUAL}. */
     String inWords() {
-        var commit = commits("auto") ? "auto commit" : commits("never") ? "no commits"
-            : "commit " + values.get("commit") + " work";
-        return commit + " · " + (isClassic() ? values.get("protocol") : "group.protocol=consumer") + SETTINGS.stream()
-            .filter(each -> !List.of("commit", "protocol").contains(each.key()) && !values.get(each.key()).equals(each.usual()))
-            .map(each -> " · " + (each.key().equals("static") ? "static members" : each.name() + "=" + values.get(each.key())))
-            .collect(Collectors.joining());
+        var always = List.of("commit", "protocol");
+        var unusual = SETTINGS.stream().filter(each -> !each.usual().equals(values.get(each.key()))).map(Setting::key);
+        return Stream.concat(always.stream(), unusual).distinct().map(this::inWords).collect(Collectors.joining(" · "));
+    }
+
+    private String inWords(String key) {
+        var setting = SETTINGS.stream().filter(each -> each.key().equals(key)).findFirst().orElseThrow();
+        return switch (key) {
+            case "commit" -> commitInWords();
+            case "protocol" -> isClassic() ? values.get(key) : "group.protocol=consumer";
+            case "static" -> "static members";
+            default -> setting.name() + "=" + values.get(key);
+        };
+    }
+
+    private String commitInWords() {
+        return switch (commit()) {
+            case AFTER -> "commit after work";
+            case BEFORE -> "commit before work";
+            case AUTO -> "auto commit";
+            case NEVER -> "no commits";
+        };
     }
 }

@@ -23,8 +23,8 @@ final class Journal {
         add(kind, consumer, 0);
     }
 
-    void add(Kind kind, int consumer, int number) {
-        events.add(new Event(second, kind, consumer, List.of(), new TreeMap<>(), number));
+    void add(Kind kind, int consumer, int silentSeconds) {
+        events.add(new Event(second, kind, consumer, List.of(), new TreeMap<>(), silentSeconds));
     }
 
     void add(Kind kind, int consumer, List<Reading> records) {

@@ -62,8 +62,11 @@ abstract sealed class Membership permits ClassicMembership, ConsumerMembership {
      * then sends one without an epoch, which the coordinator accepts if the group is empty.
      */
     Errors commit(SortedMap<Integer, Integer> offsets) {
-        if (isWaiting() || !isMember() && setup.isClassic()) {
-            return isWaiting() ? Errors.REBALANCE_IN_PROGRESS : Errors.UNKNOWN_MEMBER_ID;
+        if (isWaiting()) {
+            return Errors.REBALANCE_IN_PROGRESS;
+        }
+        if (!isMember() && setup.isClassic()) {
+            return Errors.UNKNOWN_MEMBER_ID;
         }
         var topic = new OffsetCommitRequestTopic().setName(Topic.NAME);
         offsets.forEach((partition, offset) ->

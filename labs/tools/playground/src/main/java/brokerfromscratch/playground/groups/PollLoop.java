@@ -3,6 +3,7 @@ package brokerfromscratch.playground.groups;
 import brokerfromscratch.playground.groups.ConsumerState.Life;
 import brokerfromscratch.playground.groups.ConsumerState.Standing;
 import brokerfromscratch.playground.groups.Event.Kind;
+import brokerfromscratch.playground.groups.GroupSetup.Commit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +79,7 @@ final class PollLoop {
     void work(int secondsPerRecord) {
         if (processed < batch.size()) {
             process(secondsPerRecord);
-        } else if (!batch.isEmpty() && setup.commits("after")) {
+        } else if (!batch.isEmpty() && setup.commits(Commit.AFTER)) {
             commit();
             endBatch();
         } else if (life == Life.STOPPING && !membership.isWaiting()) {
@@ -103,10 +104,10 @@ final class PollLoop {
     private void poll() {
         endBatch();
         polledAt = journal.second();
-        if (setup.commits("auto") && polledAt - autoCommittedAt >= GroupSetup.AUTO_COMMIT_SECONDS) {
+        if (setup.commits(Commit.AUTO) && polledAt - autoCommittedAt >= GroupSetup.AUTO_COMMIT_SECONDS) {
             autoCommittedAt = polledAt;
             commitIfBehind();
-        } else if (setup.commits("after")) {
+        } else if (setup.commits(Commit.AFTER)) {
             commitIfBehind();                              // a commit that a rebalance has postponed
         }
         if (followAssignment() && setup.isEager()) {
@@ -135,14 +136,14 @@ final class PollLoop {
         var taken = List.copyOf(fetched.subList(0, Math.min(fetched.size(), setup.maxPollRecords())));
         var next = new TreeMap<>(positions);
         taken.forEach(record -> next.put(record.partition(), record.offset() + 1));
-        if (taken.isEmpty() || setup.commits("before") && membership.commit(next) != Errors.NONE) {
+        if (taken.isEmpty() || setup.commits(Commit.BEFORE) && membership.commit(next) != Errors.NONE) {
             return;
         }
         batch = taken;
         positions.putAll(next);
-        mustCommit = setup.commits("after") || setup.commits("auto");
+        mustCommit = setup.commits(Commit.AFTER) || setup.commits(Commit.AUTO);
         journal.add(Kind.TOOK, id, batch);
-        if (setup.commits("before")) {
+        if (setup.commits(Commit.BEFORE)) {
             journal.add(Kind.COMMITTED, id, positions);
         }
     }
@@ -168,8 +169,12 @@ final class PollLoop {
     private void commit() {
         var error = membership.commit(positions);
         mustCommit = error == Errors.REBALANCE_IN_PROGRESS;
-        journal.add(error == Errors.NONE ? Kind.COMMITTED : mustCommit ? Kind.COMMIT_POSTPONED : Kind.COMMIT_FAILED, id,
-            positions);
+        var outcome = switch (error) {
+            case NONE -> Kind.COMMITTED;
+            case REBALANCE_IN_PROGRESS -> Kind.COMMIT_POSTPONED;
+            default -> Kind.COMMIT_FAILED;
+        };
+        journal.add(outcome, id, positions);
     }
 
     /** Returns true if it has dropped a partition. It commits before that, as in {@code onPartitionsRevoked}. */
@@ -198,7 +203,7 @@ final class PollLoop {
         var starts = new TreeMap<Integer, Integer>();
         partitions.forEach(each -> starts.put(each, committed.getOrDefault(each, setup.resetsToLatest() ? topic.end(each) : 0)));
         positions.putAll(starts);
-        mustCommit |= setup.commits("auto") && !committed.keySet().containsAll(partitions);
+        mustCommit |= setup.commits(Commit.AUTO) && !committed.keySet().containsAll(partitions);
         journal.add(Kind.GOT, id, starts);
         starts.forEach((partition, offset) ->
             journal.add(committed.containsKey(partition) ? Kind.RESUMED : Kind.RESET, id, Map.of(partition, offset)));
@@ -264,8 +269,14 @@ final class PollLoop {
     }
 
     ConsumerState look(boolean isSlow) {
-        var standing = isSilent() ? Standing.OUTSIDE : membership.isWaiting() ? Standing.WAITING : Standing.MEMBER;
-        return new ConsumerState(id, life, standing, isSlow, new TreeMap<>(positions), batch, processed, workedSeconds,
+        return new ConsumerState(id, life, standing(), isSlow, new TreeMap<>(positions), batch, processed, workedSeconds,
             journal.second() - polledAt);
+    }
+
+    private Standing standing() {
+        if (isSilent()) {
+            return Standing.OUTSIDE;
+        }
+        return membership.isWaiting() ? Standing.WAITING : Standing.MEMBER;
     }
 }

@@ -4,8 +4,9 @@
  * <pre>
  *   GroupBoard ──Move──▶ Group ──▶ PollLoop ──▶ Membership, Topic, Coordinator ──requests──▶ one complete broker
  *       │ ◀──GroupScene────┘          └──▶ Journal of Events
- *       ├─▶ GroupNews, GroupPicture   what has happened in this second
- *       └─▶ RecordGoals, MemberGoals  is the goal reached, and why?
+ *       ├─▶ GroupNews                     what has happened in this second
+ *       ├─▶ DeliveryGoals, OrderGoal, ... is the goal reached, and why or why not?
+ *       └─▶ GroupPicture, GroupControls   what the reader sees, and can click
  * </pre>
  *
  * <p>The broker and the requests are real. The consumers are a model, because Kafka's need threads and the system's clock.

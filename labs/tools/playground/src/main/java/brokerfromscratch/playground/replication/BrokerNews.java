@@ -11,21 +11,26 @@ import brokerfromscratch.recording.Logs.Entry;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Says what has changed among the brokers from one scene to the next. A reason is given only if the facts show it. */
+/** Describes what has changed among the brokers from one scene to the next. A reason is given only if the facts show it. */
 record BrokerNews(ClusterScene before, ClusterScene now, GameHistory history) {
     void addTo(List<News> news) {
         if (now.controller() != before.controller()) {
-            news.add(now.controller() == NONE
-                ? News.major("Broker " + before.controller() + " is no longer the controller.")
-                    .because(!now.hasPartner(before.controller()), "it has lost its majority")
-                : News.major("A majority of the brokers elects broker " + now.controller()
-                    + " as the controller, which chooses leaders."));
+            news.add(controllerChange());
         }
-        decision(news);
-        now.nodes().forEach(node -> broker(before.node(node.id()), node, news));
+        addControllerDecisions(news);
+        now.nodes().forEach(node -> addChangeOfBroker(before.node(node.id()), node, news));
     }
 
-    private void decision(List<News> news) {
+    private News controllerChange() {
+        if (now.controller() == NONE) {
+            return News.major("Broker " + before.controller() + " is no longer the controller.")
+                .because(!now.hasPartner(before.controller()), "it has lost its majority");
+        }
+        return News.major("A majority of the brokers elects broker " + now.controller()
+            + " as the controller, which chooses leaders.");
+    }
+
+    private void addControllerDecisions(List<News> news) {
         var was = before.leadership();
         var is = now.leadership();
         var fenced = now.brokers(node -> node.isFenced() && !before.node(node.id()).isFenced());
@@ -33,30 +38,43 @@ record BrokerNews(ClusterScene before, ClusterScene now, GameHistory history) {
         var left = GameHistory.without(was.isr(), is.isr());
         var joined = GameHistory.without(is.isr(), was.isr());
         if (is.leader() != was.leader()) {
-            news.add(is.leader() != NONE ? history.elections.get(history.elections.size() - 1).news()
-                : News.major("Nobody leads now.").because(
-                    Stream.concat(is.isr().stream(), is.eligible().stream()).allMatch(id -> now.node(id).isFenced()),
-                    "no available broker is sure to have all committed records"));
+            news.add(leaderChange());
         } else if (left.size() == 1 && left.equals(fenced)) {
             news.add(News.routine("It no longer counts as in sync."));
         } else if (!left.isEmpty()) {
             left.forEach(id -> news.add(leaving(now.node(id), is.leader())));
         } else if (!joined.isEmpty()) {
-            news.add(News.major(Words.capital(Words.brokers(joined, "counts", "count")) + " as in sync again.")
-                .because(joined.stream().noneMatch(id -> now.node(id).isDown()),
-                    (joined.size() > 1 ? "they have" : "it has") + " caught up"));
+            news.add(joining(joined));
         }
+    }
+
+    private News leaderChange() {
+        var leadership = now.leadership();
+        if (leadership.leader() != NONE) {
+            return history.elections.get(history.elections.size() - 1).news();
+        }
+        var complete = Stream.concat(leadership.isr().stream(), leadership.eligible().stream()).map(now::node);
+        return News.major("Nobody leads now.")
+            .because(complete.allMatch(Node::isFenced), "no available broker is sure to have all committed records");
+    }
+
+    private News joining(List<Integer> joined) {
+        var areUp = joined.stream().map(now::node).noneMatch(Node::isDown);
+        return News.major(Words.capital(Words.brokers(joined, "counts", "count")) + " as in sync again.")
+            .because(areUp, joined.size() > 1 ? "they have caught up" : "it has caught up");
     }
 
     private News fencing(int id) {
         if (now.node(id).state() == State.STARTING) {
             return News.routine("Broker " + id + " may not lead until its start is complete.");
         }
-        return id == now.controller() ? News.major("Broker " + id + " is fenced, so it may not lead.")
-            : News.major("The controller gives up on broker " + id + ".")
-                .because(now.refuses(id, now.controller()), "that broker refuses connections")
-                .because(history.isLongSilence(id, now.controller()), "that broker has been silent for too long")
-                .because(now.node(id).isDown(), "it cannot connect to that broker");
+        if (id == now.controller()) {
+            return News.major("Broker " + id + " is fenced, so it may not lead.");
+        }
+        return News.major("The controller gives up on broker " + id + ".")
+            .because(now.refuses(id, now.controller()), "that broker refuses connections")
+            .because(history.isLongSilence(id, now.controller()), "that broker has been silent for too long")
+            .because(now.node(id).isDown(), "it cannot connect to that broker");
     }
 
     private News leaving(Node node, int leader) {
@@ -66,13 +84,12 @@ record BrokerNews(ClusterScene before, ClusterScene now, GameHistory history) {
             .because(leader != NONE && !node.kept().containsAll(now.node(leader).kept()), "it is behind");
     }
 
-    private void broker(Node was, Node is, List<News> news) {
+    private void addChangeOfBroker(Node was, Node is, List<News> news) {
         var name = "Broker " + is.id();
         var removed = GameHistory.without(was.log(), is.log());
         var added = GameHistory.without(is.log(), was.log());
         if (was.state() == State.STARTING && is.state() == State.RUNNING) {
-            news.add(News.major(name + " is back" + (!removed.isEmpty() ? ", but without " + Readings.inWords(removed) + "."
-                : is.log().isEmpty() ? "." : ", with " + Readings.inWords(is.log()) + ".")));
+            news.add(News.major(name + " is back" + recordsAfterStart(is.log(), removed) + "."));
         } else if (!removed.isEmpty()) {
             news.add(News.major(name + " removes " + Readings.inWords(removed) + " from its log.").because(
                 now.hasLeader() && !now.node(now.leadership().leader()).log().containsAll(removed), "the leader's log differs"));
@@ -81,6 +98,13 @@ record BrokerNews(ClusterScene before, ClusterScene now, GameHistory history) {
         } else if (before.isOldLeader(is.id()) && is.leadsEpoch() == NONE) {
             news.add(News.major(name + " learns that it no longer leads."));
         }
+    }
+
+    private static String recordsAfterStart(List<Entry> log, List<Entry> removed) {
+        if (!removed.isEmpty()) {
+            return ", but without " + Readings.inWords(removed);
+        }
+        return log.isEmpty() ? "" : ", with " + Readings.inWords(log);
     }
 
     private News stored(Node was, Node is, List<Entry> added) {
@@ -97,8 +121,10 @@ record BrokerNews(ClusterScene before, ClusterScene now, GameHistory history) {
         var network = now.network();
         var copies = network.sent().stream()
             .filter(each -> each.type() == Type.COPY && network.messages().contains(each) && !network.stops(each)).count();
-        return copies == 0 ? stored
-            : stored.and(News.routine(copies == 1 ? "One copy is on its way." : "Two copies are on their way."));
+        if (copies == 0) {
+            return stored;
+        }
+        return stored.and(News.routine(copies == 1 ? "One copy is on its way." : "Two copies are on their way."));
     }
 
     private News copied(Node follower, List<Entry> added) {

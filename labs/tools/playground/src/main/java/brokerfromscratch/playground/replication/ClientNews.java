@@ -6,6 +6,7 @@ import brokerfromscratch.playground.game.Words;
 import brokerfromscratch.playground.replication.ClusterScene.Acknowledged;
 import brokerfromscratch.playground.replication.ClusterScene.Attempt;
 import brokerfromscratch.playground.replication.ClusterScene.Network;
+import brokerfromscratch.playground.replication.ClusterScene.Node;
 import brokerfromscratch.playground.replication.ClusterScene.State;
 import brokerfromscratch.playground.replication.Message.Type;
 import brokerfromscratch.recording.Logs.Entry;
@@ -13,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Says what the clients and the network have experienced from one scene to the next. */
+/** Describes what has happened to the clients and on the network from one scene to the next. */
 final class ClientNews {
     private final GameHistory history;
     private final List<String> reported = new ArrayList<>();      // about the current record; a retry often fails in the same way
@@ -31,7 +32,7 @@ final class ClientNews {
         } else if (attempt.number() > 0 && !attempt.equals(before.writes().attempt())) {
             attempt(attempt, before.writes().attempt(), now).ifPresent(news::add);
         }
-        hindered(now.network(), news);
+        addLossesAndCuts(now.network(), news);
         var read = now.reads().seen().subList(before.reads().seen().size(), now.reads().seen().size());
         if (!read.isEmpty()) {
             news.add(reading(read, before.reads().broker(), now));
@@ -48,7 +49,7 @@ final class ClientNews {
         return !reported.contains(event) && reported.add(event);
     }
 
-    /** The reasons are those of the moment at which the broker sent it. */
+    /** Describes an acknowledgement, with the reasons of the moment at which the broker sent it. */
     private News acknowledgement(Acknowledged record, ClusterScene now) {
         var letter = record.value();
         var then = history.of(letter).answered;
@@ -60,10 +61,13 @@ final class ClientNews {
             return News.routine(start + ".").because(true, "`acks=1` waits for no copy");
         }
         var lacking = GameHistory.without(isr, then.holders(letter));
-        return !lacking.isEmpty() ? News.major(start + ", although " + Words.brokers(lacking) + " did not have it.")
-            : News.routine(start + ".").because(isr.size() == 3, "all three brokers have it")
-                .because(isr.size() == 2, "it is on " + Words.brokers(isr) + ", the two that are in sync")
-                .because(isr.equals(List.of(record.broker())), "no other broker is in sync");
+        if (!lacking.isEmpty()) {
+            return News.major(start + ", although " + Words.brokers(lacking) + " did not have it.");
+        }
+        return News.routine(start + ".")
+            .because(isr.size() == 3, "all three brokers have it")
+            .because(isr.size() == 2, "it is on " + Words.brokers(isr) + ", the two that are in sync")
+            .because(isr.equals(List.of(record.broker())), "no other broker is in sync");
     }
 
     private static boolean isOutdated(ClusterScene then, int sender, ClusterScene now) {
@@ -80,16 +84,29 @@ final class ClientNews {
         var letter = "`" + now.writes().current() + "`";
         var node = now.node(attempt.broker());
         return switch (attempt.failure()) {
-            case "" -> attempt.number() == 1 && before.broker() == node.id() || node.isDown() ? Optional.empty()
-                : once(News.routine(node.id() == before.broker() ? "The producer sends " + letter + " again."
-                    : "The producer is told that " + broker + " leads, and sends " + letter + " there."));
-            case Attempt.NO_CONNECTION -> once(News.major(node.state() == State.RUNNING
-                ? "The producer's connection fails, so it gets no response to " + letter + "."
-                : "The producer cannot reach " + broker + ", so it asks the others who leads."));
+            case "" -> request(attempt, before, letter, node).flatMap(this::once);
+            case Attempt.NO_CONNECTION -> once(failedConnection(letter, node));
             case Attempt.NO_RESPONSE ->
                 once(News.major("The producer has got no response, so it cannot know whether " + letter + " was stored."));
             default -> isNew(broker + attempt.failure()) ? Optional.of(error(attempt, letter, now)) : Optional.empty();
         };
+    }
+
+    /** Describes a request, unless the move's own sentence has announced it, or its failure follows immediately. */
+    private static Optional<News> request(Attempt attempt, Attempt before, String letter, Node broker) {
+        var isSameBroker = broker.id() == before.broker();
+        if (attempt.number() == 1 && isSameBroker || broker.isDown()) {
+            return Optional.empty();
+        }
+        return Optional.of(News.routine(isSameBroker ? "The producer sends " + letter + " again."
+            : "The producer is told that broker " + broker.id() + " leads, and sends " + letter + " there."));
+    }
+
+    private static News failedConnection(String letter, Node broker) {
+        if (broker.state() == State.RUNNING) {
+            return News.major("The producer's connection fails, so it gets no response to " + letter + ".");
+        }
+        return News.major("The producer cannot reach broker " + broker.id() + ", so it asks the others who leads.");
     }
 
     private Optional<News> once(News news) {
@@ -115,7 +132,7 @@ final class ClientNews {
     }
 
     /** Reports each loss, but a cut only once for each message and its retries. */
-    private void hindered(Network network, List<News> news) {
+    private void addLossesAndCuts(Network network, List<News> news) {
         var stopped = network.sent().stream().filter(each -> each.type() != Type.FETCH && network.stops(each)).toList();
         if (!network.losses().isEmpty()) {
             news.add(News.major("The network loses " + inWords(network.losses()) + "."));

@@ -4,10 +4,9 @@ import static brokerfromscratch.playground.replication.NodeIds.NONE;
 
 import brokerfromscratch.playground.game.Board;
 import brokerfromscratch.playground.game.BoardScene;
-import brokerfromscratch.playground.game.Words;
+import brokerfromscratch.playground.replication.ClusterScene.Node;
 import brokerfromscratch.playground.replication.ClusterScene.Overlay;
 import brokerfromscratch.playground.replication.ClusterScene.State;
-import brokerfromscratch.playground.replication.Judge.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +56,7 @@ final class ClusterBoard implements Board {
 
     @Override
     public boolean isPossible(String move) {
-        return menus().isPossible(Move.named(move).orElseThrow());
+        return offered().isPossible(Move.named(move).orElseThrow());
     }
 
     @Override
@@ -70,7 +69,7 @@ final class ClusterBoard implements Board {
         cluster.make(move);
         history.moves.add(move);
         history.see(cluster.look(), nowMs());
-        var news = new ArrayList<>(List.of(News.of(move, history.now())));
+        var news = new ArrayList<>(List.of(MoveNews.of(move, history.now())));
         if (move.action() == Action.RESUME) {                  // the broker immediately handles all that has arrived
             new BrokerNews(before, history.now(), history).addTo(news);
         }
@@ -84,12 +83,22 @@ final class ClusterBoard implements Board {
             look(news);                                    // the clock has moved since the last event
         }
         var frame = frame(news);
-        var needsTime = challenge.judge() == WriteGoals.STOPS && !isWon && history.now().writes().isWaiting();
-        isQuiet = news.isEmpty() && (nowMs() - lastMoveMs >= LONGEST_WAIT_MS
-            || !needsTime && overlay.timer().isEmpty() && (isAtRest(history.now()) || nowMs() - lastNewsMs >= PATIENCE_MS));
+        isQuiet = news.isEmpty() && !isWorthWaiting();
         return frame;
     }
 
+    private boolean isWorthWaiting() {
+        if (nowMs() - lastMoveMs >= LONGEST_WAIT_MS) {
+            return false;
+        }
+        var winsByWaiting = challenge.condition() == WriteGoals.STOPS && !isWon && history.now().writes().isWaiting();
+        if (winsByWaiting || overlay.timer().isPresent()) {
+            return true;
+        }
+        return !isAtRest(history.now()) && nowMs() - lastNewsMs < PATIENCE_MS;
+    }
+
+    /** Adds what has changed since the last look, and returns true if there is any news. */
     private boolean look(List<News> news) {
         var before = history.now();
         history.see(cluster.look(), nowMs());
@@ -103,16 +112,29 @@ final class ClusterBoard implements Board {
         var leader = scene.leadership().leader();
         return !scene.writes().isWaiting() && scene.controller() != NONE && leader == scene.reads().broker()
             && leader != NONE && scene.network().cuts().isEmpty()
-            && scene.nodes().stream().allMatch(node -> node.isDown() ? node.isFenced() : node.state() == State.RUNNING
-                && !node.isFenced() && scene.hasReplica(node.id()) == scene.leadership().isr().contains(node.id()));
+            && scene.nodes().stream().allMatch(node -> isSettled(node, scene));
+    }
+
+    private static boolean isSettled(Node node, ClusterScene scene) {
+        if (node.isDown()) {
+            return node.isFenced();
+        }
+        var isCatchingUp = scene.hasReplica(node.id()) && !scene.leadership().isr().contains(node.id());
+        return node.state() == State.RUNNING && !node.isFenced() && !isCatchingUp;
     }
 
     private Frame frame(List<News> news) {
-        var isJustWon = !isWon && isReached();
-        isWon |= isJustWon;
-        var told = news.stream().reduce(News::and).orElse(!isJustWon ? News.routine("")
-            : News.major("The producer has waited for " + history.now().writes().waitedMs() / 1000 + " seconds."));
-        lastNewsMs = told.sentence().isEmpty() ? lastNewsMs : nowMs();
+        if (!isWon && isReached()) {
+            isWon = true;
+            if (news.isEmpty()) {                          // the goal was to make the producer wait
+                var seconds = history.now().writes().waitedMs() / 1000;
+                return frame(List.of(News.major("The producer has waited for " + seconds + " seconds.")));
+            }
+        }
+        if (!news.isEmpty()) {
+            lastNewsMs = nowMs();
+        }
+        var told = news.stream().reduce(News::and).orElse(News.routine(""));
         return new Frame(withOverlay(), isMine ? told.withoutRules() : told.sentence(), told.isMajor(), nowMs());
     }
 
@@ -128,22 +150,25 @@ final class ClusterBoard implements Board {
 
     @Override
     public boolean isReached() {
-        return challenge.judge().isReached(history);
+        return challenge.condition().check(history).isReached();
     }
 
     @Override
     public Optional<Verdict> verdict() {
-        var mine = isReached() ? "Your classes took part; play the same address without `--mine` to compare." : "";
-        return Optional.of(challenge.judge().explain(history)).filter(found -> found != Finding.NOTHING)
-            .map(found -> new Verdict(found.title(), Words.text(found.facts(), isMine ? mine : found.rule()), found.inKafka()));
+        var finding = challenge.condition().check(history);
+        if (!isMine) {
+            return finding.verdict();
+        }
+        var remark = finding.isReached() ? "Your classes took part; play the same address without `--mine` to compare." : "";
+        return finding.withRule(remark).verdict();
     }
 
     @Override
     public Controls controls() {
-        return menus().controls();
+        return offered().controls();
     }
 
-    private ClusterControls menus() {
+    private ClusterControls offered() {
         return new ClusterControls(challenge.rules(), history.now(), history.moves, isQuiet, isWon);
     }
 

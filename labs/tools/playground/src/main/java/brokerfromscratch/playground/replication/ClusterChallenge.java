@@ -2,6 +2,7 @@ package brokerfromscratch.playground.replication;
 
 import brokerfromscratch.playground.game.Board;
 import brokerfromscratch.playground.game.Challenge;
+import brokerfromscratch.playground.game.Goal;
 import brokerfromscratch.playground.replication.ClusterScene.Detail;
 import brokerfromscratch.playground.replication.ClusterScene.Node;
 import brokerfromscratch.playground.replication.ClusterSetup.Option;
@@ -10,9 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A challenge for the three brokers: a goal, and what the reader may do to reach it. */
+/** A challenge for the three brokers: {@code condition} checks its goal, and {@code rules} limit the moves. */
 record ClusterChallenge(String name, String title, String goal, String opening, String chapter, ClusterSetup setup,
-        ClusterRules rules, Judge judge, List<String> hints, String solution, Optional<Change> change) implements Challenge {
+        ClusterRules rules, Goal<GameHistory> condition, List<String> hints, String solution, Optional<Change> change)
+        implements Challenge {
     /** Returns how much the picture shows. A guide adds the roles with the first record, and the controller with the kill. */
     Detail detail(ClusterScene scene) {
         if (rules.guide().isEmpty()) {

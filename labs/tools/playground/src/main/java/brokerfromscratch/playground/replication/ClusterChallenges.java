@@ -48,7 +48,7 @@ public final class ClusterChallenges {
 
         new ClusterChallenge("acks-1", "A quick promise", "Lose a record that was acknowledged.",
             "The producer uses `acks=1`, so the leader acknowledges a record as soon as it has stored it.", "13-replication",
-            SAFE.with(ACKS, "1"), ClusterRules.of(KILL, ISOLATE, DROP), LossGoals.ACKNOWLEDGED,
+            SAFE.with(ACKS, "1"), ClusterRules.of(KILL, ISOLATE, DROP), LossGoals::acknowledged,
             List.of("For a moment, only the leader has the record. Can you make that moment longer?",
                 "Pause, and lose the copies on their way. Or cut the leader off: it still hears the producer.",
                 "Cut off broker 1, send a record, and wait until another broker leads."),
@@ -78,7 +78,7 @@ public final class ClusterChallenges {
 
         new ClusterChallenge("acks-all", "All of one", "Lose an acknowledged record with `acks=all` and one power cut.",
             "Brokers 1 and 2 keep copies, and `min.insync.replicas` is 1, which is Kafka's default.", "13-replication",
-            TWO_COPIES, ClusterRules.of(KILL, POWER).withOnePowerCut(), LossGoals.ACKNOWLEDGED,
+            TWO_COPIES, ClusterRules.of(KILL, POWER).withOnePowerCut(), LossGoals::acknowledged,
             List.of("\"All\" means all brokers that are in sync. How few can that be?",
                 "A broker does not force each record to disk. It relies on the copies.",
                 "Kill broker 2, and send a record. Then cut the power of broker 1, and start it again."),
@@ -86,7 +86,7 @@ public final class ClusterChallenges {
 
         new ClusterChallenge("vanish", "Now you see it", "Let the consumer read a record that later vanishes.",
             "Brokers 1 and 2 keep copies, one in sync is enough, and unclean elections are allowed.", "15-controller",
-            TWO_COPIES.with(UNCLEAN, "on"), ClusterRules.of(KILL), LossGoals.READ,
+            TWO_COPIES.with(UNCLEAN, "on"), ClusterRules.of(KILL), LossGoals::read,
             List.of("Let one broker miss a record. Can you make that broker the leader?",
                 "Broker 3 must keep running, because a controller needs two of the three.",
                 "Kill broker 2, and send a record. Then kill broker 1, and start broker 2."),
@@ -101,7 +101,7 @@ public final class ClusterChallenges {
 
         new ClusterChallenge("blackout", "Blackout", "Lose an acknowledged record, although all settings are the safe ones.",
             "There are three copies, `acks=all`, a minimum of two in sync, and no unclean elections.", "19-high-availability",
-            SAFE, ClusterRules.of(KILL, POWER), LossGoals.ACKNOWLEDGED,
+            SAFE, ClusterRules.of(KILL, POWER), LossGoals::acknowledged,
             List.of("A killed broker keeps its records, because the operating system still has them in memory.",
                 "Send a record. Cut the power of all three brokers, and only then start them again."),
             "send,wait,power-1,power-2,power-3,start-1,start-2,start-3,wait", change(FLUSH, "on", "flush.messages=1")),
@@ -109,7 +109,7 @@ public final class ClusterChallenges {
         new ClusterChallenge("unbreakable", "The last one",
             "Lose an acknowledged record with safe settings and at most one power cut.",
             "We know no way to do that to these brokers, but there is one on Apache Kafka. Find it, and you win.",
-            "15-controller", SAFE, EVERYTHING.withOnePowerCut(), LossGoals.ON_KAFKA,
+            "15-controller", SAFE, EVERYTHING.withOnePowerCut(), LossGoals::hereOrOnKafka,
             List.of("A broker that starts again cannot tell a kill from a power cut. Who leads if all three have crashed?",
                 "Our brokers then compare their logs. Kafka elects the last leader, so let that one lose power.",
                 "Send a record. Kill brokers 1 and 2, and cut the power of 3. Start 1 and 2, wait, and start 3."),
@@ -117,7 +117,7 @@ public final class ClusterChallenges {
 
         new ClusterChallenge("free", "Free play", "Break whatever you like.",
             "All moves are allowed. If you change a setting, your moves so far are played again with it.", "19-high-availability",
-            SAFE, EVERYTHING, LossGoals.NO_GOAL, List.of(), "send,wait,pause-1,wait,resume-1,wait", Optional.empty()));
+            SAFE, EVERYTHING, LossGoals::freePlay, List.of(), "send,wait,pause-1,wait,resume-1,wait", Optional.empty()));
 
     public static final Series SERIES = new Series("Replication", ALL, List.of(
         new Term("a", "entry epoch-0", "A record on a broker. Its colour shows in which leader epoch it was stored first."),

@@ -66,9 +66,18 @@ record ClusterSetup(List<String> values) {
 
     /** Returns the three settings that always matter, and the others if they differ from {@link #SAFE}. */
     String inWords() {
-        return get(Option.REPLICAS) + (number(Option.REPLICAS) == 1 ? " copy" : " copies") + " · acks=" + get(Option.ACKS)
-            + " · min.insync.replicas=" + get(Option.MINIMUM) + (isOn(Option.IDEMPOTENCE) ? "" : " · no idempotence")
-            + (isOn(Option.UNCLEAN) ? " · unclean elections" : "") + (isOn(Option.FLUSH) ? " · flush.messages=1" : "");
+        var copies = number(Option.REPLICAS) == 1 ? "1 copy" : get(Option.REPLICAS) + " copies";
+        var parts = new ArrayList<>(List.of(copies, "acks=" + get(Option.ACKS), "min.insync.replicas=" + get(Option.MINIMUM)));
+        if (!isOn(Option.IDEMPOTENCE)) {
+            parts.add("no idempotence");
+        }
+        if (isOn(Option.UNCLEAN)) {
+            parts.add("unclean elections");
+        }
+        if (isOn(Option.FLUSH)) {
+            parts.add("flush.messages=1");
+        }
+        return String.join(" · ", parts);
     }
 
     /** As in Kafka's producer, idempotence needs {@code acks=all}. So a change of one of them may change the other. */

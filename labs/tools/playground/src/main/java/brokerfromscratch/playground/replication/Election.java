@@ -30,11 +30,18 @@ record Election(ClusterScene before, ClusterScene after, int lastLeader) {
         return isRecovery() && !isUnclean() && before.leadership().isr().isEmpty() && before.leadership().eligible().isEmpty();
     }
 
+    /** Returns true if the winner lacks a record that another broker has. */
+    boolean passesOverHolderOf(String letter) {
+        return !after.holders(letter).isEmpty() && !after.node(leader()).has(letter);
+    }
+
     /** Returns an acknowledged record that the winner of a comparison has, and that this candidate lacks. */
     Optional<String> lackedBy(int id) {
-        return after.writes().acknowledged().stream().map(Acknowledged::value).filter(letter -> isComparison()
-            && before.leadership().isCandidate(id) && after.node(leader()).has(letter) && !after.node(id).has(letter))
-            .findFirst();
+        if (!isComparison() || !before.leadership().isCandidate(id)) {
+            return Optional.empty();
+        }
+        return after.writes().acknowledged().stream().map(Acknowledged::value)
+            .filter(letter -> after.node(leader()).has(letter) && !after.node(id).has(letter)).findFirst();
     }
 
     News news() {

@@ -4,6 +4,7 @@ import static brokerfromscratch.playground.replication.NodeIds.BROKERS;
 import static brokerfromscratch.playground.replication.NodeIds.NONE;
 import static brokerfromscratch.playground.replication.NodeIds.PRODUCER;
 
+import brokerfromscratch.playground.game.Words;
 import brokerfromscratch.playground.replication.ClusterScene.Node;
 import brokerfromscratch.playground.replication.ClusterScene.State;
 import brokerfromscratch.playground.replication.Message.Type;
@@ -29,6 +30,11 @@ final class GameHistory {
         final TreeSet<Integer> forcedBy = new TreeSet<>();         // so that it survived their power cut
         final TreeSet<Integer> copiedLateBy = new TreeSet<>();     // from a broker that was dead by then
         final Map<Integer, Integer> senders = new TreeMap<>();     // of the last copy, by its receiver
+
+        /** Returns a sentence about the copies that power cuts have destroyed, or an empty text. */
+        String forgottenInWords() {
+            return forgottenBy.isEmpty() ? "" : Words.brokers(forgottenBy) + " had it only in memory, and lost power.";
+        }
     }
 
     final List<Move> moves = new ArrayList<>();
@@ -55,8 +61,8 @@ final class GameHistory {
             of(now.writes().current()).wasRejected = true;
         }
         losses.addAll(now.network().losses());
-        now.nodes().forEach(node -> see(before.node(node.id()), node));
-        now.network().sent().forEach(this::see);
+        now.nodes().forEach(node -> seeBroker(before.node(node.id()), node));
+        now.network().sent().forEach(this::seeMessage);
         for (int i = before.reads().seen().size(); i < now.reads().seen().size(); i++) {
             of(now.reads().seen().get(i).value()).read = now;
         }
@@ -66,7 +72,7 @@ final class GameHistory {
         }
     }
 
-    private void see(Message message) {
+    private void seeMessage(Message message) {
         if (message.to() == PRODUCER) {
             of(message.letters().get(0)).answered = now;
         } else if (message.type() == Type.COPY) {
@@ -74,24 +80,35 @@ final class GameHistory {
         }
     }
 
-    private void see(Node was, Node is) {
+    private void seeBroker(Node was, Node is) {
         for (int other : BROKERS) {
-            talkedAtMs[is.id()][other] = now.canTalk(is.id(), other) ? nowMs : talkedAtMs[is.id()][other];
+            if (now.canTalk(is.id(), other)) {
+                talkedAtMs[is.id()][other] = nowMs;
+            }
         }
         if (is.state() == State.WITHOUT_POWER && was.state() != State.WITHOUT_POWER) {
-            was.kept().stream().map(Entry::value)
-                .forEach(letter -> (is.has(letter) ? of(letter).forcedBy : of(letter).forgottenBy).add(is.id()));
+            was.kept().forEach(entry -> seePowerCut(entry.value(), is));
         }
-        for (var entry : without(is.log(), was.log())) {
-            var fate = of(entry.value());
-            if (isTaken(entry, was, is)) {
-                fate.timesTaken++;
-                if (now.holders(entry.value()).size() == 1) {      // nothing is left of earlier attempts
-                    List.of(fate.forgottenBy, fate.forcedBy, fate.copiedLateBy).forEach(TreeSet::clear);
-                }
-            } else if (now.node(fate.senders.get(is.id())).isDown()) {
-                fate.copiedLateBy.add(is.id());
+        without(is.log(), was.log()).forEach(entry -> seeAppend(entry, was, is));
+    }
+
+    private void seePowerCut(String letter, Node broker) {
+        if (broker.has(letter)) {
+            of(letter).forcedBy.add(broker.id());
+        } else {
+            of(letter).forgottenBy.add(broker.id());
+        }
+    }
+
+    private void seeAppend(Entry entry, Node was, Node is) {
+        var fate = of(entry.value());
+        if (isTaken(entry, was, is)) {
+            fate.timesTaken++;
+            if (now.holders(entry.value()).size() == 1) {  // nothing is left of earlier attempts
+                List.of(fate.forgottenBy, fate.forcedBy, fate.copiedLateBy).forEach(TreeSet::clear);
             }
+        } else if (now.node(fate.senders.get(is.id())).isDown()) {
+            fate.copiedLateBy.add(is.id());
         }
     }
 
@@ -120,6 +137,12 @@ final class GameHistory {
 
     int longestWaitMs() {
         return longestWaitMs;
+    }
+
+    /** Returns true if the network has lost a copy of this record on its way to this follower. */
+    boolean hasLostCopy(String letter, int follower) {
+        return losses.stream()
+            .anyMatch(each -> each.type() == Type.COPY && each.to() == follower && each.letters().contains(letter));
     }
 
     boolean hasMade(Action action) {

@@ -1,10 +1,11 @@
 package brokerfromscratch.playground.replication;
 
+import static brokerfromscratch.playground.game.Finding.reached;
 import static brokerfromscratch.playground.replication.NodeIds.BROKERS;
 
+import brokerfromscratch.playground.game.Finding;
 import brokerfromscratch.playground.replication.ClusterScene.Acknowledged;
 import brokerfromscratch.playground.replication.ClusterScene.Node;
-import brokerfromscratch.playground.replication.Judge.Finding;
 import java.util.Optional;
 
 /**
@@ -19,22 +20,38 @@ final class KafkaElection {
 
     /** Explains an election at which the last leader lacked an acknowledged record. */
     static Optional<Finding> loss(GameHistory history) {
-        return history.elections.stream().flatMap(election -> election.lackedBy(election.lastLeader()).stream().map(letter ->
-            new Finding("Here, broker " + election.leader() + " was elected with `" + letter + "`.",
-                "Our brokers compared their logs.").withKafka(RULE + "That was broker "
-                    + election.lastLeader() + ", which came back without `" + letter + "`, so the others would delete it.")))
-            .findFirst();
+        return history.elections.stream().flatMap(election -> loss(election).stream()).findFirst();
     }
 
-    /** Warns if another candidate lacked one, because Kafka's timeouts may end in another order. Otherwise, it is empty. */
-    static String risk(GameHistory history) {
-        return history.elections.stream().flatMap(election -> BROKERS.stream().flatMap(id -> election.lackedBy(id).stream()
-            .map(letter -> RULE + "Here, that was broker " + election.lastLeader() + ". If it is broker " + id + ", `" + letter
-                + "` is lost."))).findFirst().or(() -> coming(history)).orElse("");
+    private static Optional<Finding> loss(Election election) {
+        return election.lackedBy(election.lastLeader()).map(letter ->
+            reached("Here, broker " + election.leader() + " was elected with `" + letter + "`.")
+                .withRule("Our brokers compared their logs.")
+                .withKafka(RULE + "That was broker " + election.lastLeader() + ", which came back without `" + letter
+                    + "`, so the others would delete it."));
+    }
+
+    /** Returns how Kafka would or might lose a record in this game, or an empty text. */
+    static String warning(GameHistory history) {
+        return loss(history).map(Finding::inKafka).or(() -> earlierRisk(history)).or(() -> comingRisk(history)).orElse("");
+    }
+
+    /** Warns if another candidate lacked a record. Kafka's timeouts may end in another order, and make it the last leader. */
+    private static Optional<String> earlierRisk(GameHistory history) {
+        for (var election : history.elections) {
+            for (int id : BROKERS) {
+                var lacked = election.lackedBy(id);
+                if (lacked.isPresent()) {
+                    return Optional.of(RULE + "Here, that was broker " + election.lastLeader() + ". If it is broker " + id
+                        + ", `" + lacked.get() + "` is lost.");
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** Warns if the partition waits only for crashed brokers, and the last leader lacks a record that one of them has. */
-    private static Optional<String> coming(GameHistory history) {
+    private static Optional<String> comingRisk(GameHistory history) {
         var now = history.now();
         var awaited = now.awaited().stream().map(now::node).toList();
         return now.writes().acknowledged().stream().map(Acknowledged::value)

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import minibroker.simulator.SimNode;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
@@ -45,10 +46,14 @@ final class LossDetector {
             if (after.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
                 conclude(letter, true, leader);
             } else {
-                ClusterConsumer.fetch(leader, offset, at -> conclude(letter, at.records() instanceof MemoryRecords records
-                    && Readings.in(records).stream().limit(1).anyMatch(entry -> !entry.value().equals(letter)), leader));
+                ClusterConsumer.fetch(leader, offset, at -> conclude(letter, beginsWithAnother(at, letter), leader));
             }
         });
+    }
+
+    private static boolean beginsWithAnother(PartitionData fetched, String letter) {
+        return fetched.records() instanceof MemoryRecords records
+            && Readings.in(records).stream().limit(1).anyMatch(entry -> !entry.value().equals(letter));
     }
 
     private void conclude(String letter, boolean isGone, SimClient leader) {

@@ -109,7 +109,10 @@ final class Machine {
     }
 
     State state() {
-        return fault != null ? fault : isReady ? State.RUNNING : State.STARTING;
+        if (fault != null) {
+            return fault;
+        }
+        return isReady ? State.RUNNING : State.STARTING;
     }
 
     /** Returns what the broker knows about the cluster, or knew when it died. */
@@ -136,8 +139,9 @@ final class Machine {
         } else if (node.isUp()) {
             kept = readSegment();                          // a broker copies and truncates before it is ready
         }
-        return new Node(id, state(), hosted != null && hosted.leading() ? epoch : NONE, isFenced, entries,
-            offsets == null ? 0 : (int) offsets.highWatermark(), kept);
+        var leadsEpoch = hosted != null && hosted.leading() ? epoch : NONE;
+        var highWatermark = offsets == null ? 0 : (int) offsets.highWatermark();
+        return new Node(id, state(), leadsEpoch, isFenced, entries, highWatermark, kept);
     }
 
     boolean actsAsController() {

@@ -1,8 +1,8 @@
 package brokerfromscratch.playground.replication;
 
-import static brokerfromscratch.playground.replication.NodeIds.BROKERS;
 import static brokerfromscratch.playground.replication.NodeIds.NONE;
 
+import brokerfromscratch.playground.replication.ClusterScene.Node;
 import brokerfromscratch.playground.replication.ClusterScene.Timer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,7 +26,7 @@ final class Timers {
         this.cluster = cluster;
     }
 
-    /** Must be called for each step of a game. */
+    /** Returns the timeout that will end first. It must be called for each step of a game. */
     Optional<Timer> next(ClusterScene scene) {
         var nowMs = cluster.simulation.nowMs();
         var earlier = sinceMs;
@@ -49,29 +49,40 @@ final class Timers {
 
     /** Returns the length of each timeout that is running, by its purpose. */
     private Map<String, Integer> running(ClusterScene scene) {
-        controller = scene.controller() == NONE ? controller : scene.controller();
-        var leader = scene.leadership().leader();
-        var hasMajority = BROKERS.stream().anyMatch(other -> other != controller && scene.canTalk(controller, other));
+        if (scene.controller() != NONE) {
+            controller = scene.controller();
+        }
         var running = new TreeMap<String, Integer>();
-        for (var node : scene.nodes()) {
-            var id = node.id();
-            if (id == controller) {
-                if (!hasMajority && scene.controller() == id && !node.isSilent()) {
-                    running.put("The controller resigns", cluster.machine(id).fetchTimeoutMs() * 3 / 2);
-                }
-            } else if (hasMajority && scene.controller() == controller && !node.isFenced() && !scene.canTalk(controller, id)
-                    && !scene.refuses(id, controller)) {
-                running.put("The controller gives up on broker " + id, Machine.SESSION_TIMEOUT_MS);
-            } else if (!hasMajority && !node.isSilent() && !scene.refuses(controller, id)) {
-                running.put("The others look for a new controller", cluster.machine(id).fetchTimeoutMs());
-            }
+        if (!scene.hasPartner(controller)) {
+            addElectionTimeouts(scene, running);
+        } else if (scene.controller() != NONE) {
+            scene.brokers(node -> isLosingSession(node, scene))
+                .forEach(id -> running.put("The controller gives up on broker " + id, Machine.SESSION_TIMEOUT_MS));
         }
-        for (int id : scene.leadership().isr()) {
-            if (leader != NONE && !scene.node(leader).isSilent() && !scene.canTalk(leader, id)
-                    && scene.node(id).log().size() < scene.node(leader).log().size()) {
-                running.put("The leader asks to drop broker " + id, Machine.LONGEST_LAG_MS);
-            }
-        }
+        scene.leadership().isr().stream().filter(id -> isFallingBehind(id, scene))
+            .forEach(id -> running.put("The leader asks to drop broker " + id, Machine.LONGEST_LAG_MS));
         return running;
+    }
+
+    private void addElectionTimeouts(ClusterScene scene, Map<String, Integer> running) {
+        for (int id : scene.brokers(node -> !node.isSilent())) {
+            var fetchTimeoutMs = cluster.machine(id).fetchTimeoutMs();
+            if (id == scene.controller()) {
+                running.put("The controller resigns", fetchTimeoutMs * 3 / 2);
+            } else if (id != controller && !scene.refuses(controller, id)) {
+                running.put("The others look for a new controller", fetchTimeoutMs);
+            }
+        }
+    }
+
+    /** Returns true if the controller needs a timeout to notice that this broker is gone. */
+    private boolean isLosingSession(Node node, ClusterScene scene) {
+        return !node.isFenced() && !scene.canTalk(controller, node.id()) && !scene.refuses(node.id(), controller);
+    }
+
+    private static boolean isFallingBehind(int follower, ClusterScene scene) {
+        var leader = scene.leadership().leader();
+        return leader != NONE && !scene.node(leader).isSilent() && !scene.canTalk(leader, follower)
+            && scene.node(follower).log().size() < scene.node(leader).log().size();
     }
 }

@@ -55,8 +55,8 @@ final class Traffic implements Predicate<Sent> {
         flights.forEach(flight -> messages.add(flight.message));
         var writes = cluster.producer().look();
         var attempt = writes.attempt();
-        if (attempt.broker() != NONE && attempt.failure().isEmpty()
-                && (attempt.number() != producedAttempt || !produced.contains(writes.current()))) {
+        var isWritten = attempt.number() == producedAttempt && produced.contains(writes.current());
+        if (attempt.broker() != NONE && attempt.failure().isEmpty() && !isWritten) {
             messages.add(new Message(Type.LEAVING, PRODUCER, attempt.broker(), List.of(writes.current())));
         }
         var network = new Network(cuts, List.copyOf(planned), messages, List.copyOf(sent), List.copyOf(losses));
@@ -102,14 +102,18 @@ final class Traffic implements Predicate<Sent> {
         if (letters.isEmpty()) {
             var copied = unconfirmed.remove(frame.fromPort());
             return copied == null ? null : new Message(Type.FETCH, from, to, copied);
-        } else if (from == PRODUCER) {
+        }
+        if (from == PRODUCER) {
             producerPort = frame.fromPort();
             produced = letters;
             producedAttempt = cluster.producer().look().attempt().number();
-        } else if (to != CONSUMER) {
-            unconfirmed.put(frame.toPort(), letters);
+            return new Message(Type.RECORD, from, to, letters);
         }
-        return new Message(from == PRODUCER ? Type.RECORD : to == CONSUMER ? Type.DELIVERY : Type.COPY, from, to, letters);
+        if (to == CONSUMER) {
+            return new Message(Type.DELIVERY, from, to, letters);
+        }
+        unconfirmed.put(frame.toPort(), letters);
+        return new Message(Type.COPY, from, to, letters);
     }
 
     private static Type typeOfResponse(Sent frame) {

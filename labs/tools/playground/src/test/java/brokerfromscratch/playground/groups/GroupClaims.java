@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.playground.groups.ConsumerState.Life;
 import brokerfromscratch.playground.groups.ConsumerState.Standing;
+import brokerfromscratch.playground.groups.GroupSetup.Commit;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -96,7 +97,7 @@ final class GroupClaims {
                 && ever(then -> then.records().contains(r(0)) && !then.committed().containsKey(n(0)))
                 && ever(then -> then.owner(n(0)).filter(owner -> owner.id() == n(1)).isPresent())),
             new Rule("had not committed it either", () -> wentDown(n(0), Life.CRASHED, then -> then.isTaken(r(0)))
-                && !now.setup().commits("before") && (!says("took it again") || times(r(0)) > 0)),
+                && !now.setup().commits(Commit.BEFORE) && (!says("took it again") || times(r(0)) > 0)),
             new Rule("both processed and",
                 () -> wentDown(n(0), Life.CRASHED, then -> then.processed().contains(r(0)) && isCommitted(then, r(0)))),
             new Rule("had not taken any", () ->

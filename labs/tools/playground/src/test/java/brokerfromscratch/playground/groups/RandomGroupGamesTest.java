@@ -58,7 +58,7 @@ class RandomGroupGamesTest {
 
     /** Returns true if the goal is reached. */
     private boolean checkVerdict(GroupChallenge challenge) {
-        var finding = challenge.judge().apply(Games.scene(game));
+        var finding = challenge.condition().check(Games.scene(game));
         if (finding.isReached() || Games.scene(game).isAtRest() && !finding.text().isEmpty()) {
             new GroupClaims(scenes).checkVerdict(finding.text());
         }
@@ -73,7 +73,8 @@ class RandomGroupGamesTest {
         if (end.isAtRest()) {
             assertThat(news.list()).as("events after the group has come to rest").isEmpty();
         } else {
-            assertThat(MemberGoals.endless(end).isReached()).as("a group that does not rest is in a circle").isTrue();
+            assertThat(new EndlessRebalanceGoal().check(end).isReached()).as("a group that does not rest is in a circle")
+                .isTrue();
             assertThat(later.isAtRest()).as("a circle has ended").isFalse();
         }
         assertThat(scenes.stream().flatMap(each -> each.skipped().stream()).distinct()).as("never processed")

@@ -3,6 +3,7 @@ package brokerfromscratch.playground.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.playground.groups.Event.Kind;
+import brokerfromscratch.playground.groups.GroupSetup.Commit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,7 +54,7 @@ final class RealGroup implements AutoCloseable {
             case GAVE_UP, LOST -> await(event, () -> revoked.remove(id + " " + event.partitions()));
             case GOT -> await(event, () -> consumer.positions().entrySet().containsAll(event.offsets().entrySet()));
             case TOOK -> {
-                await(event, () -> consumer.take(!setup.commits("never")) >= event.records().size());
+                await(event, () -> consumer.take(!setup.commits(Commit.NEVER)) >= event.records().size());
                 assertThat(consumer.batch()).isEqualTo(event.records());
             }
             case PROCESSED -> processed.add(consumer.process());
