@@ -23,7 +23,7 @@ import org.asciidoctor.extension.BlockMacroProcessor;
  */
 final class ChallengeBlocks extends BlockMacroProcessor {
     /** What a page needs for its challenges, from the book's theme. */
-    private static final List<String> FILES = List.of("things.js", "playground.js", "playground.css");
+    private static final List<String> FILES = List.of("things.js", "playground.css");
 
     private final Recordings recordings;
     private final BiConsumer<String, String> problems;
@@ -47,8 +47,7 @@ final class ChallengeBlocks extends BlockMacroProcessor {
         try {
             var backend = parent.getDocument().getAttribute("backend");
             if (backend.equals("html5") || backend.equals("revealjs")) {
-                var isChapter = String.valueOf(parent.getDocument().getAttribute("docdir")).endsWith("chapters");
-                var toBook = backend.equals("revealjs") ? null : isChapter ? "../" : "";
+                var toBook = backend.equals("revealjs") ? null : wayToBook(parent);
                 return createBlock(parent, "pass", new ChallengeHtml(toBook, this::solution).of(named(names)));
             }
             parseContent(parent, names.equals("all") ? goals() : onPaper(named(names)));
@@ -58,6 +57,11 @@ final class ChallengeBlocks extends BlockMacroProcessor {
             problems.accept("challenge::" + names + "[", names + ": " + e.getMessage());
         }
         return null;
+    }
+
+    private static String wayToBook(StructuralNode node) {
+        var isChapter = String.valueOf(node.getDocument().getAttribute("docdir")).endsWith("chapters");
+        return isChapter ? "../" : "";
     }
 
     private static List<Challenge> named(String names) {

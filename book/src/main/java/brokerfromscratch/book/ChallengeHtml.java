@@ -31,8 +31,9 @@ record ChallengeHtml(String toBook, Function<Challenge, Solution> solutions) {
         var solution = solutions.apply(challenge);
         var series = Challenges.seriesOf(challenge);
         var number = challenge.hasGoal() ? series.challenges().indexOf(challenge) + 1 : 0;
-        html.add("<div class='challenge'" + (toBook == null ? "" : " id=\"challenge=" + challenge.name() + "\"")
-                + " data-name='%s' data-series='%s' data-start='%s'>", challenge.name(), series.title(), solution.start())
+        var id = toBook == null ? "" : " id=\"challenge=" + challenge.name() + "\"";
+        html.raw("<div class='challenge'" + id)
+            .add(" data-name='%s' data-series='%s' data-start='%s'>", challenge.name(), series.title(), solution.start())
             .add("<header><p class='kicker'><span>%s</span> <b>%s</b></p>", number == 0 ? "" : number + ".", challenge.title())
             .raw("<p class='goal'>" + PlayerHtml.withCode(challenge.goal()) + "</p></header><ol class='hints'>");
         challenge.hints().forEach(hint -> html.raw("<li>" + PlayerHtml.withCode(hint) + "</li>"));

@@ -16,8 +16,9 @@ final class PlaygroundEngine {
         return ClassLoader.getSystemResource(BROKERS) != null;
     }
 
-    /** Copies the engine's script, with the compiled brokers if Maven has put them on the class path. */
+    /** Copies the playground's scripts, with the compiled brokers if Maven has put them on the class path. */
     static void copyTo(Path folder, Path root) throws IOException {
+        Files.writeString(folder.resolve("playground.js"), ScriptModules.join(root.resolve("book/theme/playground.js")));
         for (var file : List.of("engine.js", BROKERS)) {
             Files.copy(root.resolve("book/theme").resolve(file), folder.resolve(file), StandardCopyOption.REPLACE_EXISTING);
         }

@@ -97,13 +97,13 @@ class ChallengePageTest {
     @DisplayName("shows its first button without scrolling; on a small laptop, it also shows each hint")
     void fits(@TempDir Path otherProfile) throws IOException {
         var tooLow = """
-            return boards.filter(board => {
-              choose(board.root);
-              return [...board.root.querySelectorAll('.hints li')].some(() => {
-                board.showHint();
-                return board.part(arguments[0]).getBoundingClientRect().bottom + scrollY > innerHeight;
+            return [...document.querySelectorAll('.challenge')].filter(challenge => {
+              document.querySelector(`.tabs [data-name=${challenge.dataset.name}]`)?.click();
+              return [...challenge.querySelectorAll('.hints li')].some(() => {
+                challenge.querySelector('.hint').click();
+                return challenge.querySelector(arguments[0]).getBoundingClientRect().bottom + scrollY > innerHeight;
               });
-            }).map(board => board.title)""";
+            }).map(challenge => challenge.dataset.name)""";
         open("playground.html", "body");
         assertThat(browser.run(tooLow, ".main")).isEqualTo(List.of());
         try (var laptop = Browser.withWindow(otherProfile, 1366, 650)) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Writes all that the page shows of a game. The type {@code Answer} in {@code playground.js} describes the fields.
+ * Writes all that the page shows of a game. The type {@code Answer} in {@code answer.js} describes the fields.
  *
  * @param mine names the reader's code in the brokers, or is empty
  */

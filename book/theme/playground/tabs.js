@@ -1,0 +1,62 @@
+// Several challenges that share one place in the page, and the buttons that choose one of them.
+import {button, element} from './dom.js';
+
+/** @import {Board} from './board.js' */
+
+/** If there are more tabs, they show only their numbers, after the name of their series. */
+const MOST_WITH_TITLES = 4;
+
+class Tabs {
+  /**
+   * @param {HTMLElement} root
+   * @param {Board[]} boards
+   */
+  constructor(root, boards) {
+    this.root = root;
+    this.boards = boards;
+    this.areMany = boards.length > MOST_WITH_TITLES;
+    this.tabs = boards.map(board => this.tabOf(board));
+    if (boards.length > 1) {
+      const allSeries = [...new Set(boards.map(board => board.series))];
+      root.prepend(element('div', 'tabs', ...allSeries.map(series => this.rowOf(series))));
+    }
+    this.choose(boards[0]);
+  }
+
+  /** @param {string} series */
+  rowOf(series) {
+    const tabs = this.tabs.filter((_, index) => this.boards[index].series === series);
+    const row = element('div', '', element('span', '', this.areMany ? series : ''), ...tabs);
+    return Object.assign(row, {role: 'group', ariaLabel: series});
+  }
+
+  /** @param {Board} board */
+  tabOf(board) {
+    const [number] = /^\w+/.exec(board.title) ?? [''];
+    const tab = button(number, () => this.onClick(board));
+    tab.append(element('span', this.areMany ? 'unseen' : '', board.title.slice(number.length)));
+    tab.dataset.name = board.name;
+    tab.title = `${board.title}: ${board.goal}`;
+    return tab;
+  }
+
+  /** @param {Board} board */
+  onClick(board) {
+    this.choose(board);
+    if (board.hasAddress) {
+      history.replaceState(null, '', `#${board.root.id}`);
+    }
+  }
+
+  /** @param {Board} chosen */
+  choose(chosen) {
+    for (const [index, board] of this.boards.entries()) {
+      this.tabs[index].ariaPressed = String(board === chosen);
+      board.setChosen(board === chosen);
+    }
+    const tab = this.tabs[this.boards.indexOf(chosen)];
+    tab.closest('.tabs')?.scrollTo({left: tab.offsetLeft - 160});
+  }
+}
+
+export {Tabs};
