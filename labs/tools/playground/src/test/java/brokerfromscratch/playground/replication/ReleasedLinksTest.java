@@ -13,11 +13,11 @@ class ReleasedLinksTest {
     @ParameterizedTest(name = "{0}")
     @CsvFileSource(resources = "/released-links.txt", delimiter = '|')
     @DisplayName("plays the same moves, with the same result")
-    void plays(String address, boolean wins, String read) {
+    void plays(String address, boolean wins, String fact) {
         var game = PlaygroundTest.played(address);
 
         assertThat(game.address()).hasToString(address);
         assertThat(game.wonAt() >= 0).isEqualTo(wins);
-        assertThat(game.now().scene().facts()).contains("The consumer has read " + read);
+        assertThat(game.now().scene().facts()).contains(fact);
     }
 }
