@@ -84,12 +84,13 @@ final class DeliveryGoals {
         var successor = second.consumer() == first.consumer() ? "it later" : "consumer " + second.consumer();
         var again = successor + " read partition " + record.partition() + " from offset "
             + start.offsets().get(record.partition()) + ", and processed " + record + " again.";
+        var reset = scene.remarkOnReset(second, record);
         if (end.isEmpty() || !meanwhile.of(COMMITTED).past(record).isEmpty()) {
-            return once + ". Then " + again;
+            return Words.text(once + ".", "Then " + again, reset);
         }
         var lesson = scene.setup().commits(Commit.NEVER) ? ""
             : "Committing after the work means at least once, so make the work safe to repeat.";
-        return Words.text(once + ", but " + verbOf(end.get()) + " without a commit for it.", "So " + again, lesson);
+        return Words.text(once + ", but " + verbOf(end.get()) + " without a commit for it.", "So " + again, reset, lesson);
     }
 
     /** Returns the polls that led to the first two times that a record was processed, in their order. */

@@ -49,10 +49,10 @@ final class EndlessRebalanceGoal implements Goal<GroupScene> {
     private static Finding whyEndless(Event timeout, GroupScene scene) {
         var secondsPerRecord = scene.consumer(timeout.consumer()).isSlow() ? GroupSetup.SLOW_SECONDS : 1;
         var work = timeout.records().size() * secondsPerRecord + " seconds for " + Reading.inWords(timeout.records());
-        var limit = scene.setup().pollIntervalSeconds();
-        return reached("Consumer " + timeout.consumer() + " needs " + work + ", but must poll within " + limit + ".",
-            "So it drops out of the group before anything is committed, joins again, and gets the same batch.",
-            "That has happened before, and it will go on.");
+        var limit = "`max.poll.interval.ms` allows " + scene.setup().pollIntervalSeconds();
+        return reached("Consumer " + timeout.consumer() + " needs " + work + ", but " + limit + ".",
+            "So it drops out of the group before anything is committed, joins again, and gets the same batch, for ever.",
+            scene.remarkOnReset(timeout, timeout.record()));
     }
 
     private static Finding whyNotEndless(GroupScene scene) {
@@ -65,7 +65,8 @@ final class EndlessRebalanceGoal implements Goal<GroupScene> {
         }
         var largestBatch = scene.events().of(TOOK).list().stream().mapToInt(took -> took.records().size()).max().orElse(0);
         if (largestBatch > 0) {
-            return missed("Nobody was too slow for the limit of " + scene.setup().pollIntervalSeconds() + " seconds.",
+            var limit = scene.setup().pollIntervalSeconds();
+            return missed("Nobody was too slow for the " + limit + " seconds of `max.poll.interval.ms`.",
                 "The largest batch had " + Words.counted(largestBatch, "record") + ", and a slow consumer needs "
                     + GroupSetup.SLOW_SECONDS + " seconds for each.");
         }

@@ -102,7 +102,7 @@ final class GroupNews {
     private void addedPartition() {
         var moved = IntStream.range(0, Reading.KEYS.size()).filter(key -> !now.routes().get(key).equals(before.routes().get(key)))
             .mapToObj(key -> "`" + Reading.KEYS.get(key) + "` to partition " + now.routes().get(key)).toList();
-        var effect = moved.isEmpty() ? "No key changes its partition."
+        var effect = moved.isEmpty() ? "No key changes its partition with this `partitioner.class`."
             : "The producer now sends " + Words.listed(moved) + ". Old records do not move.";
         news.add(CHANGE, "You add partition " + before.partitions() + ". " + effect);
     }
@@ -178,9 +178,9 @@ final class GroupNews {
         var partition = event.offsets().firstKey();
         var start = "Partition " + partition + " has no committed offset, so ";
         if (event.offsets().get(partition) > 0) {
-            news.add(DAMAGE, start + "reading starts at its end.");
+            news.add(DAMAGE, start + "`auto.offset.reset=latest` chooses its end.");
         } else if (!now.log(partition).isEmpty()) {
-            news.add(DETAIL, start + "reading starts at its beginning.");
+            news.add(DETAIL, start + "`auto.offset.reset=earliest` chooses its beginning.");
         }
     }
 
@@ -190,7 +190,7 @@ final class GroupNews {
         if (isOutside(event, before)) {
             news.add(CHANGE, who + " exits.");
         } else if (now.setup().isStatic()) {
-            news.add(CHANGE, who + " exits, but as a static member it keeps its place.");
+            news.add(CHANGE, who + " exits, but with its `group.instance.id` it keeps its place.");
         } else {
             news.add(CHANGE, who + " leaves the group.");
         }
@@ -198,7 +198,8 @@ final class GroupNews {
 
     private void timedOut(String who) {
         var effect = now.setup().isStatic() ? "stops its heartbeats" : "leaves the group";
-        news.add(DAMAGE, who + " has not polled for " + now.setup().pollIntervalSeconds() + " seconds, so it " + effect + ".");
+        news.add(DAMAGE, who + " has not polled for " + now.setup().pollIntervalSeconds()
+            + " seconds (`max.poll.interval.ms`), so it " + effect + ".");
     }
 
     private void removed(Event event, String who) {
@@ -208,7 +209,8 @@ final class GroupNews {
         }
         var member = now.consumer(event.consumer()).life().isUp() ? "the old session of " + who : who;
         var silence = Words.counted(event.silentSeconds(), "second") + " of silence";
-        news.add(CHANGE, "The coordinator removes " + member + " after " + silence + ".");
+        var limit = event.silentSeconds() == GroupSetup.SESSION_SECONDS ? " (`" + now.setup().sessionSetting() + "`)" : "";
+        news.add(CHANGE, "The coordinator removes " + member + " after " + silence + limit + ".");
     }
 
     private static boolean isOutside(Event event, GroupScene scene) {

@@ -75,6 +75,15 @@ record GroupScene(GroupSetup setup, GroupRules rules, int partitions, List<Integ
         return events.of(Kind.RESET).past(record).first();
     }
 
+    /** Returns a sentence if a consumer had this record only because of {@code auto.offset.reset}, or else an empty text. */
+    String remarkOnReset(Event event, Reading record) {
+        var start = events.before(event).of(Kind.RESUMED, Kind.RESET).by(event.consumer()).in(record.partition()).last();
+        if (setup.resetsToLatest() || start.filter(each -> each.is(Kind.RESET)).isEmpty()) {
+            return "";
+        }
+        return "No offset was committed, so `auto.offset.reset=earliest` chose the start (Kafka's default is `latest`).";
+    }
+
     /** Returns a later record of the same key that was processed before the first time that this one was. */
     Optional<Reading> overtaker(Reading record) {
         var processed = processed();

@@ -21,7 +21,7 @@ record GroupSetup(Map<String, String> values) {
     private static final List<Setting> SETTINGS = List.of(
         new Setting("commit", "commit", "After or before a batch is processed; auto is enable.auto.commit, every 5 seconds",
             List.of("after", "before", "auto", "never"), "after"),
-        new Setting("reset", "auto.offset.reset", "Where to start in a partition that has no committed offset",
+        new Setting("reset", "auto.offset.reset", "Where to start without a committed offset; Kafka's default is latest",
             List.of("earliest", "latest"), "earliest"),
         new Setting("protocol", "protocol", "How the group rebalances; consumer is group.protocol=consumer",
             List.of("eager", "cooperative", "consumer"), "eager"),
@@ -79,6 +79,11 @@ record GroupSetup(Map<String, String> values) {
         return values.get("partitioner").equals("fixed");
     }
 
+    /** Returns the name of the setting that is {@link #SESSION_SECONDS} here. In the newer protocol, it is the broker's. */
+    String sessionSetting() {
+        return isClassic() ? "session.timeout.ms" : "group.consumer.session.timeout.ms";
+    }
+
     int maxPollRecords() {
         return Integer.parseInt(values.get("records"));
     }
@@ -91,9 +96,9 @@ record GroupSetup(Map<String, String> values) {
         return Integer.parseInt(values.get("partitions"));
     }
 
-    /** Returns the two settings that always matter, and the others if they differ from {@link #USUAL}. */
+    /** Returns the three settings that always matter, and the others if they differ from {@link #USUAL}. */
     String inWords() {
-        var always = List.of("commit", "protocol");
+        var always = List.of("commit", "protocol", "reset");
         var unusual = SETTINGS.stream().filter(each -> !each.usual().equals(values.get(each.key()))).map(Setting::key);
         return Stream.concat(always.stream(), unusual).distinct().map(this::inWords).collect(Collectors.joining(" · "));
     }

@@ -46,7 +46,8 @@ final class NearMisses {
         var who = "Consumer " + crash.consumer();
         var retry = scene.events().after(crash).of(PROCESSED).with(crash.record()).first();
         return missed(who + " crashed before it had processed " + crash.record() + ", and had not committed it either.",
-            retry.map(each -> "So consumer " + each.consumer() + " took it again, and processed it.").orElse(""));
+            retry.map(each -> "So consumer " + each.consumer() + " took it again, and processed it.").orElse(""),
+            retry.map(each -> scene.remarkOnReset(each, crash.record())).orElse(""));
     }
 
     private static Finding endAfterWork(Event end, GroupScene scene) {
@@ -63,10 +64,17 @@ final class NearMisses {
         if (end.is(STOPPED)) {
             return missed(who + " stopped cleanly: it finished its batch, and that was committed. A crash does not wait.");
         }
-        var damage = scene.setup().commits(Commit.BEFORE) ? "skip" : "repeat";
         return missed(
             who + " had both processed and committed " + done.get() + " when it crashed, so the next owner starts after it.",
-            "A crash between the two would " + damage + " it.");
+            crashInBetween(scene.setup()));
+    }
+
+    /** Returns no sentence for {@code auto.offset.reset=latest}, with which a repetition needs an earlier commit. */
+    private static String crashInBetween(GroupSetup setup) {
+        if (setup.commits(Commit.BEFORE)) {
+            return "A crash between the two would skip it.";
+        }
+        return setup.resetsToLatest() ? "" : "A crash between the two would repeat it.";
     }
 
     /** Explains why {@code auto.offset.reset} has not skipped the record that was sent last. */
@@ -94,7 +102,7 @@ final class NearMisses {
             return missed(partition + " had a committed offset, so `auto.offset.reset` did not apply.",
                 "Each commit covers all of a consumer's partitions, so you need a new partition or a new game.");
         }
-        return missed(partition + " had no committed offset, so " + owner + " started at its beginning, and found " + record
-            + ".");
+        return missed(partition + " had no committed offset, so `auto.offset.reset=earliest` made " + owner
+            + " start at its beginning, where it found " + record + ".");
     }
 }

@@ -70,7 +70,7 @@ final class QuietRestartGoal implements Goal<GroupScene> {
             return "Consumer " + id + " was silent for " + Words.counted(removal.get().silentSeconds(), "second")
                 + ", and the coordinator removed it.";
         }
-        return scene.setup().isStatic() ? "" : "Without an instance id, a restarted consumer is a new member.";
+        return scene.setup().isStatic() ? "" : "Without a `group.instance.id`, a restarted consumer is a new member.";
     }
 
     private static String describe(Event pause) {
@@ -87,8 +87,8 @@ final class QuietRestartGoal implements Goal<GroupScene> {
         if (!hasKeptItsPlace) {
             return reached(undisturbed, "In this rebalance, a member did not have to give up what it would keep.");
         }
-        var restart = "Consumer " + back.consumer() + " came back with the same instance id before its session had ended,"
-            + " and got " + Words.partitions(back.partitions()) + ".";
+        var restart = "Consumer " + back.consumer() + " came back with the same `group.instance.id` before its session had"
+            + " ended, and got " + Words.partitions(back.partitions()) + ".";
         return reached(restart, undisturbed, "The price: nobody took over while it was away.");
     }
 

@@ -73,15 +73,17 @@ record BrokerNews(ClusterScene before, ClusterScene now, GameHistory history) {
         }
         return News.major("The controller gives up on broker " + id + ".")
             .because(now.refuses(id, now.controller()), "that broker refuses connections")
-            .because(history.isLongSilence(id, now.controller()), "that broker has been silent for too long")
+            .because(history.isLongSilence(id, now.controller()), "that broker has been silent for `broker.session.timeout.ms`")
             .because(now.node(id).isDown(), "it cannot connect to that broker");
     }
 
+    /** Describes a broker that leaves the in-sync list. If the controller has fenced it, its lag was not the reason. */
     private News leaving(Node node, int leader) {
+        var isDroppedByLeader = leader != NONE && !node.isFenced();
         return News.major("Broker " + node.id() + " no longer counts as in sync.")
             .because(node.state() == State.STARTING, "it may have lost records in its crash")
-            .because(leader != NONE && history.isLongSilence(node.id(), leader), "it has not fetched for too long")
-            .because(leader != NONE && !node.kept().containsAll(now.node(leader).kept()), "it is behind");
+            .because(isDroppedByLeader && history.isLongSilence(node.id(), leader),
+                "it has not caught up within `replica.lag.time.max.ms`");
     }
 
     private void addChangeOfBroker(Node was, Node is, List<News> news) {
@@ -111,7 +113,7 @@ record BrokerNews(ClusterScene before, ClusterScene now, GameHistory history) {
         var start = "Broker " + is.id() + " stores " + Readings.inWords(added);
         if (was.has(added.get(0).value())) {
             return News.major(start + " again.")
-                .because(!now.setup().isOn(Option.IDEMPOTENCE), "nothing shows that it is the same record");
+                .because(!now.setup().isOn(Option.IDEMPOTENCE), "it cannot recognise a retry with `enable.idempotence=false`");
         }
         return now.leadership().leader() == is.id() ? News.routine(start + ".").because(true, "it is the leader")
             : News.major(start + ".").because(now.isOldLeader(is.id()), "it does not know that it no longer leads");

@@ -8,6 +8,7 @@ import brokerfromscratch.playground.replication.ClusterScene.Attempt;
 import brokerfromscratch.playground.replication.ClusterScene.Network;
 import brokerfromscratch.playground.replication.ClusterScene.Node;
 import brokerfromscratch.playground.replication.ClusterScene.State;
+import brokerfromscratch.playground.replication.ClusterSetup.Option;
 import brokerfromscratch.playground.replication.Message.Type;
 import brokerfromscratch.recording.Logs.Entry;
 import java.util.ArrayList;
@@ -64,10 +65,14 @@ final class ClientNews {
         if (!lacking.isEmpty()) {
             return News.major(start + ", although " + Words.brokers(lacking) + " did not have it.");
         }
+        if (isr.size() < now.setup().minimum()) {          // the record was committed earlier, with more brokers in sync
+            return News.routine(start + ".");
+        }
         return News.routine(start + ".")
             .because(isr.size() == 3, "all three brokers have it")
             .because(isr.size() == 2, "it is on " + Words.brokers(isr) + ", the two that are in sync")
-            .because(isr.equals(List.of(record.broker())), "no other broker is in sync");
+            .because(now.setup().number(Option.REPLICAS) == 1, "`replication.factor=1` asks for no copy")
+            .because(isr.equals(List.of(record.broker())), "no other broker is in sync, and `min.insync.replicas=1` allows that");
     }
 
     private static boolean isOutdated(ClusterScene then, int sender, ClusterScene now) {
@@ -123,7 +128,8 @@ final class ClientNews {
         var isr = then.leadership().isr();
         var unreachable = isr.stream().filter(other -> !then.canTalk(id, other)).toList();
         return News.major("Broker " + id + " answers " + letter + " with `" + error + "`.")
-            .because(error.startsWith("NOT_ENOUGH") && isr.size() < now.setup().minimum(), "too few brokers are in sync")
+            .because(error.startsWith("NOT_ENOUGH") && isr.size() < now.setup().minimum(),
+                "too few brokers are in sync for " + now.setup().minimumInWords())
             .because(error.equals("REQUEST_TIMED_OUT") && !unreachable.isEmpty(),
                 Words.brokers(unreachable) + " cannot fetch from it")
             .because(error.startsWith("NOT_LEADER") && then.leadership().leader() != id, "it does not lead")

@@ -55,7 +55,7 @@ public final class ClusterChallenges {
             "isolate-1,send,wait", change(ACKS, "all", "acks=all")),
 
         new ClusterChallenge("twice", "Once too often", "Make the consumer read the same record twice.",
-            "Idempotence is off. The producer sends a record again if it gets no response.", "20-idempotence",
+            "The producer has `enable.idempotence=false`. It sends a record again if it gets no response.", "20-idempotence",
             SAFE.with(IDEMPOTENCE, "off"), ClusterRules.of(LOSE_RECORD, LOSE_COPY, LOSE_RESPONSE, DROP), new DuplicateGoal(),
             List.of("Which message can be lost after the record is stored?",
                 "Click the producer's link, and lose the next response. Then send a record."),
@@ -85,7 +85,7 @@ public final class ClusterChallenges {
             "kill-2,wait,send,wait,power-1,wait,start-1,wait", change(MINIMUM, "2", "min.insync.replicas=2")),
 
         new ClusterChallenge("vanish", "Now you see it", "Let the consumer read a record that later vanishes.",
-            "Brokers 1 and 2 keep copies, one in sync is enough, and unclean elections are allowed.", "15-controller",
+            "Brokers 1 and 2 keep copies, one in sync is enough, and `unclean.leader.election.enable` is on.", "15-controller",
             TWO_COPIES.with(UNCLEAN, "on"), ClusterRules.of(KILL), LossGoals::read,
             List.of("Let one broker miss a record. Can you make that broker the leader?",
                 "Broker 3 must keep running, because a controller needs two of the three.",

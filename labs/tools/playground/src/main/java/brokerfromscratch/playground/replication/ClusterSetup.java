@@ -48,6 +48,10 @@ record ClusterSetup(List<String> values) {
         return Math.min(number(Option.MINIMUM), number(Option.REPLICAS));
     }
 
+    String minimumInWords() {
+        return "`min.insync.replicas=" + get(Option.MINIMUM) + "`";
+    }
+
     String get(Option option) {
         return values.get(option.ordinal());
     }

@@ -46,7 +46,7 @@ final class DuplicateGoal implements Goal<GameHistory> {
             case LEAVING, RECORD -> "The broker never got that attempt, so it had nothing to store.";
             case COPY, FETCH -> "A follower fetches again from the end of its log, so it stores nothing twice.";
             case ACKNOWLEDGEMENT -> setup.isOn(Option.IDEMPOTENCE)
-                ? "The leader recognised the retry by its sequence number, and only repeated its response." : "";
+                ? "With `enable.idempotence=true`, the leader recognises a retry by its sequence number." : "";
             case ERROR, DELIVERY -> "";
         };
     }

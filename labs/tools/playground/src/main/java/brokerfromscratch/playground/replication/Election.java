@@ -50,7 +50,7 @@ record Election(ClusterScene before, ClusterScene after, int lastLeader) {
             .because(after.node(leader()).isDown(), "the controller does not know yet that it is dead")
             .because(was.isr().contains(leader()), "it was in sync")
             .because(was.eligible().contains(leader()), "nothing was committed while it was out of sync")
-            .because(isUnclean(), "an unclean election accepts a broker that may lack records")
+            .because(isUnclean(), "`unclean.leader.election.enable` accepts a broker that may lack records")
             .because(isComparison(), "it wins a comparison of the logs that are available");
     }
 }

@@ -52,8 +52,9 @@ record KeptRecord(String letter, GameHistory history) {
             return Words.text(fate.forgottenInWords(), "Another copy survived.");
         }
         if (!fate.forcedBy.isEmpty()) {
-            var example = setup.isOn(Option.FLUSH) ? "" : "; a start after a crash does that, for example";
-            return Words.brokers(fate.forcedBy) + " had forced it to disk before the power cut" + example + ".";
+            var reason = setup.isOn(Option.FLUSH) ? ", as `flush.messages=1` demands"
+                : "; a start after a crash does that, for example";
+            return Words.brokers(fate.forcedBy) + " had forced it to disk before the power cut" + reason + ".";
         }
         if (fate.timesTaken > 1) {
             return "The producer got no acknowledgement at first, so it sent the record again.";

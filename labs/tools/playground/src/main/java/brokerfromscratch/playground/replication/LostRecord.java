@@ -5,6 +5,7 @@ import static brokerfromscratch.playground.replication.NodeIds.NONE;
 
 import brokerfromscratch.playground.game.Finding;
 import brokerfromscratch.playground.game.Words;
+import brokerfromscratch.playground.replication.ClusterSetup.Option;
 import java.util.List;
 
 /** Explains why a record was lost: who had it, what became of these copies, and which rule allowed that. */
@@ -33,14 +34,17 @@ record LostRecord(String letter, Promise promise, GameHistory history) {
         var setup = history.now().setup();
         var elections = history.elections.stream().filter(each -> each.passesOverHolderOf(letter)).toList();
         if (elections.stream().anyMatch(Election::isUnclean)) {
-            return "An unclean election prefers a leader that lacks records to no leader at all.";
+            return "With `unclean.leader.election.enable`, a leader that lacks records is preferred to no leader at all.";
         }
         if (history.of(letter).forgottenBy.size() > 1) {
             return "Copies in memory are safe only if their machines do not fail together, so put them in different zones.";
         }
-        if (had.size() == 1) {
-            return setup.waitsForAll() ? "`acks=all` waits only for the brokers that are in sync, however few they are."
-                : "With `acks=1`, an acknowledgement means only that one broker has the record.";
+        if (promise == Promise.ACKNOWLEDGED && had.size() == 1 && !setup.waitsForAll()) {
+            return "With `acks=1`, an acknowledgement means only that one broker has the record.";
+        }
+        var wasAloneInSync = promise.sceneOf(history.of(letter)).leadership().isr().size() == 1;
+        if (wasAloneInSync && setup.waitsForAll() && setup.number(Option.MINIMUM) == 1) {
+            return "`acks=all` waits only for the brokers that are in sync, and with `min.insync.replicas=1`, one is enough.";
         }
         if (setup.minimum() == 1 && elections.stream().anyMatch(Election::isComparison)) {
             return "With `min.insync.replicas=1`, the controller relies on the last broker that was in sync.";

@@ -33,7 +33,7 @@ final class Obstacles {
         if (isr.size() < minimum) {
             var result = minimum == BROKERS.size() ? "each broker is a single point of failure, even in a planned restart."
                 : "the leader promises nothing.";
-            return missed(inSync(now)).withRule("`min.insync.replicas` requires " + minimum + ", so " + result);
+            return missed(inSync(now)).withRule(now.setup().minimumInWords() + " requires more, so " + result);
         }
         var away = isr.stream().filter(id -> !now.canTalk(now.leadership().leader(), id)).toList();
         if (away.isEmpty()) {
@@ -59,9 +59,7 @@ final class Obstacles {
         var down = needed.stream().filter(id -> now.node(id).isDown()).toList();
         var paused = needed.stream().filter(id -> now.node(id).state() == State.PAUSED).toList();
         var repairs = new ArrayList<String>();
-        if (down.size() == 2) {
-            repairs.add("start broker " + down.get(0) + " or " + down.get(1));
-        } else if (!down.isEmpty()) {
+        if (!down.isEmpty()) {
             repairs.add("start " + Words.brokers(down));
         }
         if (!paused.isEmpty()) {

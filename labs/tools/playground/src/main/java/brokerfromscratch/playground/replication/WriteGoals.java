@@ -62,8 +62,8 @@ final class WriteGoals {
             finding = finding.withKafka(
                 "After a kill, writes can wait about 9 seconds, until the broker's session has timed out.");
         }
-        var advice = history.hasMade(Action.START) ? " Undo the start, and leave the broker dead." : "";
-        return finding.withRule("That is enough for `min.insync.replicas=" + now.setup().get(Option.MINIMUM) + "`." + advice);
+        var isEnough = now.leadership().isr().size() >= now.setup().number(Option.MINIMUM);
+        return isEnough ? finding.withRule("That is enough for " + now.setup().minimumInWords() + ".") : finding;
     }
 
     private static String seconds(int ms) {

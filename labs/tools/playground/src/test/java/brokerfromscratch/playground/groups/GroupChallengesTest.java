@@ -27,6 +27,8 @@ class GroupChallengesTest {
     @DisplayName("other ways win, too, and a near miss is explained")
     @CsvSource(delimiter = '|', textBlock = """
         processed-twice   | burst-c,step2,crash-2,start-2                  | true  | So it later read partition 2 from offset 0
+        processed-twice   | burst-c,step3,crash-2                          | true  | so `auto.offset.reset=earliest`
+        processed-twice   | send-a,wait,send-a,step2,crash-1               | true  | processed `a2` again. Committing
         processed-twice   | send-a,step,crash-1                            | false | crashed before it had processed `a1`
         processed-twice   | send-a,wait,crash-1                            | false | had both processed and committed `a1`
         processed-twice   | send-a,step2,stop-1                            | false | stopped cleanly

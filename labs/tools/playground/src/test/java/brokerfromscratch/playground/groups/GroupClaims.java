@@ -77,7 +77,7 @@ final class GroupClaims {
             new Rule("leaves the group|exits", () -> it().life() == Life.STOPPED),
             new Rule("has grown", () -> now.partitions() > now.setup().partitions()),
             new Rule("no committed offset", () -> !before.committed().containsKey(n(0))
-                && says("end") == now.setup().resetsToLatest()),
+                && says(now.setup().resetsToLatest() ? "reset=latest.* end" : "reset=earliest.* beginning")),
             new Rule("from its committed", () -> now.committed().get(n(0)) == n(1) || before.committed().get(n(0)) == n(1)),
             new Rule("A rebalance begins", () -> now.isRebalancing() && !before.isRebalancing()),
             new Rule("rebalance waits", () -> now.isRebalancing()
@@ -120,13 +120,13 @@ final class GroupClaims {
                 .count() == now.processed().stream().map(Reading::key).distinct().count()),
             new Rule("The group has", () -> now.running().size() == n(0) && now.partitions() == n(1)
                 && says("spare") == now.running().stream().anyMatch(each -> each.positions().isEmpty())),
-            new Rule("it will go on", () -> it().isSlow() ? n(1) == it().batch().size() * GroupSetup.SLOW_SECONDS
+            new Rule("for ever", () -> it().isSlow() ? n(1) == it().batch().size() * GroupSetup.SLOW_SECONDS
                 : n(1) == it().batch().size()),
             new Rule("ran out of time|Nobody was too slow", () -> says("ran out") == ever(then -> then.consumers().stream()
                 .anyMatch(each -> !each.positions().isEmpty() && each.standing() == Standing.OUTSIDE))),
             new Rule("all the time", () -> now.consumers().stream().anyMatch(this::othersKeptReading)
-                && (!says("instance id") || now.setup().isStatic() && !it().positions().isEmpty())),
-            new Rule("had to give up|stopped reading, too", () -> says("Without an instance") != now.setup().isStatic()
+                && (!says("came back") || now.setup().isStatic() && !it().positions().isEmpty())),
+            new Rule("had to give up|stopped reading, too", () -> says("Without a `group") != now.setup().isStatic()
                 || says("silent")),
             new Rule("No other consumer", () -> ever(then -> then.consumers().stream()
                 .allMatch(each -> each.id() == n(0) || each.positions().keySet().stream().noneMatch(each::owns)))),

@@ -100,7 +100,7 @@ class PlaygroundTest {
     void pausedLeader() {
         assertThat(after(FREE + "pause-1,step").facts()).contains("The controller gives up on broker 1 in 2 s");
         assertThat(String.join(" ", sentences(played(FREE + "pause-1,wait,resume-1,wait")))).containsSubsequence(
-            "silent for too long", "Broker 2 becomes the leader, because it was in sync",
+            "`broker.session.timeout.ms`", "Broker 2 becomes the leader, because it was in sync",
             "Broker 1 learns that it no longer leads", "Broker 1 counts as in sync again");
     }
 
@@ -110,7 +110,7 @@ class PlaygroundTest {
         assertThat(after(FREE + "kill-1").overlay().timer()).isEmpty();
         assertThat(played(FREE + "kill-1,next").now().sentence()).contains("that broker refuses connections");
         assertThat(after(FREE + "cut-1-3,kill-1").facts()).contains("The controller gives up on broker 1 in 3 s");
-        assertThat(played(FREE + "cut-1-3,kill-1,next").now().sentence()).contains("silent for too long");
+        assertThat(played(FREE + "cut-1-3,kill-1,next").now().sentence()).contains("`broker.session.timeout.ms`");
     }
 
     @Test

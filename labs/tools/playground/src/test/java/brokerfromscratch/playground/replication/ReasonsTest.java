@@ -39,6 +39,15 @@ class ReasonsTest {
         assertThat(untrue).isEmpty();
     }
 
+    @Test
+    @DisplayName("a retry of a committed record is acknowledged without a reason if too few brokers are in sync by then")
+    void committedEarlier() {
+        var game = PlaygroundTest.played(
+            "challenge=unbreakable&moves=kill-2,step,send,step,start-2,step,lose-response,send,power-3,start-3,wait");
+
+        assertThat(PlaygroundTest.sentences(game)).contains("Broker 1 acknowledges `a`.");
+    }
+
     /** Random moves seldom win, so this mixes a few of them into the solution, and swaps two moves. */
     private static Address nearSolution(Address game) {
         var random = new Random(game.seed() * 1_000_003);

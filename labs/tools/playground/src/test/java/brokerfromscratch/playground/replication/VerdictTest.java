@@ -26,7 +26,7 @@ class VerdictTest {
         acks-all       | send,wait,kill-2,wait,power-1,start-1,wait  | true  | brokers 1 and 2 had it
         acks-all&min=2 | send,wait,kill-2,wait,power-1,start-1,wait  | false | Broker 2 still has `a`
         acks-all&min=2 | kill-2,wait,send,wait                       | false | the leader rejected `a`
-        acks-all       | kill-2,wait,send,wait,power-1,wait          | false | start broker 1
+        acks-all       | kill-2,wait,send,wait,power-1,wait          | false | start brokers 1 and 2
         acks-1         | send,step,kill-1,wait                       | false | already on its way
         acks-1         | send,step,drop-1-2,drop-1-3,kill-1,wait     | true  | only broker 1 had it
         acks-1         | send,wait,kill-1,wait                       | false | copy within milliseconds
