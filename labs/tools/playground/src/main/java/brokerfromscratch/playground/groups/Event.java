@@ -35,7 +35,11 @@ record Event(int second, Kind kind, int consumer, List<Reading> records, SortedM
         REFUSED,
 
         // the coordinator
-        REBALANCE_BEGAN, REMOVED
+        REMOVED, REBALANCE_BEGAN,
+        /** A cooperative group joins once more, to hand over the partitions that its members have given up. */
+        NEXT_ROUND,
+        /** The group is stable, and no further round is due. */
+        REBALANCE_ENDED
     }
 
     boolean is(Kind... kinds) {

@@ -61,6 +61,11 @@ record Events(List<Event> list) {
         return isEmpty() ? Optional.empty() : Optional.of(list.get(list.size() - 1));
     }
 
+    /** Returns true if these events end during a rebalance, or between two of its rounds. */
+    boolean endInRebalance() {
+        return of(Kind.REBALANCE_BEGAN, Kind.REBALANCE_ENDED).last().filter(last -> last.is(Kind.REBALANCE_BEGAN)).isPresent();
+    }
+
     boolean isEmpty() {
         return list.isEmpty();
     }

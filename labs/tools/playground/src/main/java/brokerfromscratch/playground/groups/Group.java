@@ -144,6 +144,10 @@ final class Group {
         simulation.runFor(Math.max(0, SETTLED_MS - simulation.nowMs() % 1_000));
         askCoordinator();
         running().forEach(PollLoop::finishPoll);
+        var isStable = !description.isRebalancing() && running().stream().noneMatch(PollLoop::needsAnotherRound);
+        if (isStable && journal.events().endInRebalance()) {
+            journal.add(Kind.REBALANCE_ENDED, 0);
+        }
         committed = coordinator.committed();
     }
 
@@ -154,7 +158,7 @@ final class Group {
         members.stream().filter(each -> !isListed(each) && !hasLeftOrIsReplaced(each))
             .forEach(each -> journal.add(Kind.REMOVED, each.id(), each.isSilent() ? each.silentSeconds() : 0));
         if (description.isRebalancing() && !wasRebalancing) {
-            journal.add(Kind.REBALANCE_BEGAN, 0);
+            journal.add(journal.events().endInRebalance() ? Kind.NEXT_ROUND : Kind.REBALANCE_BEGAN, 0);
         }
     }
 

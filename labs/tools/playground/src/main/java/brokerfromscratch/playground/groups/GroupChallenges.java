@@ -70,7 +70,8 @@ public final class GroupChallenges {
         new GroupChallenge("keep-reading", "No pause", "Let a consumer take a record in the middle of a rebalance.",
             "This group rebalances cooperatively: a consumer keeps its partitions while it joins again.",
             "08-assignment", USUAL.with("protocol", "cooperative"), GroupRules.consumers(2, 3), new KeepReadingGoal(),
-            List.of("A rebalance waits for all members, and a member joins again only between two batches.",
+            List.of("Add a consumer, and send a record once the rebalance has begun. Pause and Step give you time.",
+                "A rebalance lasts longer if a member is busy, because it joins again only between two batches.",
                 "Slow down consumer 2, send it three cherries, and add a consumer. Send apples once the group is rebalancing."),
             "slow-2,burst-c,step,start-3,step3,send-a,wait", change("protocol", "eager", "eager rebalances")),
 

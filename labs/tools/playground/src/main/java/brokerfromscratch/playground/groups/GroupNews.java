@@ -25,7 +25,7 @@ final class GroupNews {
     private GroupNews(GroupScene before, GroupScene now) {
         this.before = before;
         this.now = now;
-        this.events = now.events().from(before.events().size());
+        this.events = now.events().from(before.events().size()).where(each -> !each.is(Kind.REBALANCE_ENDED));
     }
 
     static News between(GroupScene before, GroupScene now) {
@@ -77,6 +77,8 @@ final class GroupNews {
             case TIMED_OUT -> timedOut(who);
             case REFUSED -> news.add(DAMAGE, who + " exits with an error: its `group.instance.id` is still in use.");
             case REBALANCE_BEGAN -> news.add(DETAIL, "A rebalance begins.");
+            case NEXT_ROUND -> news.add(DETAIL, "The rebalance goes into another round.");
+            case REBALANCE_ENDED -> { }                    // the picture shows it
             case REMOVED -> removed(event, who);
         }
     }

@@ -51,14 +51,16 @@ final class GroupPicture {
 
     // ---- headings and keys ----
 
+    /** During a rebalance, the state is a long word, which leaves room only for a short name. */
     private void drawColumnHeadings() {
         canvas.text("soft", layout.heading(layout.key(0)), "producer's keys");
         canvas.text("soft", layout.heading(layout.partition(0)), "topic, on the broker");
-        drawGroupHeading(now.isRebalancing() ? "group" : "consumer group");    // both long words would not fit
+        drawGroupHeading(now.events().endInRebalance() ? "group" : "consumer group");
     }
 
     private void drawGroupHeading(String name) {
-        canvas.text(now.isRebalancing() ? "warm" : "soft", layout.heading(layout.consumer(1)), name + ": " + now.state());
+        var looks = now.events().endInRebalance() ? "warm" : "soft";
+        canvas.text(looks, layout.heading(layout.consumer(1)), name + ": " + now.state());
     }
 
     /** Draws the way of each key: to its partition, and from there to a consumer. */

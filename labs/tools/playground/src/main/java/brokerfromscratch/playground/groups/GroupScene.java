@@ -114,7 +114,10 @@ record GroupScene(GroupSetup setup, GroupRules rules, int partitions, List<Integ
             return "rebalancing";
         }
         var hasMembers = !silent.isEmpty() || hasConsumer(Standing.MEMBER) || hasConsumer(Standing.WAITING);
-        return hasMembers ? "stable" : "empty";
+        if (!hasMembers) {
+            return "empty";
+        }
+        return events.endInRebalance() ? "handing over" : "stable";
     }
 
     @Override

@@ -2,13 +2,14 @@ package brokerfromscratch.playground.groups;
 
 import static brokerfromscratch.playground.game.Finding.missed;
 import static brokerfromscratch.playground.game.Finding.reached;
+import static brokerfromscratch.playground.groups.Event.Kind.GOT;
 import static brokerfromscratch.playground.groups.Event.Kind.REBALANCE_BEGAN;
 import static brokerfromscratch.playground.groups.Event.Kind.TOOK;
 
 import brokerfromscratch.playground.game.Finding;
 import brokerfromscratch.playground.game.Goal;
 
-/** The goal that a consumer takes a record in the middle of a rebalance. */
+/** The goal that a consumer takes a record in the middle of a rebalance, which lasts until the end of its last round. */
 final class KeepReadingGoal implements Goal<GroupScene> {
     @Override
     public Finding check(GroupScene scene) {
@@ -16,16 +17,15 @@ final class KeepReadingGoal implements Goal<GroupScene> {
         if (began.isEmpty()) {
             return Finding.NOTHING;
         }
-        var took = scene.events().after(began.get()).of(TOOK).first();
-        if (took.isPresent() && scene.isRebalancing()) {
-            return whyPossible(took.get(), scene);
+        var since = scene.events().after(began.get());
+        var polls = since.of(TOOK).where(took -> scene.events().before(took).endInRebalance());
+        for (var took : polls.list()) {
+            var isNewOwner = !since.before(took).of(GOT).by(took.consumer()).in(took.record().partition()).isEmpty();
+            if (!isNewOwner || scene.isRebalancing()) {    // otherwise, this partition's arrival was the end of the rebalance
+                return whyPossible(took, scene);
+            }
         }
-        if (scene.setup().isEager()) {
-            return missed("An eager consumer gives up all its partitions before it joins again, so it can take nothing during a"
-                + " rebalance.", took.map(each -> each.record() + " was taken only after it.").orElse(""));
-        }
-        return missed("Nobody took a record during the last rebalance.",
-            "Keep one open for longer, and meanwhile send a record to a consumer that is running, and not busy.");
+        return missed(whenTaken(began.get(), scene.events())).withRule(advice(scene.setup()));
     }
 
     /** Returns false for the rebalances before the game, in which its first consumers were started. */
@@ -35,9 +35,24 @@ final class KeepReadingGoal implements Goal<GroupScene> {
 
     private static Finding whyPossible(Event took, GroupScene scene) {
         var isHeldUp = scene.awaited().stream().anyMatch(id -> id != took.consumer());
-        var state = isHeldUp ? "waiting for another member" : "rebalancing";
-        return reached(
-            "Consumer " + took.consumer() + " took " + Reading.inWords(took.records()) + " while the group was " + state + ".",
-            "It had kept partition " + took.record().partition() + ": only a partition that moves has to pause.");
+        var moment = isHeldUp ? "while the group was waiting for another member" : "before the rebalance was over";
+        var protocol = scene.setup().isClassic() ? "a cooperative assignor" : "`group.protocol=consumer`";
+        return reached("Consumer " + took.consumer() + " took " + Reading.inWords(took.records()) + " " + moment + ".")
+            .withRule("With " + protocol + ", a partition pauses only while it changes its owner.");
+    }
+
+    private static String whenTaken(Event began, Events events) {
+        var late = events.after(began).of(TOOK).first();
+        var early = events.before(began).of(TOOK).last();
+        return late.map(took -> took.record() + " was taken only after the last rebalance.")
+            .or(() -> early.map(took -> took.record() + " was taken before the last rebalance began."))
+            .orElse("No record has been taken.");
+    }
+
+    private static String advice(GroupSetup setup) {
+        if (setup.isEager()) {
+            return "An eager consumer gives up all its partitions before it joins again, so it can take nothing meanwhile.";
+        }
+        return "Wait until a rebalance begins, and then send a record to a consumer that is running, and not busy.";
     }
 }

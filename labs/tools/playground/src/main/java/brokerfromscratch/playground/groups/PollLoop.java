@@ -261,6 +261,11 @@ final class PollLoop {
         return !isUp() || !membership.isMember() && !membership.isWaiting();
     }
 
+    /** Returns true if it is a cooperative member that must join again, for example to hand a partition over. */
+    boolean needsAnotherRound() {
+        return !setup.isEager() && membership.isMember() && !membership.isSettled(knownPartitions);
+    }
+
     /** Returns true if it has nothing to do until something else happens. */
     boolean isAtRest() {
         return life == Life.RUNNING && membership.isSettled(knownPartitions) && batch.isEmpty() && !mustCommit

@@ -6,6 +6,7 @@ import static brokerfromscratch.playground.groups.Event.Kind.CRASHED;
 import static brokerfromscratch.playground.groups.Event.Kind.GAVE_UP;
 import static brokerfromscratch.playground.groups.Event.Kind.GOT;
 import static brokerfromscratch.playground.groups.Event.Kind.LOST;
+import static brokerfromscratch.playground.groups.Event.Kind.NEXT_ROUND;
 import static brokerfromscratch.playground.groups.Event.Kind.REBALANCE_BEGAN;
 import static brokerfromscratch.playground.groups.Event.Kind.REMOVED;
 import static brokerfromscratch.playground.groups.Event.Kind.STOPPED;
@@ -52,7 +53,7 @@ final class QuietRestartGoal implements Goal<GroupScene> {
             var state = scene.consumer(id).life().isUp() ? "has no partition." : "is still down. Start it.";
             return missed("Consumer " + id + " " + state);
         }
-        var hasKeptItsPlace = scene.setup().isStatic() && whileAway.of(REMOVED, REBALANCE_BEGAN).isEmpty();
+        var hasKeptItsPlace = scene.setup().isStatic() && whileAway.of(REMOVED, REBALANCE_BEGAN, NEXT_ROUND).isEmpty();
         return whyQuiet(back.get(), others, hasKeptItsPlace);
     }
 

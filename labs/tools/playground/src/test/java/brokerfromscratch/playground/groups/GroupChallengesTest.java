@@ -42,7 +42,13 @@ class GroupChallengesTest {
         quiet-restart     | crash-1,step,start-1                           | true  | Consumers 2 and 3 kept partitions 1 and 2
         quiet-restart     | stop-1,wait,start-1                            | false | was silent for 6 seconds
         keep-reading      | crash-2,start-2,step2,send-a                   | true  | waiting for another member
-        keep-reading      | start-3,wait,send-a                            | false | during the last rebalance
+        keep-reading      | start-3,wait,send-a                            | false | `a1` was taken only after
+        keep-reading      | start-3,send-a                                 | false | `a1` was taken before
+        keep-reading      | start-3,step,send-a                            | true  | took `a1` before the rebalance was over
+        keep-reading      | start-3,step2,send-a                           | true  | took `a1` before the rebalance was over
+        keep-reading      | start-3,step3,send-c                           | true  | took `c1` before the rebalance was over
+        keep-reading      | start-3,step2,send-b                           | false | `b1` was taken only after
+        keep-reading      | stop-2,send-a                                  | true  | took `a1` before the rebalance was over
         endless-rebalance | stop-2,wait,slow-1,send-a,send-b               | true  | needs 10 seconds for `a1` and `b1`
         endless-rebalance | slow-1,burst-a                                 | false | then consumer 2 took `a1`
         wrong-order       | crash-1,send-a,add-partition,send-a            | true  | `a2` was processed before `a1`

@@ -79,7 +79,7 @@ final class GroupClaims {
             new Rule("no committed offset", () -> !before.committed().containsKey(n(0))
                 && says(now.setup().resetsToLatest() ? "reset=latest.* end" : "reset=earliest.* beginning")),
             new Rule("from its committed", () -> now.committed().get(n(0)) == n(1) || before.committed().get(n(0)) == n(1)),
-            new Rule("A rebalance begins", () -> now.isRebalancing() && !before.isRebalancing()),
+            new Rule("A rebalance begins|another round", () -> now.isRebalancing() && !before.isRebalancing()),
             new Rule("rebalance waits", () -> now.isRebalancing()
                 && (says("batch") ? !it().batch().isEmpty() : now.silent().containsKey(n(0)))),
             new Rule("of silence", () -> before.silent().containsKey(n(0))),
@@ -133,8 +133,15 @@ final class GroupClaims {
             new Rule("still down|has no partition", () -> it().positions().isEmpty() && says("down") != it().life().isUp()),
             new Rule("while the group was", () -> now.isRebalancing() && it().batch().containsAll(named)
                 && !now.setup().isEager()),
-            new Rule("An eager consumer|during the last", () -> !now.isRebalancing()
+            new Rule("before the rebalance was over", () -> isInRebalance(before) && it().batch().containsAll(named)
+                && !now.setup().isEager()),
+            new Rule("No record has been taken", () -> now.processed().isEmpty()),
+            new Rule("the last rebalance", () -> !now.isRebalancing() && ever(then -> then.isTaken(r(0)))
                 && says("eager") == now.setup().isEager()));
+    }
+
+    private static boolean isInRebalance(GroupScene scene) {
+        return scene.isRebalancing() || scene.state().equals("handing over") && !scene.isAtRest();
     }
 
     private boolean holds(List<Rule> rules) {
