@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param title   empty for the usual one
  * @param facts   what has happened in this game, whoever has written the broker
- * @param rule    the rule of our broker that explains it, or empty
+ * @param rule    the rule of our broker that explains it, or advice that rests on such a rule, or empty
  * @param inKafka what would differ on Apache Kafka, or empty
  */
 public record Finding(boolean isReached, String title, String facts, String rule, String inKafka) {
@@ -25,6 +25,11 @@ public record Finding(boolean isReached, String title, String facts, String rule
 
     public Finding asReached() {
         return new Finding(true, title, facts, rule, inKafka);
+    }
+
+    /** Returns this miss for a game that no further move can win. The reason replaces its advice. */
+    public Finding asDeadEnd(String reason) {
+        return withTitle("This game can no longer be won.").withRule(reason + " Undo, or start again.");
     }
 
     public Finding withTitle(String other) {
@@ -45,7 +50,7 @@ public record Finding(boolean isReached, String title, String facts, String rule
     }
 
     public boolean isEmpty() {
-        return facts.isEmpty();
+        return text().isEmpty();
     }
 
     public String text() {

@@ -83,7 +83,7 @@ final class EndlessRebalanceGoal implements Goal<GroupScene> {
         if (retry.isPresent()) {
             return "But then consumer " + retry.get().consumer() + " took " + record + ", and kept to the limit.";
         }
-        if (scene.committed().getOrDefault(record.partition(), 0) > record.offset()) {
+        if (scene.isCommitted(record)) {
             return "But " + record + " was committed anyway, so nobody took it again.";
         }
         return "But nobody took " + record + " again.";

@@ -13,6 +13,7 @@ final class GroupBoard implements Board {
     private static final int LONGEST_WAIT_SECONDS = 270;
 
     private final GroupChallenge challenge;
+    private final boolean isMine;
     private final Group group;
     private final GroupScene start;
     private final int beganAt;
@@ -21,8 +22,9 @@ final class GroupBoard implements Board {
     private int movedAt;
     private boolean isQuiet = true;
 
-    GroupBoard(GroupChallenge challenge, long seed, GroupSetup setup) {
+    GroupBoard(GroupChallenge challenge, long seed, GroupSetup setup, boolean isMine) {
         this.challenge = challenge;
+        this.isMine = isMine;
         group = new Group(seed, setup, challenge.rules().running());
         start = group.look(challenge.rules());
         scene = start;
@@ -81,7 +83,13 @@ final class GroupBoard implements Board {
     @Override
     public Optional<Verdict> verdict() {
         var finding = challenge.condition().check(scene);
-        return finding.isReached() || scene.isAtRest() ? finding.verdict() : Optional.empty();
+        if (!finding.isReached() && !scene.isAtRest()) {
+            return Optional.empty();
+        }
+        if (finding.isReached() || isMine || !scene.setup().equals(challenge.setup())) {
+            return finding.verdict();
+        }
+        return new DeadEnds(scene).find(challenge.name()).map(finding::asDeadEnd).orElse(finding).verdict();
     }
 
     @Override

@@ -25,6 +25,6 @@ record GroupChallenge(String name, String title, String goal, String opening, St
     /** Its sentences give only what the consumers did as a reason, so they also hold with the reader's classes. */
     @Override
     public Board open(long seed, Map<String, String> settings, boolean isMine) {
-        return new GroupBoard(this, seed, new GroupSetup(settings));
+        return new GroupBoard(this, seed, new GroupSetup(settings), isMine);
     }
 }

@@ -59,9 +59,12 @@ record GroupScene(GroupSetup setup, GroupRules rules, int partitions, List<Integ
             && isPassed(record)).toList();
     }
 
+    boolean isCommitted(Reading record) {
+        return record.offset() < committed.getOrDefault(record.partition(), 0);
+    }
+
     private boolean isPassed(Reading record) {
-        return committed.containsKey(record.partition()) ? record.offset() < committed.get(record.partition())
-            : resetPast(record).isPresent();
+        return committed.containsKey(record.partition()) ? isCommitted(record) : resetPast(record).isPresent();
     }
 
     /** Returns true if a late commit can still set the group back to this record, as {@code group.protocol=consumer} allows. */

@@ -17,7 +17,8 @@ import brokerfromscratch.playground.groups.GroupSetup.Commit;
 
 /** Explains why the reader's last attempt has missed one of the {@link DeliveryGoals}. */
 final class NearMisses {
-    static final Finding NOBODY_RUNS = missed("No consumer is running. Start one, and see where it begins to read.");
+    static final Finding NOBODY_RUNS =
+        missed("No consumer is running.").withRule("Start one, and see where it begins to read.");
 
     private NearMisses() {}
 
@@ -99,8 +100,8 @@ final class NearMisses {
                 "`auto.offset.reset` matters only when a consumer gets a partition.");
         }
         if (start.get().is(RESUMED)) {
-            return missed(partition + " had a committed offset, so `auto.offset.reset` did not apply.",
-                "Each commit covers all of a consumer's partitions, so you need a new partition or a new game.");
+            return missed(partition + " had a committed offset, so `auto.offset.reset` did not apply.")
+                .withRule("Each commit covers all of a consumer's partitions, so you need a new partition or a new game.");
         }
         return missed(partition + " had no committed offset, so `auto.offset.reset=earliest` made " + owner
             + " start at its beginning, where it found " + record + ".");

@@ -35,13 +35,14 @@ final class OrderGoal implements Goal<GroupScene> {
             if (!elsewhere.isEmpty()) {
                 var older = elsewhere.get(elsewhere.size() - 1);
                 return missed("Close: " + older + " and " + newer + " are in different partitions, but " + older
-                    + " was done first. Start again, and keep more records waiting in the old partition.");
+                    + " was done first.").withRule("Start again, and keep more records waiting in the old partition.");
             }
         }
         if (processed.size() < 2) {
             return Finding.NOTHING;
         }
-        return missed("For each key, all processed records were in one partition, which is read in order.", advice(scene));
+        return missed("For each key, all processed records were in one partition, which is read in order.")
+            .withRule(advice(scene));
     }
 
     private static String advice(GroupScene scene) {

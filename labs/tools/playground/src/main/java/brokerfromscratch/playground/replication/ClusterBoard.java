@@ -156,11 +156,14 @@ final class ClusterBoard implements Board {
     @Override
     public Optional<Verdict> verdict() {
         var finding = challenge.condition().check(history);
-        if (!isMine) {
+        if (isMine) {
+            var remark = finding.isReached() ? "Your classes took part; play the same address without `--mine` to compare." : "";
+            return finding.withRule(remark).verdict();
+        }
+        if (finding.isReached() || !start.setup().equals(challenge.setup())) {
             return finding.verdict();
         }
-        var remark = finding.isReached() ? "Your classes took part; play the same address without `--mine` to compare." : "";
-        return finding.withRule(remark).verdict();
+        return new DeadEnds(history).find(challenge.name()).map(finding::asDeadEnd).orElse(finding).verdict();
     }
 
     @Override

@@ -29,7 +29,7 @@ final class DuplicateGoal implements Goal<GameHistory> {
 
     private static Finding whyOnce(GameHistory history) {
         if (!history.now().network().planned().isEmpty()) {
-            return missed("The network has yet to lose the message that you chose, so send a record.");
+            return missed("The network has yet to lose the message that you chose.").withRule("So send a record.");
         }
         if (history.losses.isEmpty()) {
             return missed("No message was lost.")

@@ -53,7 +53,7 @@ final class LossGoals {
 
     private static Finding nothingToLose(Promise promise, GameHistory history) {
         if (history.now().writes().records() == 0) {
-            return missed("There is no record to lose, so send one.");
+            return missed("There is no record to lose.").withRule("Send one.");
         }
         var rejection = history.of("a").wasRejected ? ": the leader rejected `a` with `NOT_ENOUGH_REPLICAS`" : "";
         return Obstacles.toWriting(history.now()).beginningWith("No record was " + promise.verb() + rejection + ".");

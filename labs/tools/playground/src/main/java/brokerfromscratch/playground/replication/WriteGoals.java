@@ -46,7 +46,7 @@ final class WriteGoals {
             return writes.waitedMs() >= OUTAGE_MS ? waiting.asReached() : waiting;
         }
         if (!obstacle.isEmpty()) {
-            return missed("The seconds count only while a record waits, so send one now.");
+            return missed("The seconds count only while a record waits.").withRule("So send one now.");
         }
         return whyWritesWork(history);
     }

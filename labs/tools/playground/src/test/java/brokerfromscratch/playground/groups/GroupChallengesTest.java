@@ -53,7 +53,7 @@ class GroupChallengesTest {
         endless-rebalance | slow-1,burst-a                                 | false | then consumer 2 took `a1`
         wrong-order       | crash-1,send-a,add-partition,send-a            | true  | `a2` was processed before `a1`
         wrong-order       | send-a,wait,add-partition,send-a               | false | `a1` was done first
-        wrong-order       | slow-1,burst-b,add-partition,send-b            | false | You need a key that has moved
+        wrong-order       | slow-1,burst-b,add-partition,send-b            | false | all processed records were in one partition
         """)
     void otherMoves(String challenge, String moves, boolean wins, String reason) {
         var game = Games.play("challenge=" + challenge + "&moves=" + moves + ",wait");
