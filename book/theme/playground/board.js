@@ -31,6 +31,7 @@ const BOARD = `
       <span class="switch"><button class="pause"></button><button class="next-event">Step</button>
         <button class="slow" aria-pressed="false">Slow</button></span>
     </span>
+    <button class="skip-ahead" title="Skip ahead to the result">Skip</button>
     <button class="undo">Undo</button>
     <button class="hint">Hint</button>
   </div>
@@ -102,6 +103,7 @@ class Board {
     this.onClick('.restart', () => this.game.restart());
     this.onClick('.pause', () => this.game.setPaused(!this.game.isPaused));
     this.onClick('.next-event', () => this.game.stepToNextEvent());
+    this.onClick('.skip-ahead', () => this.game.skip());
     this.onClick('.slow', () => this.toggleSlow());
     this.onClick('.hint', () => this.showHint());
     this.onClick('.show-solution', () => this.showSolution(!this.root.classList.contains('shows-solution')));
@@ -250,7 +252,7 @@ class Board {
     this.drawers.show(answer);
     this.writeAddress(answer);
     if (hadFocus && !this.hasFocus()) {                    // the button that had it is gone
-      this.focusOn('.outcome button');
+      this.focusOn('.outcome button', '.is-guided .main', '.is-guided .skip-ahead');
     }
   }
 
@@ -271,6 +273,7 @@ class Board {
     findAll(this.root, '.buttons button').forEach((each, index) => showOffer(each, buttons[index]));
     const words = this.game.isPaused && !isQuiet && !isGuided ? 'Time stands still.' : prompt;
     fill(this.part('.prompt'), words, () => withNames(words));
+    this.part('.skip-ahead').ariaDisabled = String(isQuiet && !this.game.isInFilm);
     this.part('.undo').ariaDisabled = String(!undo);
     this.part('.pause').textContent = this.game.isPaused ? 'Play' : 'Pause';
   }
@@ -294,9 +297,9 @@ class Board {
     return this.root.contains(document.activeElement) && document.activeElement?.checkVisibility();
   }
 
-  /** @param {string} selector of a button; if none is visible, the board itself gets the focus */
-  focusOn(selector) {
-    const target = findAll(this.root, selector).find(each => each.checkVisibility()) ?? this.root;
+  /** @param {string[]} selectors of buttons; the first one that is visible gets the focus, or else the board itself */
+  focusOn(...selectors) {
+    const target = selectors.flatMap(selector => findAll(this.root, selector)).find(each => each.checkVisibility()) ?? this.root;
     target.focus({preventScroll: true});
   }
 

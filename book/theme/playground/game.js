@@ -32,6 +32,7 @@ class Game {
    */
   clock = 'running';
   isSlow = false;
+  isInFilm = false;
   /** The timer of the next step, or of a film's next frame. */
   timer = 0;
   /** Requests are made one after the other, because each continues the answer to the one before. */
@@ -86,6 +87,7 @@ class Game {
   /** @param {boolean} isPaused */
   setPaused(isPaused) {
     this.clock = isPaused ? 'paused' : 'running';
+    this.isInFilm = false;
     this.view.show(this.answer);
     this.planStep(0);
   }
@@ -93,6 +95,18 @@ class Game {
   stepToNextEvent() {
     this.setPaused(true);
     this.move('next');
+  }
+
+  /** Goes to the end of a film, or else to the verdict. */
+  skip() {
+    const request = () => {
+      const hasResult = this.isInFilm || this.answer.isQuiet || this.clock === 'paused at win';    // a step may have just won
+      return hasResult ? this.answer.address : `${this.answer.address},skip`;
+    };
+    this.ask(request, answer => {
+      this.arrive(answer);
+      this.view.revealOutcome();
+    });
   }
 
   // ---- requests ----
@@ -154,6 +168,7 @@ class Game {
       this.clock = 'paused at win';
     }
     this.answer = answer;
+    this.isInFilm = false;
     this.view.show(answer);
     if (isJustWon) {
       this.view.onWin();
@@ -184,6 +199,7 @@ class Game {
     }
     const frame = answer.film[index];
     this.answer = answer;
+    this.isInFilm = true;
     this.view.show({...answer, ...frame, verdict: null, things: [], prompt: 'Your moves are played again.'});
     this.timer = setTimeout(() => this.playFilm(answer, index + 1), readingMs(frame, PACES.film));
   }

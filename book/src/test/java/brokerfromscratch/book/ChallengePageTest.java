@@ -78,6 +78,8 @@ class ChallengePageTest {
         press(".pause");
         await(".outcome", "You did it");
         press(".outcome button");
+        await(".prompt", "played again");
+        press(".skip-ahead");
         await(".outcome", "With acks=all, these moves miss the goal");
         assertThat(open("playground.html", ".tabs .is-won[data-name=acks-1]")).hasSize(1);
     }

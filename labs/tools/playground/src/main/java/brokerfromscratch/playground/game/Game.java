@@ -22,6 +22,8 @@ public final class Game {
     public static final String NEXT = "next";
     /** Time passes until nothing more happens. */
     public static final String WAIT = "wait";
+    /** Like {@link #WAIT}, but time also stops when the goal is reached, so that the picture shows that moment. */
+    public static final String SKIP = "skip";
 
     /** A frame, and the way to it: the first {@code moves} moves of the game, and then {@code steps} times {@link #STEP}. */
     public record Step(BoardScene scene, String sentence, boolean isMajor, int atMs, int moves, int steps) {}
@@ -46,7 +48,7 @@ public final class Game {
     }
 
     public static boolean isTime(String move) {
-        return move.equals(STEP) || move.equals(NEXT) || move.equals(WAIT);
+        return List.of(STEP, NEXT, WAIT, SKIP).contains(move);
     }
 
     /** Makes a move. One that is not possible now has no effect, and is not part of the address. */
@@ -67,11 +69,16 @@ public final class Game {
 
     private void passTime(String move) {
         var known = history.size();
+        var wasWon = isWon();
         var isFarEnough = false;
         while (!isFarEnough) {
             step();
-            var hasNews = history.size() > known;
-            isFarEnough = isQuiet || move.equals(STEP) || move.equals(NEXT) && hasNews;
+            isFarEnough = isQuiet || switch (move) {
+                case STEP -> true;
+                case NEXT -> history.size() > known;
+                case SKIP -> isWon() && !wasWon;
+                default -> false;
+            };
         }
     }
 

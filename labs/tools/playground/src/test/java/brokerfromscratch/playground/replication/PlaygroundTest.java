@@ -75,6 +75,17 @@ class PlaygroundTest {
     }
 
     @Test
+    @DisplayName("skips to the moment of a win, and from there to the end")
+    void skip() {
+        var game = played("challenge=acks-1&moves=isolate-1,send,skip");
+
+        assertThat(game.now()).isSameAs(game.history().get(game.wonAt()));
+        assertThat(game.isQuiet()).isFalse();
+        game.play(Game.SKIP);
+        assertThat(game.address().moves()).containsExactly("isolate-1", "send", "wait");
+    }
+
+    @Test
     @DisplayName("undoes a move together with the time after it")
     void undo() {
         var playground = new Playground();
