@@ -34,6 +34,7 @@ function openAddress() {
   group.choose(board);
   group.root.scrollIntoView();
   board.showSolution(address.startsWith('solution-'));
+  board.focusOn('.main');                                  // a link in the board before, such as "Next", is hidden now
   if (address.includes('&')) {
     board.game.open(address);
   }

@@ -221,15 +221,19 @@ class Board {
     this.page.showOnlySolutions();
   }
 
+  /** Scrolls to the verdict, but never so far that the picture, which is its evidence, leaves the window. */
   revealOutcome() {
     if (this.game.answer.verdict) {
+      this.root.classList.add('has-fresh-outcome');
       this.outcome.root.scrollIntoView({block: 'nearest'});
+      this.part('.board .screen').scrollIntoView({block: 'nearest'});
     }
   }
 
   /** @param {boolean} isBusy */
   showBusy(isBusy) {
     this.root.classList.toggle('is-busy', isBusy);
+    this.root.classList.remove('has-fresh-outcome');
   }
 
   /** @param {string} message */

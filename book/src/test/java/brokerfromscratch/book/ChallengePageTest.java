@@ -85,6 +85,21 @@ class ChallengePageTest {
     }
 
     @Test
+    @DisplayName("skips to its win, shows that together with the picture, and hands the focus to the next challenge")
+    void skipToWin() {
+        open("playground.html", "body");
+        browser.run("location.hash = 'challenge=one-kill&moves=kill-2,send'");
+        await(".prompt", "Time stands still");
+        press(".skip-ahead");
+        await(".outcome", "You did it");
+        assertThat(List.of(".board .screen", ".outcome")).allMatch(part -> isInView(SHOWN + part));
+
+        press(".outcome a");
+        await(".kicker", "Two leaders");
+        assertThat(focused().getAccessibleName()).isEqualTo("Send a record");
+    }
+
+    @Test
     @DisplayName("loses a message that is clicked on its way")
     void clickedMessage() {
         open("playground.html", "body");
@@ -146,6 +161,13 @@ class ChallengePageTest {
         var found = browser.open(SITE.resolve(page), selector);
         browser.run("window.asked = []; window.playgroundEngine = text => new Promise(answer => asked.push({text, answer}))");
         return found;
+    }
+
+    private static boolean isInView(String selector) {
+        return (Boolean) browser.run("""
+            const {top, bottom, left, right} = document.querySelector(arguments[0]).getBoundingClientRect();
+            return top >= document.querySelector('.top').offsetHeight && bottom <= innerHeight && left >= 0 && right <= innerWidth
+            """, selector);
     }
 
     private static WebElement focused() {
