@@ -22,11 +22,10 @@ const page = {
 const boards = findAll(document, '.challenge').map(root => new Board(root, page));
 const groups = findAll(document, '.challenges').map(root => new Tabs(root, boards.filter(board => root.contains(board.root))));
 
-/** Opens the game or the solution that the address of the page names. */
+/** Opens the game, the solution or the series that the address of the page names. */
 function openAddress() {
   const address = location.hash.slice(1).replaceAll(/%2C/gi, ',');
-  const name = /^(?:challenge=|solution-)([\w-]+)/.exec(address)?.[1];
-  const board = boards.find(each => each.hasAddress && each.name === name);
+  const board = boardAt(address);
   const group = board && groups.find(each => each.boards.includes(board));
   if (!board || !group) {
     return;
@@ -38,6 +37,13 @@ function openAddress() {
   if (address.includes('&')) {
     board.game.open(address);
   }
+}
+
+/** @param {string} address such as `challenge=acks-1&moves=send`, `solution-acks-1` or `consumers` */
+function boardAt(address) {
+  const name = /^(?:challenge=|solution-)([\w-]+)/.exec(address)?.[1];
+  const series = document.getElementById(address)?.dataset.firstOf;
+  return boards.find(board => board.hasAddress && (board.name === name || board.series === series));
 }
 
 restoreWins(boards.map(board => board.name));

@@ -25,8 +25,11 @@ class Tabs {
 
   /** @param {string} series */
   rowOf(series) {
-    const tabs = this.tabs.filter((_, index) => this.boards[index].series === series);
-    const row = element('div', '', element('span', '', this.areMany ? series : ''), ...tabs);
+    const members = this.boards.filter(board => board.series === series);
+    const row = element('div', '', element('div', 'numbers', ...members.map(board => this.tabs[this.boards.indexOf(board)])));
+    if (this.areMany) {
+      row.prepend(button(series, () => this.onClick(members[0]), 'series'));
+    }
     return Object.assign(row, {role: 'group', ariaLabel: series});
   }
 
@@ -55,7 +58,8 @@ class Tabs {
       board.setChosen(board === chosen);
     }
     const tab = this.tabs[this.boards.indexOf(chosen)];
-    tab.closest('.tabs')?.scrollTo({left: tab.offsetLeft - 160});
+    const strip = tab.parentElement;                       // it scrolls on a phone
+    strip?.scrollTo({left: tab.offsetLeft - (strip.offsetWidth - tab.offsetWidth) / 2});
   }
 }
 

@@ -7,6 +7,7 @@ import brokerfromscratch.playground.game.Solution;
 import brokerfromscratch.recording.Markup;
 import brokerfromscratch.recording.PlayerHtml;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 
 /**
@@ -14,6 +15,7 @@ import java.util.function.Function;
  *
  * <pre>
  *   div.challenges
+ *     div [data-first-of]                                       before a complete series; a link to it opens that board
  *     div.challenge [data-start] [data-name] [data-series]      its id is the address of its start
  *       header   ol.hints   dl.legend   p.links   div.solution > figure.recording
  * </pre>
@@ -23,7 +25,13 @@ import java.util.function.Function;
 record ChallengeHtml(String toBook, Function<Challenge, Solution> solutions) {
     String of(List<Challenge> challenges) {
         var html = new Markup().raw("<div class='challenges'>");
-        challenges.forEach(challenge -> add(html, challenge));
+        for (var challenge : challenges) {
+            var series = Challenges.seriesOf(challenge);
+            if (challenges.containsAll(series.challenges()) && challenge == series.challenges().get(0)) {
+                html.add("<div id=\"%s\" data-first-of='%s'></div>", series.title().toLowerCase(Locale.ROOT), series.title());
+            }
+            add(html, challenge);
+        }
         return html.raw("</div>").toString();
     }
 

@@ -100,6 +100,27 @@ class ChallengePageTest {
     }
 
     @Test
+    @DisplayName("with consumers is opened by the front page's link, and the way to the other board is in view on both")
+    void consumers() {
+        open("index.html", "a[href='playground.html#consumers']").get(0).sendKeys(Keys.ENTER);
+        browser.awaitText(SHOWN + ".goal", "Restart a consumer");
+        assertThat(List.of(SHOWN + ".main", "[aria-label=Replication] .series")).allMatch(ChallengePageTest::isInView);
+
+        browser.click("[aria-label=Replication] .series");
+        browser.awaitText(SHOWN + ".goal", "Kill a broker");
+        assertThat(isInView("[aria-label=Consumers] .series")).isTrue();
+    }
+
+    @Test
+    @DisplayName("shows a win that an earlier release has saved")
+    void releasedWin() {
+        open("index.html", "body");
+        browser.run("localStorage.setItem('playground-won-keep-reading', 'yes')");
+
+        assertThat(open("playground.html", ".tabs .is-won[data-name=keep-reading]")).hasSize(1);
+    }
+
+    @Test
     @DisplayName("loses a message that is clicked on its way")
     void clickedMessage() {
         open("playground.html", "body");
