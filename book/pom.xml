@@ -377,8 +377,17 @@
           labs/tools/web-console/src/main/resources/page/graphs.js
           book/theme/engine.js
           book/theme/reading.js
-          book/theme/things.js
           book/theme/playground.js
+          book/theme/playground/answer.js
+          book/theme/playground/board.js
+          book/theme/playground/dom.js
+          book/theme/playground/drawers.js
+          book/theme/playground/game.js
+          book/theme/playground/hotspots.js
+          book/theme/playground/menu.js
+          book/theme/playground/outcome.js
+          book/theme/playground/tabs.js
+          book/theme/playground/wins.js
           slides/theme/breaks.js
           slides/theme/recordings.js</player.scripts>
       </properties>

@@ -7,6 +7,7 @@ import brokerfromscratch.playground.game.Solution;
 import brokerfromscratch.recording.Markup;
 import brokerfromscratch.recording.PlayerHtml;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 
 /**
@@ -14,6 +15,7 @@ import java.util.function.Function;
  *
  * <pre>
  *   div.challenges
+ *     div [data-first-of]                                       before a complete series; a link to it opens that board
  *     div.challenge [data-start] [data-name] [data-series]      its id is the address of its start
  *       header   ol.hints   dl.legend   p.links   div.solution > figure.recording
  * </pre>
@@ -23,7 +25,13 @@ import java.util.function.Function;
 record ChallengeHtml(String toBook, Function<Challenge, Solution> solutions) {
     String of(List<Challenge> challenges) {
         var html = new Markup().raw("<div class='challenges'>");
-        challenges.forEach(challenge -> add(html, challenge));
+        for (var challenge : challenges) {
+            var series = Challenges.seriesOf(challenge);
+            if (challenges.containsAll(series.challenges()) && challenge == series.challenges().get(0)) {
+                html.add("<div id=\"%s\" data-first-of='%s'></div>", series.title().toLowerCase(Locale.ROOT), series.title());
+            }
+            add(html, challenge);
+        }
         return html.raw("</div>").toString();
     }
 
@@ -31,8 +39,9 @@ record ChallengeHtml(String toBook, Function<Challenge, Solution> solutions) {
         var solution = solutions.apply(challenge);
         var series = Challenges.seriesOf(challenge);
         var number = challenge.hasGoal() ? series.challenges().indexOf(challenge) + 1 : 0;
-        html.add("<div class='challenge'" + (toBook == null ? "" : " id=\"challenge=" + challenge.name() + "\"")
-                + " data-name='%s' data-series='%s' data-start='%s'>", challenge.name(), series.title(), solution.start())
+        var id = toBook == null ? "" : " id=\"challenge=" + challenge.name() + "\"";
+        html.raw("<div class='challenge'" + id)
+            .add(" data-name='%s' data-series='%s' data-start='%s'>", challenge.name(), series.title(), solution.start())
             .add("<header><p class='kicker'><span>%s</span> <b>%s</b></p>", number == 0 ? "" : number + ".", challenge.title())
             .raw("<p class='goal'>" + PlayerHtml.withCode(challenge.goal()) + "</p></header><ol class='hints'>");
         challenge.hints().forEach(hint -> html.raw("<li>" + PlayerHtml.withCode(hint) + "</li>"));

@@ -78,8 +78,46 @@ class ChallengePageTest {
         press(".pause");
         await(".outcome", "You did it");
         press(".outcome button");
+        await(".prompt", "played again");
+        press(".skip-ahead");
         await(".outcome", "With acks=all, these moves miss the goal");
         assertThat(open("playground.html", ".tabs .is-won[data-name=acks-1]")).hasSize(1);
+    }
+
+    @Test
+    @DisplayName("skips to its win, shows that together with the picture, and hands the focus to the next challenge")
+    void skipToWin() {
+        open("playground.html", "body");
+        browser.run("location.hash = 'challenge=one-kill&moves=kill-2,send'");
+        await(".prompt", "Time stands still");
+        press(".skip-ahead");
+        await(".outcome", "You did it");
+        assertThat(List.of(".board .screen", ".outcome")).allMatch(part -> isInView(SHOWN + part));
+
+        press(".outcome a");
+        await(".kicker", "Two leaders");
+        assertThat(focused().getAccessibleName()).isEqualTo("Send a record");
+    }
+
+    @Test
+    @DisplayName("with consumers is opened by the front page's link, and the way to the other board is in view on both")
+    void consumers() {
+        open("index.html", "a[href='playground.html#consumers']").get(0).sendKeys(Keys.ENTER);
+        browser.awaitText(SHOWN + ".goal", "Restart a consumer");
+        assertThat(List.of(SHOWN + ".main", "[aria-label=Replication] .series")).allMatch(ChallengePageTest::isInView);
+
+        browser.click("[aria-label=Replication] .series");
+        browser.awaitText(SHOWN + ".goal", "Kill a broker");
+        assertThat(isInView("[aria-label=Consumers] .series")).isTrue();
+    }
+
+    @Test
+    @DisplayName("shows a win that an earlier release has saved")
+    void releasedWin() {
+        open("index.html", "body");
+        browser.run("localStorage.setItem('playground-won-keep-reading', 'yes')");
+
+        assertThat(open("playground.html", ".tabs .is-won[data-name=keep-reading]")).hasSize(1);
     }
 
     @Test
@@ -97,13 +135,13 @@ class ChallengePageTest {
     @DisplayName("shows its first button without scrolling; on a small laptop, it also shows each hint")
     void fits(@TempDir Path otherProfile) throws IOException {
         var tooLow = """
-            return boards.filter(board => {
-              choose(board.root);
-              return [...board.root.querySelectorAll('.hints li')].some(() => {
-                board.showHint();
-                return board.part(arguments[0]).getBoundingClientRect().bottom + scrollY > innerHeight;
+            return [...document.querySelectorAll('.challenge')].filter(challenge => {
+              document.querySelector(`.tabs [data-name=${challenge.dataset.name}]`)?.click();
+              return [...challenge.querySelectorAll('.hints li')].some(() => {
+                challenge.querySelector('.hint').click();
+                return challenge.querySelector(arguments[0]).getBoundingClientRect().bottom + scrollY > innerHeight;
               });
-            }).map(board => board.title)""";
+            }).map(challenge => challenge.dataset.name)""";
         open("playground.html", "body");
         assertThat(browser.run(tooLow, ".main")).isEqualTo(List.of());
         try (var laptop = Browser.withWindow(otherProfile, 1366, 650)) {
@@ -144,6 +182,13 @@ class ChallengePageTest {
         var found = browser.open(SITE.resolve(page), selector);
         browser.run("window.asked = []; window.playgroundEngine = text => new Promise(answer => asked.push({text, answer}))");
         return found;
+    }
+
+    private static boolean isInView(String selector) {
+        return (Boolean) browser.run("""
+            const {top, bottom, left, right} = document.querySelector(arguments[0]).getBoundingClientRect();
+            return top >= document.querySelector('.top').offsetHeight && bottom <= innerHeight && left >= 0 && right <= innerWidth
+            """, selector);
     }
 
     private static WebElement focused() {

@@ -27,6 +27,11 @@ record Events(List<Event> list) {
         return where(event -> event.offsets().containsKey(partition));
     }
 
+    /** Selects the events whose offset in this record's partition is after the record. */
+    Events past(Reading record) {
+        return where(event -> event.offsets().getOrDefault(record.partition(), 0) > record.offset());
+    }
+
     Events from(int index) {
         return new Events(list.subList(index, list.size()));
     }
@@ -54,6 +59,11 @@ record Events(List<Event> list) {
 
     Optional<Event> last() {
         return isEmpty() ? Optional.empty() : Optional.of(list.get(list.size() - 1));
+    }
+
+    /** Returns true if these events end during a rebalance, or between two of its rounds. */
+    boolean endInRebalance() {
+        return of(Kind.REBALANCE_BEGAN, Kind.REBALANCE_ENDED).last().filter(last -> last.is(Kind.REBALANCE_BEGAN)).isPresent();
     }
 
     boolean isEmpty() {

@@ -100,7 +100,7 @@ final class Group {
         switch (move.action()) {
             case SEND, BURST -> journal.add(Kind.SENT, 0, IntStream.range(0, move.records())
                 .mapToObj(each -> topic.send(target, partitionOf(target), clientsNode.env().clock().wallMs())).toList());
-            case GROW -> {
+            case ADD_PARTITION -> {
                 topic.addPartition();
                 journal.add(Kind.ADDED_PARTITION, 0);
             }
@@ -144,6 +144,10 @@ final class Group {
         simulation.runFor(Math.max(0, SETTLED_MS - simulation.nowMs() % 1_000));
         askCoordinator();
         running().forEach(PollLoop::finishPoll);
+        var isStable = !description.isRebalancing() && running().stream().noneMatch(PollLoop::needsAnotherRound);
+        if (isStable && journal.events().endInRebalance()) {
+            journal.add(Kind.REBALANCE_ENDED, 0);
+        }
         committed = coordinator.committed();
     }
 
@@ -154,7 +158,7 @@ final class Group {
         members.stream().filter(each -> !isListed(each) && !hasLeftOrIsReplaced(each))
             .forEach(each -> journal.add(Kind.REMOVED, each.id(), each.isSilent() ? each.silentSeconds() : 0));
         if (description.isRebalancing() && !wasRebalancing) {
-            journal.add(Kind.REBALANCE_BEGAN, 0);
+            journal.add(journal.events().endInRebalance() ? Kind.NEXT_ROUND : Kind.REBALANCE_BEGAN, 0);
         }
     }
 
@@ -178,7 +182,7 @@ final class Group {
             && running().stream().allMatch(PollLoop::isAtRest);
     }
 
-    GroupScene look(Rules rules) {
+    GroupScene look(GroupRules rules) {
         var silent = new TreeMap<Integer, Integer>();
         processes.stream().filter(each -> each.isSilent() && isListed(each))
             .forEach(each -> silent.put(each.id(), each.silentSeconds()));

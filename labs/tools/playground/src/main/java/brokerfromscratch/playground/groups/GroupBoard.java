@@ -2,6 +2,7 @@ package brokerfromscratch.playground.groups;
 
 import brokerfromscratch.playground.game.Board;
 import brokerfromscratch.playground.game.BoardScene;
+import brokerfromscratch.playground.game.Guide;
 import brokerfromscratch.playground.groups.Event.Kind;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ final class GroupBoard implements Board {
     private static final int LONGEST_WAIT_SECONDS = 270;
 
     private final GroupChallenge challenge;
+    private final boolean isMine;
     private final Group group;
     private final GroupScene start;
     private final int beganAt;
@@ -20,8 +22,9 @@ final class GroupBoard implements Board {
     private int movedAt;
     private boolean isQuiet = true;
 
-    GroupBoard(GroupChallenge challenge, long seed, GroupSetup setup) {
+    GroupBoard(GroupChallenge challenge, long seed, GroupSetup setup, boolean isMine) {
         this.challenge = challenge;
+        this.isMine = isMine;
         group = new Group(seed, setup, challenge.rules().running());
         start = group.look(challenge.rules());
         scene = start;
@@ -35,9 +38,9 @@ final class GroupBoard implements Board {
 
     @Override
     public boolean isPossible(String move) {
-        var guide = challenge.rules().guide();
-        return Move.named(move).filter(each -> challenge.rules().allow(each, scene)).isPresent()
-            && (guide.isEmpty() || isQuiet && moves < guide.size() && guide.get(moves).move().equals(move));
+        var rules = challenge.rules();
+        return Move.named(move).filter(each -> rules.allow(each, scene)).isPresent()
+            && rules.guide().allows(move, moves, isQuiet);
     }
 
     @Override
@@ -54,7 +57,7 @@ final class GroupBoard implements Board {
         group.tick();
         var frame = look();
         var isCircle = scene.events().of(Kind.TIMED_OUT).last().filter(last -> last.second() == group.second()).isPresent()
-            && MemberGoals.endless(scene).isReached();
+            && new EndlessRebalanceGoal().check(scene).isReached();
         isQuiet = scene.isAtRest() || isCircle || group.second() - movedAt >= LONGEST_WAIT_SECONDS;
         return isCircle ? new Frame(scene, frame.sentence() + " From here on, it all repeats.", true, frame.atMs()) : frame;
     }
@@ -62,7 +65,7 @@ final class GroupBoard implements Board {
     private Frame look() {
         var before = scene;
         scene = group.look(challenge.rules());
-        var news = new GroupNews(before, scene);
+        var news = GroupNews.between(before, scene);
         return new Frame(scene, news.text(), news.isMajor(), (group.second() - beganAt) * 1_000);
     }
 
@@ -73,29 +76,29 @@ final class GroupBoard implements Board {
 
     @Override
     public boolean isReached() {
-        return challenge.judge().apply(scene).isReached();
+        return challenge.condition().check(scene).isReached();
     }
 
     /** A miss is explained only if the group has come to rest, because the explanations speak of finished work. */
     @Override
     public Optional<Verdict> verdict() {
-        var finding = challenge.judge().apply(scene);
-        return Optional.of(finding.isReached() || scene.isAtRest() ? finding.text() : "").filter(text -> !text.isEmpty())
-            .map(Verdict::new);
+        var finding = challenge.condition().check(scene);
+        if (!finding.isReached() && !scene.isAtRest()) {
+            return Optional.empty();
+        }
+        if (finding.isReached() || isMine || !scene.setup().equals(challenge.setup())) {
+            return finding.verdict();
+        }
+        return new DeadEnds(scene).find(challenge.name()).map(finding::asDeadEnd).orElse(finding).verdict();
     }
 
     @Override
     public Controls controls() {
         var guide = challenge.rules().guide();
-        var next = isQuiet ? moves : moves - 1;
         if (guide.isEmpty()) {
             return GroupControls.of(scene);
-        } else if (next == guide.size()) {
-            return new Controls(List.of(), List.of(), "", true);
         }
-        var prompt = guide.get(next);
-        return new Controls(List.of(GroupControls.button(Move.named(prompt.move()).orElseThrow())), List.of(),
-            isQuiet ? prompt.before() : prompt.after(), true);
+        return guide.current(moves, isQuiet).map(prompt -> prompt.controls(isQuiet, List.of())).orElse(Guide.FINISHED);
     }
 
     @Override

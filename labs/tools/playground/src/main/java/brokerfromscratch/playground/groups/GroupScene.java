@@ -1,8 +1,10 @@
 package brokerfromscratch.playground.groups;
 
 import brokerfromscratch.playground.game.BoardScene;
+import brokerfromscratch.playground.game.Words;
+import brokerfromscratch.playground.groups.ConsumerState.Standing;
 import brokerfromscratch.playground.groups.Event.Kind;
-import brokerfromscratch.playground.groups.Monitor.Standing;
+import brokerfromscratch.playground.groups.GroupSetup.Commit;
 import brokerfromscratch.recording.Scene;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,23 +19,28 @@ import java.util.stream.IntStream;
  * @param committed as the coordinator reports them
  * @param silent    the consumers of which the coordinator still lists a silent process, with the seconds of silence
  */
-record GroupScene(GroupSetup setup, Rules rules, int partitions, List<Integer> routes, List<Reading> records,
-        SortedMap<Integer, Integer> committed, List<Monitor> monitors, SortedMap<Integer, Integer> silent, boolean isRebalancing,
-        boolean isAtRest, Events events) implements BoardScene {
-    Monitor monitor(int id) {
-        return monitors.get(id - 1);
+record GroupScene(GroupSetup setup, GroupRules rules, int partitions, List<Integer> routes, List<Reading> records,
+        SortedMap<Integer, Integer> committed, List<ConsumerState> consumers, SortedMap<Integer, Integer> silent,
+        boolean isRebalancing, boolean isAtRest, Events events) implements BoardScene {
+    ConsumerState consumer(int id) {
+        return consumers.get(id - 1);
     }
 
-    List<Monitor> running() {
-        return monitors.stream().filter(each -> each.life().isUp()).toList();
+    List<ConsumerState> running() {
+        return consumers.stream().filter(each -> each.life().isUp()).toList();
+    }
+
+    /** Returns how many partitions the topic can get in this game. */
+    int mostPartitions() {
+        return rules.mayAddPartition() ? GroupSetup.MOST_PARTITIONS : partitions;
     }
 
     List<Reading> log(int partition) {
         return records.stream().filter(record -> record.partition() == partition).toList();
     }
 
-    Optional<Monitor> owner(int partition) {
-        return monitors.stream().filter(each -> each.owns(partition)).findFirst();
+    Optional<ConsumerState> owner(int partition) {
+        return consumers.stream().filter(each -> each.owns(partition)).findFirst();
     }
 
     /** Returns the records in the order in which they were processed, with repetitions. */
@@ -42,7 +49,7 @@ record GroupScene(GroupSetup setup, Rules rules, int partitions, List<Integer> r
     }
 
     boolean isTaken(Reading record) {
-        return monitors.stream().anyMatch(each -> each.unfinished().contains(record));
+        return consumers.stream().anyMatch(each -> each.unfinished().contains(record));
     }
 
     /** Returns the records that nobody has processed, and nobody will, because the group has moved past them. */
@@ -52,21 +59,32 @@ record GroupScene(GroupSetup setup, Rules rules, int partitions, List<Integer> r
             && isPassed(record)).toList();
     }
 
-    private boolean isPassed(Reading record) {
-        return committed.containsKey(record.partition()) ? record.offset() < committed.get(record.partition())
-            : resetPast(record).isPresent();
+    boolean isCommitted(Reading record) {
+        return record.offset() < committed.getOrDefault(record.partition(), 0);
     }
 
-    /** A late commit of the newer consumer can still succeed, and set the group back. */
+    private boolean isPassed(Reading record) {
+        return committed.containsKey(record.partition()) ? isCommitted(record) : resetPast(record).isPresent();
+    }
+
+    /** Returns true if a late commit can still set the group back to this record, as {@code group.protocol=consumer} allows. */
     private boolean mayGoBack(Reading record) {
-        return !setup.isClassic() && setup.commits("after") && monitors.stream().anyMatch(each -> !each.batch().isEmpty()
+        return !setup.isClassic() && setup.commits(Commit.AFTER) && consumers.stream().anyMatch(each -> !each.batch().isEmpty()
             && each.positions().getOrDefault(record.partition(), Integer.MAX_VALUE) <= record.offset());
     }
 
     /** Returns the first time that {@code auto.offset.reset} made a consumer start after this record. */
     Optional<Event> resetPast(Reading record) {
-        return events.of(Kind.RESET).where(reset -> reset.offsets().getOrDefault(record.partition(), 0) > record.offset())
-            .first();
+        return events.of(Kind.RESET).past(record).first();
+    }
+
+    /** Returns a sentence if a consumer had this record only because of {@code auto.offset.reset}, or else an empty text. */
+    String remarkOnReset(Event event, Reading record) {
+        var start = events.before(event).of(Kind.RESUMED, Kind.RESET).by(event.consumer()).in(record.partition()).last();
+        if (setup.resetsToLatest() || start.filter(each -> each.is(Kind.RESET)).isEmpty()) {
+            return "";
+        }
+        return "No offset was committed, so `auto.offset.reset=earliest` chose the start (Kafka's default is `latest`).";
     }
 
     /** Returns a later record of the same key that was processed before the first time that this one was. */
@@ -80,42 +98,60 @@ record GroupScene(GroupSetup setup, Rules rules, int partitions, List<Integer> r
         if (!isRebalancing || !setup.isClassic()) {
             return List.of();
         }
-        var late = monitors.stream().filter(each -> each.standing() == Standing.MEMBER).toList();
+        var late = consumers.stream().filter(each -> each.standing() == Standing.MEMBER).toList();
         return late.isEmpty() ? List.copyOf(silent.keySet())
-            : late.stream().filter(each -> !each.batch().isEmpty()).map(Monitor::id).toList();
+            : late.stream().filter(each -> !each.batch().isEmpty()).map(ConsumerState::id).toList();
+    }
+
+    boolean hasConsumer(Standing standing) {
+        return consumers.stream().anyMatch(each -> each.standing() == standing);
+    }
+
+    /** Returns true if the reader has started a consumer, beyond those with which the game began. */
+    boolean hasStartedAny() {
+        return events.of(Kind.STARTED).size() > rules.running();
     }
 
     String state() {
-        return isRebalancing ? "rebalancing" : silent.isEmpty()
-            && monitors.stream().allMatch(each -> each.standing() == Standing.OUTSIDE) ? "empty" : "stable";
+        if (isRebalancing) {
+            return "rebalancing";
+        }
+        var hasMembers = !silent.isEmpty() || hasConsumer(Standing.MEMBER) || hasConsumer(Standing.WAITING);
+        if (!hasMembers) {
+            return "empty";
+        }
+        return events.endInRebalance() ? "handing over" : "stable";
     }
 
     @Override
     public List<String> facts() {
         var facts = new ArrayList<>(List.of("the group is " + state()));
-        IntStream.range(0, partitions).forEach(partition -> facts.add("partition " + partition + " has " + names(log(partition))
-            + ", ends at " + log(partition).size() + ", "
-            + (committed.containsKey(partition) ? "committed offset " + committed.get(partition) : "no committed offset") + ", "
-            + owner(partition).map(owner -> "consumer " + owner.id() + " at position " + owner.positions().get(partition))
-                .orElse("no owner")));
-        monitors.forEach(each -> facts.add("consumer " + each.id() + ": " + (each.isSlow() ? "slow, " : "")
+        IntStream.range(0, partitions).forEach(partition -> facts.add(describe(partition)));
+        consumers.forEach(each -> facts.add("consumer " + each.id() + ": " + (each.isSlow() ? "slow, " : "")
             + each.activity(setup)));
         facts.add("processed: " + names(processed()));
         facts.add("never processed: " + names(skipped()));
         return facts;
     }
 
+    private String describe(int partition) {
+        var commit = committed.containsKey(partition) ? "committed offset " + committed.get(partition) : "no committed offset";
+        var position = owner(partition).map(each -> "consumer " + each.id() + " at position " + each.positions().get(partition));
+        return "partition " + partition + " has " + names(log(partition)) + ", ends at " + log(partition).size() + ", " + commit
+            + ", " + position.orElse("no owner");
+    }
+
     private static String names(List<Reading> records) {
-        return Phrases.listed(records.stream().map(Reading::name).toList());
+        return Words.listed(records.stream().map(Reading::name).toList());
     }
 
     @Override
     public String svg(Scene before) {
-        return new GroupPicture(this, false).svg();
+        return new GroupPicture(this, new NarrowLayout(mostPartitions(), rules.mostConsumers())).svg();
     }
 
     @Override
     public String wideSvg(Scene before) {
-        return new GroupPicture(this, true).svg();
+        return new GroupPicture(this, new WideLayout(mostPartitions(), rules.mostConsumers())).svg();
     }
 }

@@ -2,9 +2,11 @@ package brokerfromscratch.playground.groups;
 
 import brokerfromscratch.playground.game.Challenge.Setting;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The settings of a game, by their keys in an address. */
 record GroupSetup(Map<String, String> values) {
@@ -19,7 +21,7 @@ record GroupSetup(Map<String, String> values) {
     private static final List<Setting> SETTINGS = List.of(
         new Setting("commit", "commit", "After or before a batch is processed; auto is enable.auto.commit, every 5 seconds",
             List.of("after", "before", "auto", "never"), "after"),
-        new Setting("reset", "auto.offset.reset", "Where to start in a partition that has no committed offset",
+        new Setting("reset", "auto.offset.reset", "Where to start without a committed offset; Kafka's default is latest",
             List.of("earliest", "latest"), "earliest"),
         new Setting("protocol", "protocol", "How the group rebalances; consumer is group.protocol=consumer",
             List.of("eager", "cooperative", "consumer"), "eager"),
@@ -34,6 +36,9 @@ record GroupSetup(Map<String, String> values) {
 
     static final GroupSetup USUAL = new GroupSetup(SETTINGS.stream().collect(Collectors.toMap(Setting::key, Setting::usual)));
 
+    /** When the program commits: after or before it processes a batch, every few seconds, or never. */
+    enum Commit { AFTER, BEFORE, AUTO, NEVER }
+
     GroupSetup with(String key, String value) {
         var changed = new TreeMap<>(values);
         changed.put(key, value);
@@ -46,8 +51,12 @@ record GroupSetup(Map<String, String> values) {
             .map(each -> new Setting(each.key(), each.name(), each.meaning(), each.choices(), values.get(each.key()))).toList();
     }
 
-    boolean commits(String when) {
-        return values.get("commit").equals(when);
+    Commit commit() {
+        return Commit.valueOf(values.get("commit").toUpperCase(Locale.ROOT));
+    }
+
+    boolean commits(Commit when) {
+        return commit() == when;
     }
 
     boolean resetsToLatest() {
@@ -70,6 +79,11 @@ record GroupSetup(Map<String, String> values) {
         return values.get("partitioner").equals("fixed");
     }
 
+    /** Returns the name of the setting that is {@link #SESSION_SECONDS} here. In the newer protocol, it is the broker's. */
+    String sessionSetting() {
+        return isClassic() ? "session.timeout.ms" : "group.consumer.session.timeout.ms";
+    }
+
     int maxPollRecords() {
         return Integer.parseInt(values.get("records"));
     }
@@ -82,13 +96,29 @@ record GroupSetup(Map<String, String> values) {
         return Integer.parseInt(values.get("partitions"));
     }
 
-    /** Returns the two settings that always matter, and the others if they differ from {@link #USUAL}. */
+    /** Returns the three settings that always matter, and the others if they differ from {@link #USUAL}. */
     String inWords() {
-        var commit = commits("auto") ? "auto commit" : commits("never") ? "no commits"
-            : "commit " + values.get("commit") + " work";
-        return commit + " · " + (isClassic() ? values.get("protocol") : "group.protocol=consumer") + SETTINGS.stream()
-            .filter(each -> !List.of("commit", "protocol").contains(each.key()) && !values.get(each.key()).equals(each.usual()))
-            .map(each -> " · " + (each.key().equals("static") ? "static members" : each.name() + "=" + values.get(each.key())))
-            .collect(Collectors.joining());
+        var always = List.of("commit", "protocol", "reset");
+        var unusual = SETTINGS.stream().filter(each -> !each.usual().equals(values.get(each.key()))).map(Setting::key);
+        return Stream.concat(always.stream(), unusual).distinct().map(this::inWords).collect(Collectors.joining(" · "));
+    }
+
+    private String inWords(String key) {
+        var setting = SETTINGS.stream().filter(each -> each.key().equals(key)).findFirst().orElseThrow();
+        return switch (key) {
+            case "commit" -> commitInWords();
+            case "protocol" -> isClassic() ? values.get(key) : "group.protocol=consumer";
+            case "static" -> "static members";
+            default -> setting.name() + "=" + values.get(key);
+        };
+    }
+
+    private String commitInWords() {
+        return switch (commit()) {
+            case AFTER -> "commit after work";
+            case BEFORE -> "commit before work";
+            case AUTO -> "auto commit";
+            case NEVER -> "no commits";
+        };
     }
 }

@@ -1,13 +1,12 @@
 package brokerfromscratch.playground.replication;
 
-import static brokerfromscratch.playground.replication.ClusterScene.NONE;
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
 
 import brokerfromscratch.playground.game.Board;
 import brokerfromscratch.playground.game.BoardScene;
-import brokerfromscratch.playground.replication.ClusterScene.Marks;
+import brokerfromscratch.playground.replication.ClusterScene.Node;
+import brokerfromscratch.playground.replication.ClusterScene.Overlay;
 import brokerfromscratch.playground.replication.ClusterScene.State;
-import brokerfromscratch.playground.replication.Judge.Finding;
-import brokerfromscratch.playground.replication.Move.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,11 +28,11 @@ final class ClusterBoard implements Board {
     private final ClusterChallenge challenge;
     private final boolean isMine;
     private final Timers timers;
-    private final Facts facts;
+    private final GameHistory history;
     private final ClientNews clientNews;
     private final long beganMs;
     private final ClusterScene start;
-    private Marks marks = new Marks(Optional.empty(), 0);
+    private Overlay overlay;
     private int lastMoveMs;
     private int lastNewsMs;
     private boolean isQuiet = true;
@@ -45,9 +44,9 @@ final class ClusterBoard implements Board {
         this.isMine = isMine;
         timers = new Timers(cluster);
         beganMs = cluster.simulation.nowMs();
-        facts = new Facts(cluster.look());
-        clientNews = new ClientNews(facts);
-        start = marked();
+        history = new GameHistory(cluster.look());
+        clientNews = new ClientNews(history);
+        start = withOverlay();
     }
 
     @Override
@@ -57,22 +56,22 @@ final class ClusterBoard implements Board {
 
     @Override
     public boolean isPossible(String move) {
-        return menus().isPossible(Move.named(move).orElseThrow());
+        return offered().isPossible(Move.named(move).orElseThrow());
     }
 
     @Override
     public Frame make(String word) {
         var move = Move.named(word).orElseThrow();
-        var before = facts.now();
+        var before = history.now();
         lastMoveMs = nowMs();
         isQuiet = false;
         clientNews.forget();
         cluster.make(move);
-        facts.moves.add(move);
-        facts.see(cluster.look(), nowMs());
-        var news = new ArrayList<>(List.of(News.of(move, facts.now())));
-        if (move.kind() == Kind.RESUME) {                  // the broker immediately handles all that has arrived
-            new BrokerNews(before, facts.now(), facts).addTo(news);
+        history.moves.add(move);
+        history.see(cluster.look(), nowMs());
+        var news = new ArrayList<>(List.of(MoveNews.of(move, history.now())));
+        if (move.action() == Action.RESUME) {                  // the broker immediately handles all that has arrived
+            new BrokerNews(before, history.now(), history).addTo(news);
         }
         return frame(news);
     }
@@ -84,17 +83,27 @@ final class ClusterBoard implements Board {
             look(news);                                    // the clock has moved since the last event
         }
         var frame = frame(news);
-        var needsTime = challenge.judge() == Writing.STOPS && !isWon && facts.now().writes().isWaiting();
-        isQuiet = news.isEmpty() && (nowMs() - lastMoveMs >= LONGEST_WAIT_MS
-            || !needsTime && marks.timer().isEmpty() && (isAtRest(facts.now()) || nowMs() - lastNewsMs >= PATIENCE_MS));
+        isQuiet = news.isEmpty() && !isWorthWaiting();
         return frame;
     }
 
+    private boolean isWorthWaiting() {
+        if (nowMs() - lastMoveMs >= LONGEST_WAIT_MS) {
+            return false;
+        }
+        var winsByWaiting = challenge.condition() == WriteGoals.STOPS && !isWon && history.now().writes().isWaiting();
+        if (winsByWaiting || overlay.timer().isPresent()) {
+            return true;
+        }
+        return !isAtRest(history.now()) && nowMs() - lastNewsMs < PATIENCE_MS;
+    }
+
+    /** Adds what has changed since the last look, and returns true if there is any news. */
     private boolean look(List<News> news) {
-        var before = facts.now();
-        facts.see(cluster.look(), nowMs());
-        new BrokerNews(before, facts.now(), facts).addTo(news);
-        clientNews.addTo(news, before, facts.now());
+        var before = history.now();
+        history.see(cluster.look(), nowMs());
+        new BrokerNews(before, history.now(), history).addTo(news);
+        clientNews.addTo(news, before, history.now());
         return !news.isEmpty();
     }
 
@@ -103,22 +112,35 @@ final class ClusterBoard implements Board {
         var leader = scene.leadership().leader();
         return !scene.writes().isWaiting() && scene.controller() != NONE && leader == scene.reads().broker()
             && leader != NONE && scene.network().cuts().isEmpty()
-            && scene.nodes().stream().allMatch(node -> node.isDown() ? node.isFenced() : node.state() == State.RUNNING
-                && !node.isFenced() && scene.hasReplica(node.id()) == scene.leadership().isr().contains(node.id()));
+            && scene.nodes().stream().allMatch(node -> isSettled(node, scene));
+    }
+
+    private static boolean isSettled(Node node, ClusterScene scene) {
+        if (node.isDown()) {
+            return node.isFenced();
+        }
+        var isCatchingUp = scene.hasReplica(node.id()) && !scene.leadership().isr().contains(node.id());
+        return node.state() == State.RUNNING && !node.isFenced() && !isCatchingUp;
     }
 
     private Frame frame(List<News> news) {
-        var isJustWon = !isWon && isReached();
-        isWon |= isJustWon;
-        var told = news.stream().reduce(News::and).orElse(!isJustWon ? News.routine("")
-            : News.major("The producer has waited for " + facts.now().writes().waitedMs() / 1000 + " seconds."));
-        lastNewsMs = told.sentence().isEmpty() ? lastNewsMs : nowMs();
-        return new Frame(marked(), isMine ? told.withoutRules() : told.sentence(), told.isMajor(), nowMs());
+        if (!isWon && isReached()) {
+            isWon = true;
+            if (news.isEmpty()) {                          // the goal was to make the producer wait
+                var seconds = history.now().writes().waitedMs() / 1000;
+                return frame(List.of(News.major("The producer has waited for " + seconds + " seconds.")));
+            }
+        }
+        if (!news.isEmpty()) {
+            lastNewsMs = nowMs();
+        }
+        var told = news.stream().reduce(News::and).orElse(News.routine(""));
+        return new Frame(withOverlay(), isMine ? told.withoutRules() : told.sentence(), told.isMajor(), nowMs());
     }
 
-    private ClusterScene marked() {
-        marks = new Marks(timers.next(facts.now()), Math.max(challenge.words(facts.now()), marks.words()));
-        return facts.now().with(marks);
+    private ClusterScene withOverlay() {
+        overlay = new Overlay(timers.next(history.now()), challenge.detail(history.now()));
+        return history.now().with(overlay);
     }
 
     @Override
@@ -128,23 +150,29 @@ final class ClusterBoard implements Board {
 
     @Override
     public boolean isReached() {
-        return challenge.judge().isReached(facts);
+        return challenge.condition().check(history).isReached();
     }
 
     @Override
     public Optional<Verdict> verdict() {
-        var mine = isReached() ? "Your classes took part; play the same address without `--mine` to compare." : "";
-        return Optional.of(challenge.judge().explain(facts)).filter(found -> found != Finding.NOTHING)
-            .map(found -> new Verdict(found.title(), Words.text(found.facts(), isMine ? mine : found.rule()), found.inKafka()));
+        var finding = challenge.condition().check(history);
+        if (isMine) {
+            var remark = finding.isReached() ? "Your classes took part; play the same address without `--mine` to compare." : "";
+            return finding.withRule(remark).verdict();
+        }
+        if (finding.isReached() || !start.setup().equals(challenge.setup())) {
+            return finding.verdict();
+        }
+        return new DeadEnds(history).find(challenge.name()).map(finding::asDeadEnd).orElse(finding).verdict();
     }
 
     @Override
     public Controls controls() {
-        return menus().controls();
+        return offered().controls();
     }
 
-    private Menus menus() {
-        return new Menus(challenge.rules(), facts.now(), facts.moves, isQuiet, isWon);
+    private ClusterControls offered() {
+        return new ClusterControls(challenge.rules(), history.now(), history.moves, isQuiet, isWon);
     }
 
     @Override

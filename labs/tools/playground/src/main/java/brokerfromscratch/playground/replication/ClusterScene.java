@@ -1,8 +1,11 @@
 package brokerfromscratch.playground.replication;
 
+import static brokerfromscratch.playground.replication.NodeIds.BROKERS;
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
+
 import brokerfromscratch.playground.game.BoardScene;
-import brokerfromscratch.playground.replication.Move.Kind;
-import brokerfromscratch.playground.replication.Setup.Option;
+import brokerfromscratch.playground.game.Words;
+import brokerfromscratch.playground.replication.ClusterSetup.Option;
 import brokerfromscratch.recording.Logs.Entry;
 import brokerfromscratch.recording.Scene;
 import java.util.ArrayList;
@@ -14,22 +17,17 @@ import java.util.function.Predicate;
  * The playground at one moment.
  *
  * @param nodes      the brokers 1, 2 and 3
- * @param controller a broker, or {@link #NONE}
- * @param lost       the records that were acknowledged or read, and that the {@link Auditor} does not find any more
+ * @param controller a broker, or {@link NodeIds#NONE}
+ * @param lost       the records that were acknowledged or read, and that the {@link LossDetector} does not find any more
  */
-record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int controller, Writes writes, Reads reads,
-        Network network, List<String> lost, Marks marks) implements BoardScene {
-    /** No broker, or no epoch. */
-    static final int NONE = -1;
-    static final int PRODUCER = -2;
-    static final int CONSUMER = -3;
-
+record ClusterScene(ClusterSetup setup, List<Node> nodes, Leadership leadership, int controller, Writes writes, Reads reads,
+        Network network, List<String> lost, Overlay overlay) implements BoardScene {
     enum State { RUNNING, STARTING, PAUSED, KILLED, WITHOUT_POWER }
 
     /**
      * A broker, as it sees itself.
      *
-     * @param leadsEpoch the epoch in which it acts as the leader, or {@link #NONE}
+     * @param leadsEpoch the epoch in which it acts as the leader, or {@link NodeIds#NONE}
      * @param log        what it had when it last served requests
      * @param kept       what is in its files now, which can differ while it is down or starting
      */
@@ -52,13 +50,17 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
         boolean isCandidate(int id) {
             return isr.contains(id) || eligible.contains(id) || lastKnown.contains(id);
         }
+
+        String isrInWords() {
+            return isr.isEmpty() ? "nobody" : Words.listed(isr);
+        }
     }
 
     record Acknowledged(String value, int offset, int broker, int attempts) {}
 
     /** The producer's latest request. Its {@code failure} is empty while it waits, and otherwise the name of an error. */
     record Attempt(int broker, int number, String failure) {
-        static final Attempt NONE = new Attempt(ClusterScene.NONE, 0, "");
+        static final Attempt NONE = new Attempt(NodeIds.NONE, 0, "");
         static final String NO_CONNECTION = "no connection";
         static final String NO_RESPONSE = "no response";
     }
@@ -67,6 +69,11 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
     record Writes(int records, List<Acknowledged> acknowledged, Attempt attempt, int leader, int waitedMs) {
         boolean isWaiting() {
             return acknowledged.size() < records;
+        }
+
+        /** Returns the broker of the current request, or else that of the next one. */
+        int broker() {
+            return attempt.broker() == NONE ? leader : attempt.broker();
         }
 
         /** Returns the record that is being sent. */
@@ -82,29 +89,13 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
         }
     }
 
-    /** The line between two brokers, or from a client to a broker. The lower number comes first. */
-    record Link(int first, int second) {
-        static Link between(int one, int other) {
-            return new Link(Math.min(one, other), Math.max(one, other));
-        }
-
-        /** Returns the key of its part in the picture. */
-        String key() {
-            return "link " + first + " " + second;
-        }
-
-        static List<Link> toOtherBrokers(int id) {
-            return Cluster.IDS.stream().filter(other -> other != id).map(other -> between(id, other)).toList();
-        }
-    }
-
     /**
      * @param planned  the kinds of messages of which the next one is lost
      * @param messages those on their way, the oldest first; some may wait at a cut
      * @param sent     since the last scene, including the lost ones
      * @param losses   since the last scene
      */
-    record Network(List<Link> cuts, List<Kind> planned, List<Message> messages, List<Message> sent, List<Message> losses) {
+    record Network(List<Link> cuts, List<Action> planned, List<Message> messages, List<Message> sent, List<Message> losses) {
         /** Returns the oldest message in each direction. */
         List<Message> shown() {
             return messages.stream().filter(each -> first(each.from(), each.to()).orElseThrow() == each).toList();
@@ -126,16 +117,19 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
         }
     }
 
-    /**
-     * What a step adds to the picture.
-     *
-     * @param words 0 for only the names of the machines, 1 with their roles, 2 with the controller, and 3 for everything
-     */
-    record Marks(Optional<Timer> timer, int words) {
-        static final Marks NONE = new Marks(Optional.empty(), 3);
+    /** How much the picture shows. Each level includes those before it, so a guide can introduce one idea at a time. */
+    enum Detail { NAMES, ROLES, CONTROLLER, EVERYTHING }
+
+    /** What the board adds to the state of the cluster for the picture. */
+    record Overlay(Optional<Timer> timer, Detail detail) {
+        static final Overlay NONE = new Overlay(Optional.empty(), Detail.EVERYTHING);
     }
 
-    ClusterScene with(Marks added) {
+    boolean shows(Detail detail) {
+        return overlay.detail().compareTo(detail) >= 0;
+    }
+
+    ClusterScene with(Overlay added) {
         return new ClusterScene(setup, nodes, leadership, controller, writes, reads, network, lost, added);
     }
 
@@ -159,11 +153,11 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
 
     /** Returns true if any two brokers can talk. */
     boolean hasMajority() {
-        return Cluster.IDS.stream().anyMatch(this::hasPartner);
+        return BROKERS.stream().anyMatch(this::hasPartner);
     }
 
     boolean hasPartner(int id) {
-        return Cluster.IDS.stream().anyMatch(other -> other != id && canTalk(id, other));
+        return BROKERS.stream().anyMatch(other -> other != id && canTalk(id, other));
     }
 
     /** Returns the fenced brokers that a partition without a leader waits for. */
@@ -213,10 +207,24 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
             case WITHOUT_POWER -> "no power";
             case PAUSED -> "paused";
             case STARTING -> "starting";
-            case RUNNING -> marks.words() == 0 ? "" : isOldLeader(id) ? "old leader" : leadership.leader() == id ? "leader"
-                : node(id).isFenced() ? "fenced" : !hasReplica(id) ? "no replica"
-                : leadership.isr().contains(id) ? "follower" : "not in sync";
+            case RUNNING -> shows(Detail.ROLES) ? roleInPartition(id) : "";
         };
+    }
+
+    private String roleInPartition(int id) {
+        if (isOldLeader(id)) {
+            return "old leader";
+        }
+        if (leadership.leader() == id) {
+            return "leader";
+        }
+        if (node(id).isFenced()) {
+            return "fenced";
+        }
+        if (!hasReplica(id)) {
+            return "no replica";
+        }
+        return leadership.isr().contains(id) ? "follower" : "not in sync";
     }
 
     @Override
@@ -224,27 +232,27 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
         var facts = new ArrayList<String>();
         for (var node : nodes) {
             facts.add("Broker " + node.id() + (role(node.id()).isEmpty() ? "" : ", " + role(node.id()) + ",") + " has "
-                + Words.records(node.kept()));
-            if (marks.words() > 0 && hasReplica(node.id()) && node.state() == State.RUNNING) {
+                + Readings.listed(node.kept()));
+            if (shows(Detail.ROLES) && hasReplica(node.id()) && node.state() == State.RUNNING) {
                 facts.add("Its high watermark is " + node.highWatermark());
             }
         }
-        if (marks.words() > 1) {
+        if (shows(Detail.CONTROLLER)) {
             facts.add(controller == NONE ? "There is no controller" : "Broker " + controller + " is the controller");
-            facts.add("In sync: " + (leadership.isr().isEmpty() ? "nobody" : Words.listed(leadership.isr())));
+            facts.add("In sync: " + leadership.isrInWords());
             obstacle().ifPresent(facts::add);
         }
-        network.cuts().forEach(link -> facts.add("The link between " + Words.ends(link) + " is cut"));
+        network.cuts().forEach(link -> facts.add(Words.capital(link.inWords()) + " is cut"));
         network.shown().forEach(each -> facts.add((network.stops(each) ? "At the cut: " : "On its way: ") + each.plain()));
         facts.add("Acknowledged: " + Words.listed(writes.acknowledged().stream().map(Acknowledged::value).toList()));
         if (writes.isWaiting()) {
             facts.add("The producer waits for " + writes.current());
         }
-        facts.add("The consumer has read " + Words.records(reads.seen()));
+        facts.add("The consumer has read " + Readings.listed(reads.seen()));
         if (!lost.isEmpty()) {
             facts.add("Lost: " + Words.listed(lost));
         }
-        marks.timer().ifPresent(timer -> facts.add(timer.toString()));
+        overlay.timer().ifPresent(timer -> facts.add(timer.toString()));
         return facts;
     }
 
@@ -255,11 +263,11 @@ record ClusterScene(Setup setup, List<Node> nodes, Leadership leadership, int co
 
     @Override
     public String svg(Scene before) {
-        return new ClusterPicture(this, (ClusterScene) before, Layout.NARROW).svg();
+        return new ClusterPicture(this, (ClusterScene) before, new NarrowLayout(shows(Detail.EVERYTHING))).svg();
     }
 
     @Override
     public String wideSvg(Scene before) {
-        return new ClusterPicture(this, (ClusterScene) before, Layout.WIDE).svg();
+        return new ClusterPicture(this, (ClusterScene) before, new WideLayout()).svg();
     }
 }

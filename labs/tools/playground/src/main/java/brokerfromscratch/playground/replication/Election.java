@@ -1,7 +1,7 @@
 package brokerfromscratch.playground.replication;
 
 import brokerfromscratch.playground.replication.ClusterScene.Acknowledged;
-import brokerfromscratch.playground.replication.Setup.Option;
+import brokerfromscratch.playground.replication.ClusterSetup.Option;
 import java.util.Optional;
 
 /**
@@ -30,11 +30,18 @@ record Election(ClusterScene before, ClusterScene after, int lastLeader) {
         return isRecovery() && !isUnclean() && before.leadership().isr().isEmpty() && before.leadership().eligible().isEmpty();
     }
 
+    /** Returns true if the winner lacks a record that another broker has. */
+    boolean passesOverHolderOf(String letter) {
+        return !after.holders(letter).isEmpty() && !after.node(leader()).has(letter);
+    }
+
     /** Returns an acknowledged record that the winner of a comparison has, and that this candidate lacks. */
     Optional<String> lackedBy(int id) {
-        return after.writes().acknowledged().stream().map(Acknowledged::value).filter(letter -> isComparison()
-            && before.leadership().isCandidate(id) && after.node(leader()).has(letter) && !after.node(id).has(letter))
-            .findFirst();
+        if (!isComparison() || !before.leadership().isCandidate(id)) {
+            return Optional.empty();
+        }
+        return after.writes().acknowledged().stream().map(Acknowledged::value)
+            .filter(letter -> after.node(leader()).has(letter) && !after.node(id).has(letter)).findFirst();
     }
 
     News news() {
@@ -43,7 +50,7 @@ record Election(ClusterScene before, ClusterScene after, int lastLeader) {
             .because(after.node(leader()).isDown(), "the controller does not know yet that it is dead")
             .because(was.isr().contains(leader()), "it was in sync")
             .because(was.eligible().contains(leader()), "nothing was committed while it was out of sync")
-            .because(isUnclean(), "an unclean election accepts a broker that may lack records")
+            .because(isUnclean(), "`unclean.leader.election.enable` accepts a broker that may lack records")
             .because(isComparison(), "it wins a comparison of the logs that are available");
     }
 }

@@ -1,13 +1,11 @@
 package brokerfromscratch.playground.replication;
 
-import static brokerfromscratch.playground.replication.ClusterScene.CONSUMER;
-import static brokerfromscratch.playground.replication.ClusterScene.NONE;
-import static brokerfromscratch.playground.replication.ClusterScene.PRODUCER;
+import static brokerfromscratch.playground.replication.NodeIds.CONSUMER;
+import static brokerfromscratch.playground.replication.NodeIds.NONE;
+import static brokerfromscratch.playground.replication.NodeIds.PRODUCER;
 
-import brokerfromscratch.playground.replication.ClusterScene.Link;
 import brokerfromscratch.playground.replication.ClusterScene.Network;
 import brokerfromscratch.playground.replication.Message.Type;
-import brokerfromscratch.playground.replication.Move.Kind;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +24,7 @@ final class Traffic implements Predicate<Sent> {
     private record Flight(Message message, Sent frame) {}
 
     private final Cluster cluster;
-    private final List<Kind> planned = new ArrayList<>();
+    private final List<Action> planned = new ArrayList<>();
     private final List<Flight> flights = new ArrayList<>();
     private final List<Message> sent = new ArrayList<>();  // since the last look, as are the losses
     private final List<Message> losses = new ArrayList<>();
@@ -39,8 +37,8 @@ final class Traffic implements Predicate<Sent> {
         this.cluster = cluster;
     }
 
-    void plan(Kind kind) {
-        planned.add(kind);
+    void plan(Action action) {
+        planned.add(action);
     }
 
     /** Loses the oldest message in this direction. */
@@ -57,8 +55,8 @@ final class Traffic implements Predicate<Sent> {
         flights.forEach(flight -> messages.add(flight.message));
         var writes = cluster.producer().look();
         var attempt = writes.attempt();
-        if (attempt.broker() != NONE && attempt.failure().isEmpty()
-                && (attempt.number() != producedAttempt || !produced.contains(writes.current()))) {
+        var isWritten = attempt.number() == producedAttempt && produced.contains(writes.current());
+        if (attempt.broker() != NONE && attempt.failure().isEmpty() && !isWritten) {
             messages.add(new Message(Type.LEAVING, PRODUCER, attempt.broker(), List.of(writes.current())));
         }
         var network = new Network(cuts, List.copyOf(planned), messages, List.copyOf(sent), List.copyOf(losses));
@@ -88,9 +86,9 @@ final class Traffic implements Predicate<Sent> {
 
     private boolean takesPlannedLoss(Message message) {
         return switch (message.type()) {
-            case RECORD -> planned.remove(Kind.LOSE_RECORD);
-            case COPY -> planned.remove(Kind.LOSE_COPY);
-            case ACKNOWLEDGEMENT, ERROR -> planned.remove(Kind.LOSE_RESPONSE);
+            case RECORD -> planned.remove(Action.LOSE_RECORD);
+            case COPY -> planned.remove(Action.LOSE_COPY);
+            case ACKNOWLEDGEMENT, ERROR -> planned.remove(Action.LOSE_RESPONSE);
             case LEAVING, FETCH, DELIVERY -> false;
         };
     }
@@ -104,20 +102,24 @@ final class Traffic implements Predicate<Sent> {
         if (letters.isEmpty()) {
             var copied = unconfirmed.remove(frame.fromPort());
             return copied == null ? null : new Message(Type.FETCH, from, to, copied);
-        } else if (from == PRODUCER) {
+        }
+        if (from == PRODUCER) {
             producerPort = frame.fromPort();
             produced = letters;
             producedAttempt = cluster.producer().look().attempt().number();
-        } else if (to != CONSUMER) {
-            unconfirmed.put(frame.toPort(), letters);
+            return new Message(Type.RECORD, from, to, letters);
         }
-        return new Message(from == PRODUCER ? Type.RECORD : to == CONSUMER ? Type.DELIVERY : Type.COPY, from, to, letters);
+        if (to == CONSUMER) {
+            return new Message(Type.DELIVERY, from, to, letters);
+        }
+        unconfirmed.put(frame.toPort(), letters);
+        return new Message(Type.COPY, from, to, letters);
     }
 
     private static Type typeOfResponse(Sent frame) {
         var bytes = ByteBuffer.wrap(frame.bytes());
-        ResponseHeader.parse(bytes, ApiKeys.PRODUCE.responseHeaderVersion(Producer.PRODUCE_VERSION));
-        var response = ProduceResponse.parse(new ByteBufferAccessor(bytes), Producer.PRODUCE_VERSION);
+        ResponseHeader.parse(bytes, ApiKeys.PRODUCE.responseHeaderVersion(ClusterProducer.PRODUCE_VERSION));
+        var response = ProduceResponse.parse(new ByteBufferAccessor(bytes), ClusterProducer.PRODUCE_VERSION);
         return response.errorCounts().containsKey(Errors.NONE) ? Type.ACKNOWLEDGEMENT : Type.ERROR;
     }
 }

@@ -27,6 +27,8 @@ class GroupChallengesTest {
     @DisplayName("other ways win, too, and a near miss is explained")
     @CsvSource(delimiter = '|', textBlock = """
         processed-twice   | burst-c,step2,crash-2,start-2                  | true  | So it later read partition 2 from offset 0
+        processed-twice   | burst-c,step3,crash-2                          | true  | so `auto.offset.reset=earliest`
+        processed-twice   | send-a,wait,send-a,step2,crash-1               | true  | processed `a2` again. Committing
         processed-twice   | send-a,step,crash-1                            | false | crashed before it had processed `a1`
         processed-twice   | send-a,wait,crash-1                            | false | had both processed and committed `a1`
         processed-twice   | send-a,step2,stop-1                            | false | stopped cleanly
@@ -40,12 +42,18 @@ class GroupChallengesTest {
         quiet-restart     | crash-1,step,start-1                           | true  | Consumers 2 and 3 kept partitions 1 and 2
         quiet-restart     | stop-1,wait,start-1                            | false | was silent for 6 seconds
         keep-reading      | crash-2,start-2,step2,send-a                   | true  | waiting for another member
-        keep-reading      | start-3,wait,send-a                            | false | during the last rebalance
+        keep-reading      | start-3,wait,send-a                            | false | `a1` was taken only after
+        keep-reading      | start-3,send-a                                 | false | `a1` was taken before
+        keep-reading      | start-3,step,send-a                            | true  | took `a1` before the rebalance was over
+        keep-reading      | start-3,step2,send-a                           | true  | took `a1` before the rebalance was over
+        keep-reading      | start-3,step3,send-c                           | true  | took `c1` before the rebalance was over
+        keep-reading      | start-3,step2,send-b                           | false | `b1` was taken only after
+        keep-reading      | stop-2,send-a                                  | true  | took `a1` before the rebalance was over
         endless-rebalance | stop-2,wait,slow-1,send-a,send-b               | true  | needs 10 seconds for `a1` and `b1`
         endless-rebalance | slow-1,burst-a                                 | false | then consumer 2 took `a1`
         wrong-order       | crash-1,send-a,add-partition,send-a            | true  | `a2` was processed before `a1`
         wrong-order       | send-a,wait,add-partition,send-a               | false | `a1` was done first
-        wrong-order       | slow-1,burst-b,add-partition,send-b            | false | You need a key that has moved
+        wrong-order       | slow-1,burst-b,add-partition,send-b            | false | all processed records were in one partition
         """)
     void otherMoves(String challenge, String moves, boolean wins, String reason) {
         var game = Games.play("challenge=" + challenge + "&moves=" + moves + ",wait");

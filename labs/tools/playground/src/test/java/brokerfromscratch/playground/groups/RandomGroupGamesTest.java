@@ -50,7 +50,7 @@ class RandomGroupGamesTest {
             game.play(move.equals(Game.WAIT) ? Game.STEP : move);
             scenes.add(Games.scene(game));
             if (game.history().size() > known) {
-                new Claims(scenes).checkNews(game.now().sentence());
+                new GroupClaims(scenes).checkNews(game.now().sentence());
             }
             open.removeIf(this::checkVerdict);
         } while (move.equals(Game.WAIT) && !game.isQuiet());
@@ -58,9 +58,9 @@ class RandomGroupGamesTest {
 
     /** Returns true if the goal is reached. */
     private boolean checkVerdict(GroupChallenge challenge) {
-        var finding = challenge.judge().apply(Games.scene(game));
+        var finding = challenge.condition().check(Games.scene(game));
         if (finding.isReached() || Games.scene(game).isAtRest() && !finding.text().isEmpty()) {
-            new Claims(scenes).checkVerdict(finding.text());
+            new GroupClaims(scenes).checkVerdict(finding.text());
         }
         return finding.isReached();
     }
@@ -73,7 +73,8 @@ class RandomGroupGamesTest {
         if (end.isAtRest()) {
             assertThat(news.list()).as("events after the group has come to rest").isEmpty();
         } else {
-            assertThat(MemberGoals.endless(end).isReached()).as("a group that does not rest is in a circle").isTrue();
+            assertThat(new EndlessRebalanceGoal().check(end).isReached()).as("a group that does not rest is in a circle")
+                .isTrue();
             assertThat(later.isAtRest()).as("a circle has ended").isFalse();
         }
         assertThat(scenes.stream().flatMap(each -> each.skipped().stream()).distinct()).as("never processed")

@@ -75,6 +75,17 @@ class PlaygroundTest {
     }
 
     @Test
+    @DisplayName("skips to the moment of a win, and from there to the end")
+    void skip() {
+        var game = played("challenge=acks-1&moves=isolate-1,send,skip");
+
+        assertThat(game.now()).isSameAs(game.history().get(game.wonAt()));
+        assertThat(game.isQuiet()).isFalse();
+        game.play(Game.SKIP);
+        assertThat(game.address().moves()).containsExactly("isolate-1", "send", "wait");
+    }
+
+    @Test
     @DisplayName("undoes a move together with the time after it")
     void undo() {
         var playground = new Playground();
@@ -100,17 +111,17 @@ class PlaygroundTest {
     void pausedLeader() {
         assertThat(after(FREE + "pause-1,step").facts()).contains("The controller gives up on broker 1 in 2 s");
         assertThat(String.join(" ", sentences(played(FREE + "pause-1,wait,resume-1,wait")))).containsSubsequence(
-            "silent for too long", "Broker 2 becomes the leader, because it was in sync",
+            "`broker.session.timeout.ms`", "Broker 2 becomes the leader, because it was in sync",
             "Broker 1 learns that it no longer leads", "Broker 1 counts as in sync again");
     }
 
     @Test
     @DisplayName("shows no timer for a killed broker, unless a cut hides that it refuses connections")
     void killedLeader() {
-        assertThat(after(FREE + "kill-1").marks().timer()).isEmpty();
+        assertThat(after(FREE + "kill-1").overlay().timer()).isEmpty();
         assertThat(played(FREE + "kill-1,next").now().sentence()).contains("that broker refuses connections");
         assertThat(after(FREE + "cut-1-3,kill-1").facts()).contains("The controller gives up on broker 1 in 3 s");
-        assertThat(played(FREE + "cut-1-3,kill-1,next").now().sentence()).contains("silent for too long");
+        assertThat(played(FREE + "cut-1-3,kill-1,next").now().sentence()).contains("`broker.session.timeout.ms`");
     }
 
     @Test
