@@ -4,19 +4,26 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The parts of the benchmark. Each one starts its contestants, lets them take turns until its time is up, and prints a table. */
 public final class Bench {
     static final Path HOME = Path.of(System.getProperty("bench.home"));
     static final Path WORK = Path.of(System.getProperty("bench.work"));
-    private static final String USAGE = "usage: bench.sh [--jar JAR] [--before JAR] [--port FIRST] [PART[=SECONDS]]...\n"
+    private static final Map<String, Scenario> SCENARIOS = new TreeMap<>(Stream.of(PartitionScenarios.ALL)
+            .flatMap(List::stream).collect(Collectors.toMap(scenario -> "size-" + scenario.name(), scenario -> scenario)));
+    private static final String USAGE =
+            "usage: bench.sh [--jar JAR] [--before JAR] [--port FIRST] [--only kafka|ours] [PART[=SECONDS]]...\n"
             + "parts: one start tls three failover kills partitions queue idle-10 idle-3000 kills-3000,\n"
+            + "sizes, or some of them: " + String.join(" ", SCENARIOS.keySet()) + ",\n"
             + "and with --before: change-one change-three";
     private static final Map<String, Integer> SECONDS = Map.ofEntries(Map.entry("one", 180), Map.entry("start", 20),
             Map.entry("tls", 45), Map.entry("three", 60), Map.entry("failover", 55), Map.entry("kills", 30),
             Map.entry("partitions", 90), Map.entry("queue", 120), Map.entry("idle-10", 120), Map.entry("idle-3000", 240),
             Map.entry("kills-3000", 90), Map.entry("change-one", 110), Map.entry("change-three", 180));
-    private static final Map<String, String> OPTIONS = new HashMap<>(Map.of("--port", "21000", "--before", "",
+    private static final Map<String, String> OPTIONS = new HashMap<>(Map.of("--port", "21000", "--before", "", "--only", "",
             "--jar", HOME.resolveSibling("target/mini-broker.jar").toString()));
     private static final int MIB = 1 << 20;
     private static int nextPorts;
@@ -40,7 +47,8 @@ public final class Bench {
         var failed = false;
         for (var part : parts) {
             var words = part.split("=");
-            failed |= !new Bench(words.length > 1 ? Integer.parseInt(words[1]) : SECONDS.get(words[0])).run(words[0]);
+            var seconds = words.length > 1 ? Integer.parseInt(words[1]) : SECONDS.getOrDefault(words[0], 0);
+            failed |= !new Bench(seconds).run(words[0]);
         }
         System.exit(failed ? 1 : 0);
     }
@@ -50,6 +58,10 @@ public final class Bench {
         for (int i = 0; i < args.length; i++) {
             if (OPTIONS.containsKey(args[i]) && i + 1 < args.length) {
                 OPTIONS.put(args[i], args[++i]);
+            } else if (args[i].equals("sizes")) {
+                parts.addAll(SCENARIOS.keySet());
+            } else if (SCENARIOS.containsKey(args[i])) {
+                parts.add(args[i]);
             } else {
                 require(SECONDS.containsKey(args[i].replaceFirst("=\\d{1,6}$", "")), "cannot understand " + args[i]);
                 parts.add(args[i]);
@@ -60,6 +72,8 @@ public final class Bench {
                     : List.of("change-one", "change-three"));
         }
         require(OPTIONS.get("--port").matches("[1-5]?\\d{4}"), "--port needs a number from 1000 to 59999");
+        require(OPTIONS.get("--only").matches("|kafka|ours"), "--only needs kafka or ours");
+        require(OPTIONS.get("--only").isEmpty() || SCENARIOS.keySet().containsAll(parts), "--only works only with sizes");
         require(Files.isRegularFile(Path.of(OPTIONS.get("--jar"))), "there is no file " + OPTIONS.get("--jar"));
         require(parts.stream().noneMatch(part -> part.startsWith("change"))
                 || Files.isRegularFile(Path.of(OPTIONS.get("--before"))), "--before must name a jar");
@@ -91,7 +105,7 @@ public final class Bench {
                 case "kills-3000" -> killsBeside(3000);
                 case "change-one" -> change(1);
                 case "change-three" -> change(3);
-                default -> throw new IllegalArgumentException(part);
+                default -> atSize(SCENARIOS.get(part));
             }
             return true;
         } catch (Exception e) {
@@ -199,6 +213,23 @@ public final class Bench {
         rounds.add("s from a start after SIGKILL, with 2,000 partitions, to the first acknowledged record",
                 kafkaAndOurs(1, false), load -> load.restart(2000));
         rounds.play(1, endNanos);
+    }
+
+    /** The contestants run one after the other, so that neither waits for a core that the other is using. */
+    private void atSize(Scenario scenario) throws Exception {
+        var table = new ScenarioTable();
+        var only = OPTIONS.get("--only");
+        try {
+            for (var contestant : only.isEmpty() ? List.of("kafka", "ours") : List.of(only)) {
+                var cluster = contestant.equals("kafka") ? Cluster.kafka(Rounds.KAFKA, scenario.nodes(), ports(), false)
+                        : Cluster.ours(Rounds.OURS, Path.of(OPTIONS.get("--jar")), true, scenario.nodes(), ports(), false);
+                try (var run = new ScenarioRun(cluster, table)) {
+                    run.play(scenario);
+                }
+            }
+        } finally {
+            table.print();
+        }
     }
 
     /** Uses two thirds of the remaining time to warm up, and measures in the rest. */

@@ -2,6 +2,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -92,6 +93,13 @@ final class Cluster {
             }
         }
         return this;
+    }
+
+    /** Adds lines to the properties file of each node. They override earlier lines, from the next start on. */
+    void addSettings(String lines) throws IOException {
+        for (int node = 0; node < nodes; node++) {
+            Files.writeString(file(node, ".properties"), lines + "\n", StandardOpenOption.APPEND);
+        }
     }
 
     /** Starts the nodes that are not running, and waits until their ports are open. */
