@@ -3,7 +3,6 @@ package minibroker.log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -16,7 +15,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Storage;
@@ -24,8 +22,6 @@ import minibroker.segment.Segment;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One data directory and the logs in it.
@@ -43,18 +39,14 @@ import org.slf4j.LoggerFactory;
  * <p>A start knows the topics only after it has read the metadata log, which is in the same directory. Therefore, the caller
  * opens one log after the other with {@link #create}, and then calls {@link #moveStraysAside} for all other directories.
  *
- * <p>The event-loop thread owns it. Kafka: {@code LogManager}.
+ * <p>This class has the open logs. {@link PartitionDirectories} has their directories, and {@link PeriodicTasks} their timers.
+ * The event-loop thread owns them. Kafka: {@code LogManager}.
  */
 public final class LogDirectory implements Logs {
     /** The folder for records that a log has lost although they are sound. It has one folder for each partition. */
     public static final String CUT_RECORDS = "cut-records";
 
-    private static final Logger LOG = LoggerFactory.getLogger(LogDirectory.class);
     private static final String LOCK = ".lock";
-    private static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
-    private static final String CLEAN_SHUTDOWN_TEXT = "{\"version\":0,\"brokerEpoch\":%d}";
-    private static final Pattern BROKER_EPOCH = Pattern.compile("\"brokerEpoch\":(\\d{1,18})");
-    private static final long FIRST_RETENTION_CHECK_MS = 30_000;
 
     private final Environment env;
     private final BackgroundTasks background;
@@ -64,8 +56,9 @@ public final class LogDirectory implements Logs {
     private final Map<TopicPartition, PartitionLog> logs = new LinkedHashMap<>();
     private final Map<TopicPartition, LogFiles> filesOfLogs = new LinkedHashMap<>();
     private final List<Consumer<PartitionLog>> openListeners = new ArrayList<>();
-    private final Map<String, EventLoop.Timer> periodicTasks = new LinkedHashMap<>();
     private final Checkpoints checkpoints;
+    private final PartitionDirectories folders;
+    private final PeriodicTasks periodicTasks;
     private final Map<TopicIdPartition, Long> shortened = new LinkedHashMap<>();
     private Predicate<TopicIdPartition> isOnlyCopy = partition -> false;
     private MetaProperties identity;
@@ -80,6 +73,8 @@ public final class LogDirectory implements Logs {
         this.derivedStates = derivedStates;
         this.lock = lock;
         this.checkpoints = new Checkpoints(env.storage());
+        this.folders = new PartitionDirectories(background, checkpoints);
+        this.periodicTasks = new PeriodicTasks(background, checkpoints, logs);
     }
 
     /**
@@ -102,22 +97,10 @@ public final class LogDirectory implements Logs {
 
     private void start() throws IOException {
         identity = MetaProperties.readOrCreate(storage(), env.random(), settings.nodeId(), settings.clusterId());
-        var marker = new AtomicFile(storage(), CLEAN_SHUTDOWN);
-        wasStoppedCleanly = storage().exists(CLEAN_SHUTDOWN);
-        if (wasStoppedCleanly) {
-            var epoch = BROKER_EPOCH.matcher(marker.read().orElseThrow());
-            brokerEpoch = epoch.find() ? Long.parseLong(epoch.group(1)) : -1;
-            marker.delete();                     // forced, so it cannot reappear if this run loses power
-        }
-        var found = new ArrayList<TopicPartition>();
-        for (var name : storage().list("")) {
-            var directory = new PartitionDirectory(storage(), name);
-            directory.partition().ifPresent(found::add);
-            if (directory.isDeleted()) {
-                deleteLater(directory, 0);
-            }
-        }
-        checkpoints.read(found);
+        var cleanEpoch = CleanShutdown.remove(storage());
+        wasStoppedCleanly = cleanEpoch.isPresent();
+        brokerEpoch = cleanEpoch.orElse(CleanShutdown.NO_EPOCH);
+        checkpoints.read(folders.find());
         storage().forceDirectory("");            // a killed run may not have forced its new directories
     }
 
@@ -186,17 +169,7 @@ public final class LogDirectory implements Logs {
     @Override
     public void requireRoomFor(PartitionLog log, int bytes) throws IOException {
         log.truncateTo(log.offsets().logEndOffset());            // removes nothing, but throws if the log cannot be changed
-        var probe = PartitionDirectory.of(storage(), log.partition().topicPartition()).name() + "/probe" + AtomicFile.TEMPORARY;
-        try {
-            var file = storage().open(probe);
-            try {
-                file.append(ByteBuffer.allocate(bytes));
-            } finally {
-                file.release();
-            }
-        } finally {
-            storage().delete(probe);
-        }
+        PartitionDirectory.of(storage(), log.partition().topicPartition()).requireRoomFor(bytes);
     }
 
     @Override
@@ -259,7 +232,7 @@ public final class LogDirectory implements Logs {
         }
         var directory = PartitionDirectory.of(storage(), name);
         var existed = directory.exists();
-        var saved = prepare(directory, partition, intact);
+        var saved = prepare(partition, intact);
         var states = derivedStates.create(partition, storage(), directory.name());
         var files = new LogFiles(storage(), directory.name(), DerivedStates.fileSuffixesOf(states),
                 new Salvage(isOnlyCopy.test(partition), env.clock().wallMs()));
@@ -277,30 +250,9 @@ public final class LogDirectory implements Logs {
     }
 
     /** Makes sure that the directory exists and belongs to this topic. Returns the checkpointed offsets of its log. */
-    private SavedOffsets prepare(PartitionDirectory directory, TopicIdPartition partition, boolean intact) throws IOException {
-        var topicId = directory.exists() ? directory.topicId() : Optional.<Uuid>empty();
-        var isOurs = topicId.equals(Optional.of(partition.topicId()));
-        if (directory.exists() && !isOurs) {
-            directory.requireExactName();
-        }
-        // A power loss can take the id only before the log is forced. Then the records may be those of a deleted topic
-        var isInDoubt = directory.exists() && !wasStoppedCleanly && !intact;
-        if (isOurs && isInDoubt) {
-            directory.forceId();                     // recovery is about to force the records
-        } else if (!isOurs && (topicId.isPresent() || isInDoubt)) {
-            checkpoints.forget(partition.topicPartition());
-            LOG.warn("{} belongs to topic id {}, not {}; renamed it to {}", directory.name(),
-                    topicId.map(Uuid::toString).orElse("(lost)"), partition.topicId(),
-                    directory.moveAside(PartitionDirectory.STRAY, env.random()).name());
-        }
-        var isNew = !directory.exists();
+    private SavedOffsets prepare(TopicIdPartition partition, boolean intact) throws IOException {
+        var isNew = folders.claim(partition, !wasStoppedCleanly && !intact, logs.values());
         var saved = checkpoints.saved(partition.topicPartition());
-        if (isNew) {
-            checkpoints.lower(partition.topicPartition(), 0, 0, logs.values());     // they may belong to an earlier topic
-        }
-        if (isNew || topicId.isEmpty()) {
-            directory.create(partition.topicId());
-        }
         return wasStoppedCleanly && !isNew
                 ? new SavedOffsets(Long.MAX_VALUE, saved.logStartOffset(), saved.highWatermark())
                 : saved;
@@ -342,9 +294,7 @@ public final class LogDirectory implements Logs {
             logs.remove(partition.topicPartition());
             filesOfLogs.remove(partition.topicPartition());
             log.get().release();
-            var aside = PartitionDirectory.of(storage(), partition.topicPartition())
-                    .moveAside(PartitionDirectory.DELETE, env.random());
-            deleteLater(aside, log.get().settings().fileDeleteDelayMs());
+            folders.delete(partition.topicPartition(), log.get().settings().fileDeleteDelayMs());
         }
     }
 
@@ -355,28 +305,7 @@ public final class LogDirectory implements Logs {
      * @param idIfMoved returns the id of the topic, if the partition exists and is not on this broker
      */
     public void deleteMovedAway(Function<TopicPartition, Optional<Uuid>> idIfMoved) throws IOException {
-        for (var name : checkpoints.unopened()) {
-            var directory = PartitionDirectory.of(storage(), name);
-            var movedId = idIfMoved.apply(name);
-            if (movedId.isPresent() && directory.topicId().equals(movedId)) {
-                deleteLater(directory.moveAside(PartitionDirectory.DELETE, env.random()), 0);
-                checkpoints.forget(name);
-            } else if (movedId.isPresent() && directory.exists() && !directory.isOurs()) {
-                LOG.warn("{} has no topic id, and its replica was moved away; renamed it to {}", name,
-                        directory.moveAside(PartitionDirectory.STRAY, env.random()).name());
-            }
-        }
-    }
-
-    private void deleteLater(PartitionDirectory directory, long delayMs) {
-        background.in(delayMs, () -> background.onWorker(
-                () -> {
-                    storage().forceDirectory("");
-                    storage().delete(directory.name());
-                    return null;
-                },
-                () -> LOG.info("Deleted {}", directory.name()),
-                failure -> background.cleanUpFailed("delete", directory.name(), failure)));
+        folders.deleteMovedAway(idIfMoved);
     }
 
     /**
@@ -387,21 +316,7 @@ public final class LogDirectory implements Logs {
      * @return the new names
      */
     public List<String> moveStraysAside(Collection<TopicPartition> known) throws IOException {
-        var strays = new ArrayList<String>();
-        var unknown = checkpoints.unopened();
-        unknown.removeAll(known);
-        for (var partition : unknown) {
-            var directory = PartitionDirectory.of(storage(), partition);
-            if (directory.isOurs()) {
-                strays.add(directory.moveAside(PartitionDirectory.STRAY, env.random()).name());
-            }
-            checkpoints.forget(partition);
-        }
-        if (!strays.isEmpty()) {
-            LOG.warn("{} directories in {} belong to no known topic; renamed them to {}",
-                    strays.size(), storage().location(), strays);
-        }
-        return strays;
+        return folders.moveStraysAside(known);
     }
 
     // --- periodic tasks
@@ -415,40 +330,7 @@ public final class LogDirectory implements Logs {
 
     /** Does the same, but calls {@code whenDeleted} in place of stopping the broker. */
     public void startPeriodicTasks(Consumer<UncheckedIOException> whenDeleted) {
-        watchFolders(new FolderWatch(storage(), logs.keySet()), FolderWatch.INTERVAL_MS, whenDeleted);
-        every("retention", Math.min(FIRST_RETENTION_CHECK_MS, settings.retentionCheckIntervalMs()),
-                settings.retentionCheckIntervalMs(), this::applyRetention);
-        every("recovery points", settings.checkpointIntervalMs(), settings.checkpointIntervalMs(),
-                () -> checkpoints.writeRecoveryPointsLater(logs.values(), background));
-        every("log starts", settings.logStartCheckpointIntervalMs(), settings.logStartCheckpointIntervalMs(),
-                () -> checkpoints.writeLogStartsLater(logs.values(), background));
-    }
-
-    private void every(String task, long firstMs, long intervalMs, Runnable work) {
-        periodicTasks.put(task, background.in(Math.max(1, firstMs), () -> {
-            every(task, intervalMs, intervalMs, work);
-            work.run();
-        }));
-    }
-
-    private void watchFolders(FolderWatch watch, long delayMs, Consumer<UncheckedIOException> whenDeleted) {
-        periodicTasks.put("folders", background.in(delayMs, () -> {
-            try {
-                watchFolders(watch, watch.checkSome(), whenDeleted);
-            } catch (UncheckedIOException e) {
-                whenDeleted.accept(e);
-            }
-        }));
-    }
-
-    private void applyRetention() {
-        for (var log : List.copyOf(logs.values())) {
-            try {
-                log.applyRetention(background.nowMs());
-            } catch (IOException e) {
-                LOG.warn("Could not apply retention to {}: {}", log, e.toString());
-            }
-        }
+        periodicTasks.start(settings, whenDeleted);
     }
 
     /**
@@ -456,7 +338,7 @@ public final class LogDirectory implements Logs {
      * recovery. But if some logs on disk were never opened, the file that marks a clean shutdown is not written.
      */
     public void close() throws IOException {
-        periodicTasks.values().forEach(EventLoop.Timer::cancel);
+        periodicTasks.cancel();
         filesOfLogs.clear();
         try {
             for (var log : logs.values()) {
@@ -464,7 +346,7 @@ public final class LogDirectory implements Logs {
             }
             checkpoints.writeAllNow(logs.values());
             if (checkpoints.unopened().isEmpty() && shortened.isEmpty()) {
-                new AtomicFile(storage(), CLEAN_SHUTDOWN).replace(String.format(Locale.ROOT, CLEAN_SHUTDOWN_TEXT, brokerEpoch));
+                CleanShutdown.write(storage(), brokerEpoch);
             }
         } finally {
             lock.close();
@@ -477,7 +359,7 @@ public final class LogDirectory implements Logs {
      * directory that has failed.
      */
     public void abandon() throws IOException {
-        periodicTasks.values().forEach(EventLoop.Timer::cancel);
+        periodicTasks.cancel();
         logs.clear();                            // tells a compaction to end
         filesOfLogs.clear();
         storage().abandon();                     // first, so that the worker writes nothing when the lock is gone

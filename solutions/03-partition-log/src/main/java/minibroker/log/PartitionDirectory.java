@@ -1,6 +1,7 @@
 package minibroker.log;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;
@@ -97,6 +98,21 @@ record PartitionDirectory(Storage storage, String name) {
             } finally {
                 file.release();
             }
+        }
+    }
+
+    /** Writes this many bytes to a temporary file, and deletes it. Throws if the disk rejects them. */
+    void requireRoomFor(int bytes) throws IOException {
+        var probe = name + "/probe" + AtomicFile.TEMPORARY;
+        try {
+            var file = storage.open(probe);
+            try {
+                file.append(ByteBuffer.allocate(bytes));
+            } finally {
+                file.release();
+            }
+        } finally {
+            storage.delete(probe);
         }
     }
 
