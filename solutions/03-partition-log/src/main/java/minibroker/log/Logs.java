@@ -3,6 +3,7 @@ package minibroker.log;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import minibroker.runtime.Pacer;
 import org.apache.kafka.common.TopicIdPartition;
 
 /**
@@ -48,4 +49,9 @@ public interface Logs {
 
     /** Returns the time of a clock that never jumps, in nanoseconds, to measure how long something takes. */
     long nanos();
+
+    /** Returns a new pacer, for work on many logs. */
+    default Pacer newPacer() {
+        return new Pacer(this::nanos, event -> later(0, event));
+    }
 }
