@@ -50,9 +50,6 @@ public final class Broker {
     private final Partitions partitions;
     private final ReplicaFetchers fetchers;
     private final Readiness readiness;
-    private ParsedSettings parsed;
-
-    private record ParsedSettings(MetadataImage image, String topic, LogSettings settings) {}
 
     /** Starts a broker whose only data directory is that of {@code env}. */
     public static Broker start(Environment env, EventLoop loop, BrokerConfig config, Consumer<Broker> whenReady)
@@ -239,6 +236,7 @@ public final class Broker {
     public void shutdown() throws IOException {
         listeners.closeForClients();
         membership.noteEpoch();
+        partitions.finishDeletions();
         logs.close();
         log.info("stopped; the longest turn of the event loop, including those of the start, took {} ms",
                 Math.round(longestTurnNanos() / 1e6));
@@ -251,13 +249,8 @@ public final class Broker {
 
     // ---- for the layers ----
 
-    /** Remembers its last result, because a start asks once for each partition of a topic. */
     private LogSettings logSettings(String topic) {
-        var image = metadata.image();
-        if (parsed == null || parsed.image() != image || !parsed.topic().equals(topic)) {
-            parsed = new ParsedSettings(image, topic, LogSettings.from(context.config().configuration().topic(image, topic)));
-        }
-        return parsed.settings();
+        return LogSettings.from(context.config().configuration().topic(metadata.image(), topic));
     }
 
     /** Applies changed settings to the logs, whether they were set for the topic or inherited from the broker. */

@@ -7,15 +7,16 @@ import java.util.function.Supplier;
 import minibroker.metadata.MetadataImage;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
+import minibroker.wire.PacedRequest;
 import minibroker.wire.Responder;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
+import org.apache.kafka.common.message.DeleteRecordsResponseData;
 import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPartitionResult;
 import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTopicResult;
-import org.apache.kafka.common.message.DeleteRecordsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.DeleteRecordsRequest;
@@ -60,14 +61,14 @@ public final class DeleteRecordsHandler implements ApiHandler {
     @Override
     public void handle(ApiContext context, AbstractRequest body, Responder reply) {
         var pending = new Pending((DeleteRecordsRequest) body, reply);
-        eachPartitionOnce((DeleteRecordsRequest) body).forEach((partition, asked) -> {
-            var result = delete(context, partition.topic(), asked);
+        var asked = eachPartitionOnce((DeleteRecordsRequest) body);
+        PacedRequest.forEach(asked.keySet(), partitions.logs()::newPacer, reply, partition -> {
+            var result = delete(context, partition.topic(), asked.get(partition));
             answerFor(partition.topic(), pending.data).partitions().add(result);
             if (result.errorCode() == Errors.NONE.code()) {
                 awaitReplicas(partition, result, pending);
             }
-        });
-        pending.done();
+        }, pending::done);
     }
 
     private void awaitReplicas(TopicPartition partition, DeleteRecordsPartitionResult result, Pending pending) {

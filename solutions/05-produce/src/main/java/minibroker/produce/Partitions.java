@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,8 +20,6 @@ import minibroker.metadata.PartitionListener;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The partitions of which this broker has a replica, each with its log, its leader epoch, and whether this broker is the leader.
@@ -29,8 +28,6 @@ import org.slf4j.LoggerFactory;
  * the leadership, {@code LogManager} for the logs. Loop thread only.
  */
 public final class Partitions implements PartitionListener {
-    private static final Logger LOG = LoggerFactory.getLogger(Partitions.class);
-
     /**
      * A partition on this broker.
      *
@@ -64,9 +61,11 @@ public final class Partitions implements PartitionListener {
     private final Function<String, LogSettings> settingsOf;
     private final HighWatermarkRule commitRule;
     private final Map<TopicIdPartition, Hosted> hosted = new LinkedHashMap<>();
+    private final Map<String, Set<TopicIdPartition>> byTopic = new LinkedHashMap<>();          // the keys of hosted
     private final List<Consumer<TopicIdPartition>> watchers = new ArrayList<>();
     private final OfflineLogs offline;
     private final UnopenedLogs unopened;
+    private final UndeletedLogs undeleted;
 
     /**
      * @param settingsOf returns the effective settings of a topic by its name
@@ -78,6 +77,7 @@ public final class Partitions implements PartitionListener {
         this.commitRule = commitRule;
         this.offline = new OfflineLogs(logs, this::tryAgain);
         this.unopened = new UnopenedLogs(logs, this::openNow);
+        this.undeleted = new UndeletedLogs(logs);
     }
 
     /** Does the same for a broker with one data directory. */
@@ -131,7 +131,7 @@ public final class Partitions implements PartitionListener {
     @Override
     public void leading(TopicIdPartition partition, int leaderEpoch) {
         var log = logOf(partition);
-        hosted.put(partition, new Hosted(partition, log, leaderEpoch, true));
+        host(new Hosted(partition, log, leaderEpoch, true));
         if (log != null) {
             advance(log);
         }
@@ -149,21 +149,26 @@ public final class Partitions implements PartitionListener {
 
     @Override
     public void following(TopicIdPartition partition, int leader, int leaderEpoch) {
-        hosted.put(partition, new Hosted(partition, logOf(partition), leaderEpoch, false));
+        host(new Hosted(partition, logOf(partition), leaderEpoch, false));
     }
 
     @Override
     public void gone(TopicIdPartition partition) {
         var was = hosted.remove(partition);
+        byTopic.computeIfPresent(partition.topic(), (topic, ofTopic) -> {
+            ofTopic.remove(partition);
+            return ofTopic.isEmpty() ? null : ofTopic;
+        });
         offline.forget(partition);
         unopened.forget(partition);
         if (was != null && was.log() != null) {
-            try {
-                logs.delete(partition);
-            } catch (IOException e) {
-                LOG.warn("cannot delete the log of {} in {}: {}", partition, logs.locationOf(partition), e.getMessage());
-            }
+            undeleted.deleteSoon(partition);
         }
+    }
+
+    /** Deletes the logs that still wait for that. Call this before a shutdown, or the next start keeps them as strays. */
+    public void finishDeletions() {
+        undeleted.deleteAllNow();
     }
 
     /** Stops using the log of a partition, because its directory has failed. Nothing is deleted. */
@@ -177,11 +182,14 @@ public final class Partitions implements PartitionListener {
     /** Applies the new settings of a topic to its logs. */
     public void reconfigure(String topic) {
         var settings = settingsOf.apply(topic);
-        for (var each : hosted.values()) {
-            if (each.partition().topic().equals(topic) && each.log() != null) {
-                each.log().reconfigure(settings);
-            }
+        for (var partition : byTopic.getOrDefault(topic, Set.of())) {
+            find(partition).map(Hosted::log).ifPresent(log -> log.reconfigure(settings));
         }
+    }
+
+    private void host(Hosted now) {
+        hosted.put(now.partition(), now);
+        byTopic.computeIfAbsent(now.partition().topic(), topic -> new LinkedHashSet<>()).add(now.partition());
     }
 
     private PartitionLog logOf(TopicIdPartition partition) {
@@ -228,6 +236,7 @@ public final class Partitions implements PartitionListener {
     }
 
     private PartitionLog openOrCreate(TopicIdPartition partition) throws IOException {
+        undeleted.deleteNow(partition.topicPartition());
         var existing = logs.log(partition);
         var opened = existing.isPresent() ? existing.get() : logs.create(partition, settingsOf.apply(partition.topic()));
         opened.onOffsetsMoved(moved -> watchers.forEach(watcher -> watcher.accept(partition)));

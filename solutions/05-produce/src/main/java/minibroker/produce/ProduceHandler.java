@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import minibroker.log.AppendOrigin;
 import minibroker.metadata.MetadataImage;
@@ -11,6 +12,7 @@ import minibroker.record.BatchFormat;
 import minibroker.record.BatchHeader;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
+import minibroker.wire.PacedRequest;
 import minibroker.wire.Responder;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.acl.AclOperation;
@@ -61,17 +63,24 @@ public final class ProduceHandler implements ApiHandler {
             return;
         }
         var results = new ProduceResults(batches.size(), request.acks(), responder);
-        batches.forEach((partition, batch) -> {
+        var writer = leader.forCurrentRequest();
+        Consumer<Map.Entry<TopicIdPartition, PartitionProduceData>> append = batch -> {
+            var partition = batch.getKey();
             var topic = ProduceResponder.topic(partition, now);
-            var error = errorBeforeAppend(context, partition.topic(), topic, batch);
+            var error = errorBeforeAppend(context, partition.topic(), topic, batch.getValue());
             if (error.isPresent()) {
                 results.add(partition, error.get());
             } else {
-                leader.append(new TopicIdPartition(topic.get().id(), partition.partition(), topic.get().name()), bytesOf(batch),
-                        AppendOrigin.CLIENT, request.acks(), request.timeout(), baseOffset -> responder.written(),
-                        result -> results.add(partition, result));
+                writer.append(new TopicIdPartition(topic.get().id(), partition.partition(), topic.get().name()),
+                        bytesOf(batch.getValue()), AppendOrigin.CLIENT, request.acks(), request.timeout(),
+                        baseOffset -> responder.written(), result -> results.add(partition, result));
             }
-        });
+        };
+        if (request.acks() == 0) {                                      // the producer may close its connection without waiting
+            batches.entrySet().forEach(append);
+        } else {
+            PacedRequest.forEach(batches.entrySet(), leader::newPacer, client, append, () -> {});
+        }
     }
 
     /** Returns a response with the same error for each partition. kafka-clients needs records for that, so null is replaced. */

@@ -3,7 +3,6 @@ package minibroker.fetch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,15 +17,16 @@ import minibroker.segment.DamagedFileException;
 import minibroker.segment.TimestampAndOffset;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
+import minibroker.wire.PacedRequest;
 import minibroker.wire.Responder;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsTopicResponse;
-import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
@@ -67,17 +67,14 @@ public final class ListOffsetsHandler implements ApiHandler {
         }
         var duplicates = request.duplicatePartitions();
         var answers = new LinkedHashMap<String, ListOffsetsTopicResponse>();
-        var answered = new LinkedHashSet<TopicPartition>();              // a partition that is named twice gets one error
-        for (var topic : request.topics()) {
-            for (var partition : topic.partitions()) {
-                if (answered.add(new TopicPartition(topic.name(), partition.partitionIndex()))) {
-                    answers.computeIfAbsent(topic.name(), name -> new ListOffsetsTopicResponse().setName(name)).partitions()
-                            .add(answer(context, request, topic.name(), partition, duplicates)
-                                    .setPartitionIndex(partition.partitionIndex()));
-                }
-            }
-        }
-        reply.reply(new ListOffsetsResponse(new ListOffsetsResponseData().setTopics(List.copyOf(answers.values()))));
+        var asked = new LinkedHashMap<TopicPartition, ListOffsetsPartition>();     // one that is named twice gets one error
+        request.topics().forEach(topic -> topic.partitions().forEach(
+                each -> asked.putIfAbsent(new TopicPartition(topic.name(), each.partitionIndex()), each)));
+        PacedRequest.forEach(asked.keySet(), partitions.logs()::newPacer, reply, partition -> {
+            var answer = answer(context, request, partition.topic(), asked.get(partition), duplicates);
+            answers.computeIfAbsent(partition.topic(), name -> new ListOffsetsTopicResponse().setName(name)).partitions()
+                    .add(answer.setPartitionIndex(partition.partition()));
+        }, () -> reply.reply(new ListOffsetsResponse(new ListOffsetsResponseData().setTopics(List.copyOf(answers.values())))));
     }
 
     private ListOffsetsPartitionResponse answer(ApiContext context, ListOffsetsRequest request, String topic,

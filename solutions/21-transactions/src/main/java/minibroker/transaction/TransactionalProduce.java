@@ -95,21 +95,28 @@ public final class TransactionalProduce implements AppendGate {
 
     @Override
     public void admit(TopicIdPartition partition, BatchHeader batch, AppendOrigin origin, short acks, Consumer<Errors> then) {
-        then.accept(origin == AppendOrigin.CLIENT && batch.isTransactional() ? error(partition, batch) : Errors.NONE);
+        forCurrentRequest().admit(partition, batch, origin, acks, then);
     }
 
-    private Errors error(TopicIdPartition partition, BatchHeader batch) {
-        if (current == null) {
+    @Override
+    public AppendGate forCurrentRequest() {
+        var request = current;
+        return (partition, batch, origin, acks, then) -> then.accept(
+                origin == AppendOrigin.CLIENT && batch.isTransactional() ? error(request, partition, batch) : Errors.NONE);
+    }
+
+    private Errors error(Verified request, TopicIdPartition partition, BatchHeader batch) {
+        if (request == null) {
             return Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;               // the request has none, or one that is forbidden
         }
-        if (batch.producerId() != current.producer().id() || batch.producerEpoch() != current.producer().epoch()) {
+        if (batch.producerId() != request.producer().id() || batch.producerEpoch() != request.producer().epoch()) {
             return Errors.INVALID_PRODUCER_ID_MAPPING;
         }
-        var error = current.errors().apply(partition);
+        var error = request.errors().apply(partition);
         return switch (error) {
-            case NONE -> overtakes(partition, batch) ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER : error;
+            case NONE -> overtakes(request, partition, batch) ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER : error;
             case COORDINATOR_NOT_AVAILABLE -> postpone(partition, batch);
-            case TRANSACTION_ABORTABLE -> current.version() >= FIRST_VERSION_WITH_ABORTABLE ? error : Errors.INVALID_TXN_STATE;
+            case TRANSACTION_ABORTABLE -> request.version() >= FIRST_VERSION_WITH_ABORTABLE ? error : Errors.INVALID_TXN_STATE;
             default -> error;
         };
     }
@@ -124,13 +131,13 @@ public final class TransactionalProduce implements AppendGate {
     }
 
     /** Layer 20 lets an unknown producer begin with any sequence number, so its second batch could overtake a postponed one. */
-    private boolean overtakes(TopicIdPartition partition, BatchHeader batch) {
+    private boolean overtakes(Verified request, TopicIdPartition partition, BatchHeader batch) {
         var writer = new Writer(partition, batch.producerId(), batch.producerEpoch());
-        if (verification.known(current.producer(), partition).orElseThrow().isKnown()) {
+        if (verification.known(request.producer(), partition).orElseThrow().isKnown()) {
             postponed.remove(writer);
             return false;
         }
-        var beginsAtZero = ProduceRequest.isTransactionV2Requested(current.version());
+        var beginsAtZero = ProduceRequest.isTransactionV2Requested(request.version());
         return batch.baseSequence() > (beginsAtZero ? 0 : postponed.getOrDefault(writer, Integer.MAX_VALUE));
     }
 }

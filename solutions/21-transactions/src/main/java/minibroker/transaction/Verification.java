@@ -41,26 +41,26 @@ public final class Verification {
      * Finds out whether the producer may write to these partitions.
      *
      * @param adds true for transaction version 2; older producers have added the partitions themselves
-     * @param then receives the answers, which are valid until it returns. {@code COORDINATOR_NOT_AVAILABLE} stands for all
-     *     errors after which the producer should try again
+     * @param then receives the answers, each of which must be asked for directly before its append.
+     *     {@code COORDINATOR_NOT_AVAILABLE} stands for all errors after which the producer should try again
      */
     void verify(TransactionalProducer producer, Collection<TopicIdPartition> wanted, boolean adds,
             Consumer<Function<TopicIdPartition, Errors>> then) {
         var before = lastMarkers(producer, wanted);
         Consumer<Function<TopicPartition, Errors>> answered = answers -> then.accept(partition -> known(producer, partition)
-                .map(known -> error(producer, known, answers.apply(partition.topicPartition())))
+                .map(known -> {
+                    // A marker that has arrived meanwhile may have ended the transaction about which the coordinator has
+                    // answered. With version 2, its epoch shows that.
+                    var name = partition.topicPartition();
+                    var isValid = before.containsKey(name) && (adds || before.get(name) == known.markerOffset());
+                    return error(producer, known, isValid ? answers.apply(name) : Errors.COORDINATOR_NOT_AVAILABLE);
+                })
                 .orElse(Errors.COORDINATOR_NOT_AVAILABLE));
         if (before.isEmpty()) {
             answered.accept(partition -> Errors.COORDINATOR_NOT_AVAILABLE);
-            return;
+        } else {
+            ask(producer, List.copyOf(before.keySet()), adds, answered);
         }
-        ask(producer, List.copyOf(before.keySet()), adds, answers -> {
-            // A marker that has arrived meanwhile may have ended the transaction about which the coordinator has answered.
-            // With version 2, its epoch shows that.
-            var after = lastMarkers(producer, wanted);
-            answered.accept(each -> before.containsKey(each) && (adds || before.get(each).equals(after.get(each)))
-                    ? answers.apply(each) : Errors.COORDINATOR_NOT_AVAILABLE);
-        });
     }
 
     /** Returns the partitions in which the producer would begin a transaction, each with the offset of its last marker. */

@@ -8,10 +8,13 @@ import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterTest;
 import brokerfromscratch.testkit.PublicProtocol;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.IntStream;
+import minibroker.runtime.Pacer;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.TransactionListing;
@@ -28,6 +31,7 @@ import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
@@ -59,6 +63,31 @@ class TransactionsCheck {
         assertThat(committed(0, 2)).containsExactly("a", "c");
         assertThat(committed(1, 2)).containsExactly("a", "c");
         assertThat(clients.read(first, 3)).extracting(ConsumerRecord::offset).containsExactly(0L, 2L, 4L);
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("may have more partitions than the broker writes or sends in one turn")
+    void manyPartitions() throws Exception {
+        var all = IntStream.range(0, Pacer.MAX_STEPS + 10).mapToObj(i -> new TopicPartition("wide", i)).toList();
+        clients.createTopic("wide", all.size());
+        var consumer = consumer();
+        consumer.assign(all);
+        consumer.seekToBeginning(all);
+        consumer.endOffsets(all);                               // waits until all logs are open
+        var producer = clients.producer(Map.of("transactional.id", name, "linger.ms", 10_000));
+        producer.initTransactions();
+
+        producer.beginTransaction();
+        all.forEach(each -> producer.send(new ProducerRecord<>(each.topic(), each.partition(), null, "x")));
+        producer.flush();
+        producer.commitTransaction();
+
+        var read = new ArrayList<TopicPartition>();
+        for (int polls = 0; polls < all.size() && read.size() < all.size(); polls++) {
+            read.addAll(consumer.poll(Duration.ofMillis(200)).partitions());
+        }
+        assertThat(read).containsExactlyInAnyOrderElementsOf(all);
     }
 
     @Test
