@@ -30,6 +30,9 @@ public final class SliceRecords implements TransferableRecords {
 
     @Override
     public int writeTo(TransferableChannel channel, int alreadyWritten, int remaining) throws IOException {
+        if (channel instanceof TransferChannel limited && !limited.admitSlice()) {
+            return 0;
+        }
         var position = slice.position() + alreadyWritten;
         if (position + remaining > slice.file().size()) {
             throw new EOFException(slice.file().name() + " was cut to " + slice.file().size() + " bytes while it was being sent");

@@ -6,8 +6,29 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.GatheringByteChannel;
 import org.apache.kafka.common.network.TransferableChannel;
 
-/** Adapts a channel to the interface that kafka-clients needs to write a response. */
-record TransferChannel(GatheringByteChannel socket) implements TransferableChannel {
+/** Adapts a channel to the interface that kafka-clients needs to write a response. Each attempt to write has a new one. */
+final class TransferChannel implements TransferableChannel {
+    static final int MAX_SLICES = 100;
+
+    private final GatheringByteChannel socket;
+    private int slices;
+
+    TransferChannel(GatheringByteChannel socket) {
+        this.socket = socket;
+    }
+
+    GatheringByteChannel socket() {
+        return socket;
+    }
+
+    /**
+     * Counts a slice of a file, and returns false if it must wait for the next attempt. Each slice takes two system calls, and
+     * thousands of small ones fit into a socket, so without a limit one response could block the event loop.
+     */
+    boolean admitSlice() {
+        return ++slices <= MAX_SLICES;
+    }
+
     @Override
     public boolean hasPendingWrites() {
         return false;                                           // without TLS nothing is buffered here
