@@ -180,6 +180,12 @@ public final class PartitionLog {
         return local.read(fromOffset, maxBytes, minOneBatch, upToOffset);
     }
 
+    /** Returns true if one {@link #read} cannot return all records between these offsets, because a segment ends in between. */
+    public boolean spansSegments(long fromOffset, long upToOffset) {
+        var segments = local.segments();
+        return fromOffset < segments.get(segments.indexOf(upToOffset - 1)).baseOffset();
+    }
+
     /** Returns the first record whose timestamp is at least {@code timestampMs}. It may be after the high watermark. */
     public Optional<TimestampAndOffset> findByTimestamp(long timestampMs) throws IOException {
         return local.findByTimestamp(timestampMs, offsets.logStartOffset());
@@ -216,7 +222,7 @@ public final class PartitionLog {
 
     /**
      * Raises the log start, so records before {@code offset} can no longer be read. Segments that end there or earlier are
-     * removed, except the active one.
+     * removed, except the active one. If they are many, that takes several turns.
      *
      * @return false if the log already starts there or later
      * @throws IllegalStateException if {@code offset} is after the high watermark, because uncommitted records cannot be deleted;

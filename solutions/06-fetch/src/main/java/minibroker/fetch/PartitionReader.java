@@ -29,9 +29,9 @@ final class PartitionReader {
     /**
      * The result for one partition. Its slice holds a reference to the file until {@link #release}.
      *
-     * @param parted true if the client's log diverges from ours
+     * @param cannotGrow true if waiting would not add records: the client's log diverges from ours, or it reads an old segment
      */
-    record Reading(Errors error, LogOffsets offsets, Optional<SegmentSlice> slice, boolean parted) {
+    record Reading(Errors error, LogOffsets offsets, Optional<SegmentSlice> slice, boolean cannotGrow) {
         static Reading failed(Errors error) {
             return new Reading(error, null, Optional.empty(), false);
         }
@@ -42,7 +42,7 @@ final class PartitionReader {
 
         /** True if the client must get this immediately, even if there are too few bytes. */
         boolean isUrgent() {
-            return error != Errors.NONE || parted;
+            return error != Errors.NONE || cannotGrow;
         }
 
         int sizeInBytes() {
@@ -117,7 +117,9 @@ final class PartitionReader {
             return Reading.of(offsets, Optional.empty());               // no records, but no error either
         }
         try {
-            return Reading.of(offsets, from.read(asked.fetchOffset(), Math.max(0, maxBytes), minOneBatch, bound));
+            var slice = from.read(asked.fetchOffset(), Math.max(0, maxBytes), minOneBatch, bound);
+            var hasBacklog = slice.isPresent() && maxBytes >= 0 && from.spansSegments(asked.fetchOffset(), bound);
+            return new Reading(Errors.NONE, offsets, slice, hasBacklog);
         } catch (IOException e) {
             return failed(from, asked, e);
         }
