@@ -39,6 +39,7 @@ import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Settings;
 import minibroker.runtime.Transport;
+import minibroker.security.ThrottleHandler;
 import minibroker.share.OtherBrokers;
 import minibroker.share.ShareFetchHandler;
 import minibroker.share.ShareGroupCoordinator;
@@ -154,6 +155,7 @@ final class ClientRequests {
         var fetch = notified(new FetchHandler(loop, metadata::image, partitions, settings.get(FetchSettings.FETCH_MAX_BYTES),
                 replication, states.fetchAnnotator().andThen(moves.newLeaderThrottle()).andThen(compacted),
                 Heap.shareBytes()));
+        fetch.pauseWith(ThrottleHandler::pauseAfterRequest);
         table.put(ApiKeys.PRODUCE, new ProduceHandler(metadata::image, leader))
                 .put(ApiKeys.FETCH, compacted.before(fetch))
                 .put(ApiKeys.LIST_OFFSETS, new AvailableOffsetsHandler(metadata::image, replication::isBehindEarlierLeaders,

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.PartitionListener;
@@ -14,6 +15,7 @@ import minibroker.produce.Partitions;
 import minibroker.runtime.EventLoop;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
+import minibroker.wire.PacedRequest;
 import minibroker.wire.Responder;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicIdPartition;
@@ -38,7 +40,8 @@ import org.apache.kafka.common.resource.ResourceType;
  */
 public final class FetchHandler implements ApiHandler, PartitionListener {
     private static final int HEAP_BYTES_PER_PARTITION = 512;        // of a waiting request: as requested, as known, as a key
-    private static final int FEW_PARTITIONS = 64;
+    private static final int ALWAYS_WAITING_PARTITIONS = 64;
+    private static final int LONGEST_PAUSE_MS = 500;
 
     private final EventLoop loop;
     private final Supplier<MetadataImage> image;
@@ -48,8 +51,10 @@ public final class FetchHandler implements ApiHandler, PartitionListener {
     private final PartitionReader reader;
     private final Purgatory<TopicIdPartition> purgatory;
     private final Set<TopicIdPartition> moved = new LinkedHashSet<>();       // in this turn of the event loop
+    private final WideFetches wide;
     private final FetchSessions sessions;
     private final long maxWaitingPartitions;
+    private ObjIntConsumer<ApiContext> pause = (context, pauseMs) -> {};
 
     /**
      * @param fetchMaxBytes the broker's limit for one response
@@ -64,9 +69,15 @@ public final class FetchHandler implements ApiHandler, PartitionListener {
         this.annotator = annotator;
         this.reader = new PartitionReader(partitions, annotator);
         this.purgatory = new Purgatory<>(loop);
+        this.wide = new WideFetches(loop, partitions.logs().newPacer());
         this.sessions = new FetchSessions(loop, image, partitions);
         this.maxWaitingPartitions = heapBytes / HEAP_BYTES_PER_PARTITION;
         partitions.onOffsetsMoved(this::wakeSoon);
+    }
+
+    /** Sets how to delay the next request of a client by some milliseconds; see {@link #mayWait}. */
+    public void pauseWith(ObjIntConsumer<ApiContext> pauseAfterRequest) {
+        pause = pauseAfterRequest;
     }
 
     /**
@@ -83,7 +94,12 @@ public final class FetchHandler implements ApiHandler, PartitionListener {
     private void wakeMoved() {
         var partitions = List.copyOf(moved);
         moved.clear();
-        partitions.forEach(purgatory::wake);
+        partitions.forEach(this::wake);
+    }
+
+    private void wake(TopicIdPartition partition) {
+        purgatory.wake(partition);
+        wide.wake(partition);
     }
 
     @Override
@@ -115,8 +131,7 @@ public final class FetchHandler implements ApiHandler, PartitionListener {
     }
 
     private PendingFetch newFetch(ApiContext context, FetchRequest request, List<PendingFetch.Asked> asked, Responder reply) {
-        return new PendingFetch(context, request, roleOf(request), asked, Math.min(request.maxBytes(), fetchMaxBytes),
-                reader, annotator, image, reply);
+        return new PendingFetch(context, request, roleOf(request), asked, maxBytes(request), reader, annotator, image, reply);
     }
 
     private void completeOrWait(ApiContext context, FetchRequest request, List<PendingFetch.Asked> asked, Responder reply) {
@@ -128,25 +143,46 @@ public final class FetchHandler implements ApiHandler, PartitionListener {
             }
         }
         var fetch = newFetch(context, request, asked, reply);
-        if (mayWait(request, keys.size())) {
+        if (!mayWait(request, keys.size())) {
+            answerNow(context, fetch, request.maxWait());
+        } else if (keys.size() <= PacedRequest.FEW_PARTITIONS) {
             purgatory.completeOrWait(fetch, keys, request.maxWait());
         } else {
+            var minBytes = Math.min(request.minBytes(), maxBytes(request));
+            wide.completeOrWait(fetch, asked, each -> readAlone(request, each), minBytes, request.maxWait(), reply);
+        }
+    }
+
+    private int maxBytes(FetchRequest request) {
+        return Math.min(request.maxBytes(), fetchMaxBytes);
+    }
+
+    private PartitionReader.Reading readAlone(FetchRequest request, PendingFetch.Asked each) {
+        var view = each.view(roleOf(request), request.replicaId(), each.wanted().fetchOffset());
+        return reader.read(view, each.wanted().partitionMaxBytes(), true);
+    }
+
+    private void answerNow(ApiContext context, PendingFetch fetch, int maxWaitMs) {
+        if (!fetch.tryComplete()) {
+            pause.accept(context, Math.min(maxWaitMs, LONGEST_PAUSE_MS));
             fetch.expire();
         }
     }
 
     /**
      * Limits the memory of waiting requests. If they name too many partitions together, a new request is answered immediately
-     * with the data available; the client will send the next one. A request with few partitions may always wait.
+     * with the data available. If that is too little, the client would ask again and again, so its next request waits in the
+     * socket, where it takes no heap. A request with few partitions may always wait.
      *
-     * @param known how many of its partitions exist. The purgatory counts only those, so they must be at least half
+     * @param known how many different partitions of the request exist; they must be at least half of those that it names
      */
     private boolean mayWait(FetchRequest request, int known) {
         var named = 0;
         for (var topic : request.data().topics()) {
             named += topic.partitions().size();
         }
-        return named <= FEW_PARTITIONS || named <= 2 * known && purgatory.size() + named <= maxWaitingPartitions;
+        return named <= ALWAYS_WAITING_PARTITIONS
+                || named <= 2 * known && purgatory.size() + wide.heldPartitions() + named <= maxWaitingPartitions;
     }
 
     /** Checked here, because kafka-clients throws an exception for an unknown level only when the level is used. */
@@ -224,7 +260,7 @@ public final class FetchHandler implements ApiHandler, PartitionListener {
 
     @Override
     public void gone(TopicIdPartition partition) {
-        purgatory.wake(partition);
+        wake(partition);
         sessions.activate(partition);
     }
 }

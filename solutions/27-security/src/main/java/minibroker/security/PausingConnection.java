@@ -21,9 +21,9 @@ final class PausingConnection extends ForwardingConnection {
         return next;
     }
 
-    /** Makes the connection pause for this long when the current request is answered. */
+    /** Makes the connection pause for at least this long when the current request is answered. */
     void pauseAfterRequest(long delayMs) {
-        pauseMs = delayMs;
+        pauseMs = Math.max(pauseMs, delayMs);
     }
 
     /** Notes a Produce request that counts for a quota; returns true if it is the first one of this connection. */

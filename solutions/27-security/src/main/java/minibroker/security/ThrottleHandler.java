@@ -131,8 +131,13 @@ public final class ThrottleHandler implements ApiHandler {
         return accounts.charge(quota, bytes, TimeUnit.NANOSECONDS.toMillis(clock.nanos()));
     }
 
-    private static void pause(ApiContext context, int waitMs, AbstractResponse responseOrNull) {
+    /** Does not read the next request of this client until {@code waitMs} after the response to its current one. */
+    public static void pauseAfterRequest(ApiContext context, int waitMs) {
         Caller.of(context).connection().pauseAfterRequest(waitMs);
+    }
+
+    private static void pause(ApiContext context, int waitMs, AbstractResponse responseOrNull) {
+        pauseAfterRequest(context, waitMs);
         if (responseOrNull != null) {
             responseOrNull.maybeSetThrottleTimeMs(waitMs);
         }
