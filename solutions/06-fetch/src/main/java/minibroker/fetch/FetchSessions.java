@@ -1,6 +1,5 @@
 package minibroker.fetch;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import minibroker.fetch.PendingFetch.Asked;
 import minibroker.metadata.MetadataImage;
 import minibroker.produce.Partitions;
@@ -102,37 +103,59 @@ final class FetchSessions {
     }
 
     /**
-     * Answers a request as soon as the active partitions of its session have records.
+     * Answers a request as soon as the active partitions of its session have records. If it names a partition that this
+     * broker does not know, it is answered immediately, so that the follower gets the error.
      *
      * @param fetchOf returns a Fetch of the given partitions. Each attempt needs a new one, because more may be active by then
      */
     void completeOrWait(FetchSession session, List<Asked> named, long maxWaitMs, Responder reply,
             BiFunction<List<Asked>, Responder, PendingFetch> fetchOf) {
+        Function<List<Asked>, PendingFetch> fetchInSession = asked -> fetchOf.apply(asked, inSession(session, asked, reply));
         var unknown = named.stream().filter(each -> each.partition().isEmpty()).toList();
-        var isShort = shortWaitsEnd != null;
-        purgatory.completeOrWait(new Purgatory.Waiting() {
-            @Override
-            public boolean tryComplete() {
-                if (!unknown.isEmpty() || shortWaitsEnd != null && !isShort) {
-                    expire();
-                    return true;
-                }
-                var asked = session.active();
-                return !asked.isEmpty() && fetchOf.apply(asked, inSession(session, asked, reply)).tryComplete();
-            }
+        if (!unknown.isEmpty()) {
+            fetchInSession.apply(Stream.concat(session.active().stream(), unknown.stream()).toList()).expire();
+            return;
+        }
+        var request = new WaitingRequest(session, fetchInSession, reply);
+        purgatory.completeOrWait(request, List.of(session), areWaitsShort() ? Math.min(maxWaitMs, SHORT_WAIT_MS) : maxWaitMs);
+    }
 
-            @Override
-            public void parked(Runnable forget) {
-                reply.whenGone(forget);
-            }
+    private boolean areWaitsShort() {
+        return shortWaitsEnd != null;
+    }
 
-            @Override
-            public void expire() {
-                var asked = new ArrayList<>(session.active());
-                asked.addAll(unknown);
-                fetchOf.apply(asked, inSession(session, asked, reply)).expire();
+    /** A request that waits until an active partition of its session has records. */
+    private final class WaitingRequest implements Purgatory.Waiting {
+        private final FetchSession session;
+        private final Function<List<Asked>, PendingFetch> fetchOf;
+        private final Responder reply;
+        private final boolean hasLongWait = !areWaitsShort();
+
+        WaitingRequest(FetchSession session, Function<List<Asked>, PendingFetch> fetchOf, Responder reply) {
+            this.session = session;
+            this.fetchOf = fetchOf;
+            this.reply = reply;
+        }
+
+        @Override
+        public boolean tryComplete() {
+            if (hasLongWait && areWaitsShort()) {                              // this broker has got a new partition meanwhile
+                expire();
+                return true;
             }
-        }, List.of(session), isShort ? Math.min(maxWaitMs, SHORT_WAIT_MS) : maxWaitMs);
+            var active = session.active();
+            return !active.isEmpty() && fetchOf.apply(active).tryComplete();
+        }
+
+        @Override
+        public void parked(Runnable forget) {
+            reply.whenGone(forget);
+        }
+
+        @Override
+        public void expire() {
+            fetchOf.apply(session.active()).expire();
+        }
     }
 
     /** Returns a responder that adds the session's id, and notes which partitions have no more work. */
