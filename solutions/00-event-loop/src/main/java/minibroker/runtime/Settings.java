@@ -1,6 +1,7 @@
 package minibroker.runtime;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,21 +16,23 @@ import org.apache.kafka.common.config.ConfigException;
  */
 public final class Settings {
     private final List<Setting<?>> known;
-    private final Map<String, String> texts;
     private final Map<String, Object> values;
 
-    private Settings(List<Setting<?>> known, Map<String, String> texts) {
-        for (var unknown : unknownNames(known, texts)) {
+    private Settings(List<Setting<?>> known, Map<String, Object> values) {
+        this.known = known;
+        this.values = values;
+    }
+
+    private static Map<String, Object> parse(List<Setting<?>> settings, Map<String, String> texts) {
+        for (var unknown : unknownNames(settings, texts)) {
             throw new ConfigException("Unknown config name: " + unknown);
         }
         var definition = new ConfigDef();
-        for (var setting : known) {
+        for (var setting : settings) {
             definition.define(setting.name(), setting.type(), setting.defaultValue(), setting.range(),
                     ConfigDef.Importance.MEDIUM, setting.documentation());
         }
-        this.known = known;
-        this.texts = texts;
-        this.values = definition.parse(texts);
+        return definition.parse(texts);
     }
 
     /**
@@ -38,7 +41,7 @@ public final class Settings {
      * @throws ConfigException if a value is invalid or a name is unknown; {@link #unknownNames} finds such names before
      */
     public static Settings of(List<Setting<?>> known, Map<String, String> texts) {
-        return new Settings(known, new LinkedHashMap<>(texts));
+        return new Settings(known, parse(known, texts));
     }
 
     /** Returns the names in {@code texts} that do not belong to a known setting, in their order. */
@@ -50,8 +53,13 @@ public final class Settings {
 
     /** Returns the same settings with one value changed. Throws the same exceptions as {@link #of}. */
     public Settings with(String name, String value) {
-        var changed = new LinkedHashMap<>(texts);
-        changed.put(name, value);
+        return with(Collections.singletonMap(name, value));
+    }
+
+    /** Does the same for several values. Only these are parsed. */
+    public Settings with(Map<String, String> texts) {
+        var changed = new LinkedHashMap<>(values);
+        changed.putAll(parse(known.stream().filter(setting -> texts.containsKey(setting.name())).toList(), texts));
         return new Settings(known, changed);
     }
 

@@ -1,6 +1,9 @@
 package minibroker.topics;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord.ResourceKind;
 import minibroker.runtime.Setting;
@@ -11,24 +14,43 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
 
 /** Lists the settings of one resource for the responses to DescribeConfigs and CreateTopics. */
 final class ConfigEntries {
-    private ConfigEntries() {}
+    private final Configuration configuration;
+    private final LastResult<Map<String, DescribeConfigsResourceResult>> inherited = new LastResult<>();       // by name
 
-    static List<DescribeConfigsResourceResult> ofTopic(Configuration configuration, MetadataImage image, String topicName) {
-        return of(configuration, image, ResourceKind.TOPIC, topicName);
+    /** All topics that this object lists share the entries of their inherited settings, so a change of one affects all. */
+    ConfigEntries(Configuration configuration) {
+        this.configuration = configuration;
     }
 
-    /** Lists the settings of a topic or a group; an internal one only if it was set. */
-    static List<DescribeConfigsResourceResult> of(
-            Configuration configuration, MetadataImage image, ResourceKind kind, String name) {
-        var all = kind == ResourceKind.GROUP ? configuration.groupSettings() : configuration.topicSettings();
-        var own = image.configOf(kind, name);
-        return all.stream().filter(setting -> !setting.internal() || own.containsKey(setting.name())).map(setting -> {
-            var entry = entry(setting, configuration.values(image, setting, kind, name), false);
-            if (kind == ResourceKind.TOPIC && setting.brokerName() == null) {    // then Kafka omits the default
-                entry.synonyms().removeIf(synonym -> synonym.source() == Origin.DEFAULT.source());
+    /** Lists the settings of a topic; an internal one only if it was set. */
+    List<DescribeConfigsResourceResult> ofTopic(MetadataImage image, String topic) {
+        var shared = inherited.of(configuration.setAtRunTime(image), LinkedHashMap::new);
+        var own = image.topicConfig(topic);
+        var entries = new ArrayList<DescribeConfigsResourceResult>();
+        for (var setting : configuration.topicSettings()) {
+            if (own.containsKey(setting.name())) {
+                entries.add(topicEntry(image, setting, topic));
+            } else if (!setting.internal()) {
+                entries.add(shared.computeIfAbsent(setting.name(), name -> topicEntry(image, setting, topic)));
             }
-            return entry;
-        }).toList();
+        }
+        return entries;
+    }
+
+    private DescribeConfigsResourceResult topicEntry(MetadataImage image, Setting<?> setting, String topic) {
+        var entry = entry(setting, configuration.values(image, setting, ResourceKind.TOPIC, topic), false);
+        if (setting.brokerName() == null) {                     // then Kafka omits the default
+            entry.synonyms().removeIf(synonym -> synonym.source() == Origin.DEFAULT.source());
+        }
+        return entry;
+    }
+
+    /** Lists the settings of a group; an internal one only if it was set. */
+    static List<DescribeConfigsResourceResult> ofGroup(Configuration configuration, MetadataImage image, String groupId) {
+        var own = image.configOf(ResourceKind.GROUP, groupId);
+        return configuration.groupSettings().stream().filter(setting -> !setting.internal() || own.containsKey(setting.name()))
+                .map(setting -> entry(setting, configuration.values(image, setting, ResourceKind.GROUP, groupId), false))
+                .toList();
     }
 
     /** Lists the settings of this broker; an internal one only if it can change, and has a value besides its default. */

@@ -45,6 +45,9 @@ public final class Configuration {
     private final List<GroupRules> groupRules;
     private final List<Setting<?>> groupSettings;
     private final Settings atStart;
+    private final LastResult<Settings> ofBroker = new LastResult<>();          // requests ask for each topic or partition
+    private final LastResult<Settings> topicDefaults = new LastResult<>();
+    private final LastResult<Settings> ofTopic = new LastResult<>();
 
     /** Creates a configuration in which only the defaults for topics can change while the broker runs. */
     public Configuration(int nodeId, List<Setting<?>> topicSettings, List<Setting<?>> brokerSettings,
@@ -108,9 +111,16 @@ public final class Configuration {
 
     /** Returns the settings of this broker. */
     public Settings broker(MetadataImage image) {
-        var values = new LinkedHashMap<String, String>();
-        brokerSettings.forEach(setting -> values.put(setting.name(), brokerValues(image, setting).get(0).effective()));
-        return Settings.of(brokerSettings, values);
+        return ofBroker.of(setAtRunTime(image), () -> {
+            var values = new LinkedHashMap<String, String>();
+            brokerSettings.forEach(setting -> values.put(setting.name(), brokerValues(image, setting).get(0).effective()));
+            return Settings.of(brokerSettings, values);
+        });
+    }
+
+    /** Returns the parts of an image on which the settings of this broker, and so the defaults for topics, depend. */
+    List<Map<String, String>> setAtRunTime(MetadataImage image) {
+        return List.of(image.brokerConfig(nodeId), image.defaultBrokerConfig());
     }
 
     /** Returns the settings of a topic. A topic that has none of its own has those of the broker. */
@@ -120,7 +130,8 @@ public final class Configuration {
     }
 
     private Settings topic(MetadataImage image, Map<String, String> own) {
-        return inheriting(topicSettings, image, own);
+        var defaults = topicDefaults.of(setAtRunTime(image), () -> inheriting(topicSettings, image, Map.of()));
+        return own.isEmpty() ? defaults : ofTopic.of(List.of(defaults, new LinkedHashMap<>(own)), () -> defaults.with(own));
     }
 
     private Settings inheriting(List<Setting<?>> settings, MetadataImage image, Map<String, String> own) {

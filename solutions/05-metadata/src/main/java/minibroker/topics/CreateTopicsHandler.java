@@ -15,10 +15,10 @@ import minibroker.wire.Responder;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicConfigs;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResultCollection;
-import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ApiError;
@@ -33,13 +33,13 @@ import org.apache.kafka.common.resource.ResourceType;
 public final class CreateTopicsHandler implements ApiHandler {
     private final EventLoop loop;
     private final ClusterMetadata metadata;
-    private final Configuration configuration;
+    private final ConfigEntries entries;
     private final TopicCreation creation;
 
     public CreateTopicsHandler(EventLoop loop, ClusterMetadata metadata, Configuration configuration, TopicCreation creation) {
         this.loop = loop;
         this.metadata = metadata;
-        this.configuration = configuration;
+        this.entries = new ConfigEntries(configuration);
         this.creation = creation;
     }
 
@@ -94,7 +94,7 @@ public final class CreateTopicsHandler implements ApiHandler {
         if (!context.allows(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, name)) {
             return result.setTopicConfigErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
         }
-        for (var entry : ConfigEntries.ofTopic(configuration, image, name)) {
+        for (var entry : entries.ofTopic(image, name)) {
             result.configs().add(new CreatableTopicConfigs()
                     .setName(entry.name())
                     .setValue(entry.value())

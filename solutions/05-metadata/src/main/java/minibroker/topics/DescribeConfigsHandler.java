@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Objects;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataImage;
-import minibroker.metadata.MetadataRecord.ResourceKind;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.Responder;
@@ -12,11 +11,11 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.internals.Topic;
-import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
-import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ApiError;
@@ -41,8 +40,9 @@ public final class DescribeConfigsHandler implements ApiHandler {
             reply.reply(body.getErrorResponse(0, Errors.INVALID_REQUEST.exception("Unexpected resource type.")));
             return;
         }
+        var known = new ConfigEntries(configuration);
         reply.reply(new DescribeConfigsResponse(new DescribeConfigsResponseData().setResults(
-                request.resources().stream().map(resource -> describe(context, request, resource)).toList())));
+                request.resources().stream().map(resource -> describe(context, request, resource, known)).toList())));
     }
 
     private static ConfigResource.Type typeOf(DescribeConfigsResource resource) {
@@ -50,12 +50,12 @@ public final class DescribeConfigsHandler implements ApiHandler {
     }
 
     private DescribeConfigsResult describe(
-            ApiContext context, DescribeConfigsRequestData request, DescribeConfigsResource resource) {
+            ApiContext context, DescribeConfigsRequestData request, DescribeConfigsResource resource, ConfigEntries known) {
         var result = new DescribeConfigsResult().setErrorMessage("")
                 .setResourceType(resource.resourceType()).setResourceName(resource.resourceName());
         try {
             var wanted = resource.configurationKeys();
-            for (var entry : entries(context, resource)) {
+            for (var entry : entries(context, resource, known)) {
                 if (wanted == null || wanted.isEmpty() || wanted.contains(entry.name())) {
                     result.configs().add(entry
                             .setSynonyms(request.includeSynonyms() ? entry.synonyms() : List.of())
@@ -69,22 +69,23 @@ public final class DescribeConfigsHandler implements ApiHandler {
         }
     }
 
-    private List<DescribeConfigsResourceResult> entries(ApiContext context, DescribeConfigsResource resource) {
+    private List<DescribeConfigsResourceResult> entries(
+            ApiContext context, DescribeConfigsResource resource, ConfigEntries known) {
         return switch (typeOf(resource)) {
-            case TOPIC -> ofTopic(context, resource.resourceName());
+            case TOPIC -> ofTopic(context, resource.resourceName(), known);
             case BROKER -> ofBroker(context, resource.resourceName());
             case GROUP -> ofGroup(context, resource.resourceName());
             default -> throw Errors.INVALID_REQUEST.exception("Unsupported resource type: " + typeOf(resource));
         };
     }
 
-    private List<DescribeConfigsResourceResult> ofTopic(ApiContext context, String topic) {
+    private List<DescribeConfigsResourceResult> ofTopic(ApiContext context, String topic, ConfigEntries known) {
         AuthorizedOperations.checkTopic(context, AclOperation.DESCRIBE_CONFIGS, topic);
         Topic.validate(topic);
         if (metadata.image().topic(topic).isEmpty()) {
             throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception();
         }
-        return ConfigEntries.ofTopic(configuration, metadata.image(), topic);
+        return known.ofTopic(metadata.image(), topic);
     }
 
     private List<DescribeConfigsResourceResult> ofGroup(ApiContext context, String groupId) {
@@ -92,7 +93,7 @@ public final class DescribeConfigsHandler implements ApiHandler {
         if (groupId.isEmpty()) {
             throw Errors.INVALID_REQUEST.exception("Group name must not be empty");
         }
-        return ConfigEntries.of(configuration, metadata.image(), ResourceKind.GROUP, groupId);
+        return ConfigEntries.ofGroup(configuration, metadata.image(), groupId);
     }
 
     private List<DescribeConfigsResourceResult> ofBroker(ApiContext context, String brokerId) {

@@ -11,16 +11,16 @@ import minibroker.metadata.MetadataRecord.TopicRecord;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.config.ConfigResource.Type;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.ConfigResource.Type;
 import org.apache.kafka.common.message.AlterConfigsResponseData;
-import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -62,6 +62,21 @@ class ConfigsTest {
     @DisplayName("a topic's setting without a broker's behind it has no default among its synonyms")
     void noSynonyms() {
         assertThat(describe(Type.TOPIC, "readings", "remote.storage.enable").configs().get(0).synonyms()).isEmpty();
+    }
+
+    @Test
+    @DisplayName("settings are parsed again only after a change that concerns them")
+    void parsedOnce() {
+        alter(Type.TOPIC, "readings", OpType.SET, "segment.ms", "1000");
+        var ofBroker = desk.configuration.broker(desk.image());
+        var ofTopic = desk.configuration.topic(desk.image(), "readings");
+
+        desk.commit(new TopicRecord("alarms", new Uuid(2, 2)));
+        assertThat(desk.configuration.broker(desk.image())).isSameAs(ofBroker);
+        assertThat(desk.configuration.topic(desk.image(), "readings")).isSameAs(ofTopic);
+
+        alter(Type.BROKER, "", OpType.SET, "log.retention.ms", "800");
+        assertThat(desk.configuration.topic(desk.image(), "readings").get(TopicSettings.RETENTION_MS)).isEqualTo(800);
     }
 
     @Test
