@@ -3,6 +3,8 @@ package minibroker.topics;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataChange;
@@ -24,11 +26,14 @@ import org.slf4j.LoggerFactory;
  * individually. The response is sent once the accepted changes are committed.
  *
  * <p>If the client's timeout expires first, the response is {@code REQUEST_TIMED_OUT}, and the changes may still be committed.
+ *
+ * <p>Each broker applies a change in one turn, so a request with very many items is committed as several changes.
  */
 public final class AdminResponse {
     /** For requests without a timeout, and for those that are rejected without any change. */
     public static final int NO_TIMEOUT = Integer.MAX_VALUE;
 
+    private static final int ITEMS_PER_CHANGE = 100;
     private static final Logger LOG = LoggerFactory.getLogger(AdminResponse.class);
 
     /**
@@ -44,19 +49,28 @@ public final class AdminResponse {
         R of(MetadataImage image, T item, ApiError error);
     }
 
+    private final EventLoop loop;
     private final AbstractRequest request;
     private final Responder responder;
     private final EventLoop.Timer timeout;
+    private boolean isAtomic;
     private boolean replied;
 
     /** @param timeoutMs how long the client waits */
     public AdminResponse(EventLoop loop, int timeoutMs, AbstractRequest request, Responder responder) {
+        this.loop = loop;
         this.request = request;
         this.responder = responder;
         this.timeout = loop.schedule(timeoutMs, this::timedOut);
         if (timeoutMs <= 0) {
             timedOut();                                         // then nothing is changed either, as in Kafka
         }
+    }
+
+    /** Commits all accepted items together, however many they are. Returns this object. */
+    public AdminResponse atomically() {
+        isAtomic = true;
+        return this;
     }
 
     private void timedOut() {
@@ -71,6 +85,26 @@ public final class AdminResponse {
      */
     public <T, R> void decide(ClusterMetadata metadata, Collection<T> items, boolean validateOnly, Decision<T> decision,
             Result<T, R> result, Function<List<R>, AbstractResponse> response) {
+        var itemsPerChange = isAtomic || validateOnly ? Integer.MAX_VALUE : ITEMS_PER_CHANGE;
+        inPortions(List.copyOf(items), itemsPerChange, new ArrayList<R>(),
+                (portion, then) -> commit(metadata, portion, validateOnly, decision, result, then), response);
+    }
+
+    /** Commits one portion of the items after the other, and responds with the results of all. */
+    private <T, R> void inPortions(List<T> items, int size, List<R> results, BiConsumer<List<T>, Consumer<List<R>>> commit,
+            Function<List<R>, AbstractResponse> response) {
+        commit.accept(items.subList(0, Math.min(size, items.size())), ofPortion -> {
+            results.addAll(ofPortion);
+            if (items.size() <= size) {
+                reply(response.apply(results));
+            } else if (!replied) {
+                loop.submit(() -> inPortions(items.subList(size, items.size()), size, results, commit, response));
+            }
+        });
+    }
+
+    private <T, R> void commit(ClusterMetadata metadata, List<T> items, boolean validateOnly, Decision<T> decision,
+            Result<T, R> result, Consumer<List<R>> then) {
         metadata.change(image -> {
             var records = new ArrayList<MetadataRecord>();
             var results = new ArrayList<Function<Errors, R>>();
@@ -81,7 +115,7 @@ public final class AdminResponse {
                 reply(request.getErrorResponse(0, e));
             }
             return new MetadataChange(validateOnly || replied ? List.of() : records,
-                    error -> reply(response.apply(results.stream().map(each -> each.apply(error)).toList())));
+                    error -> then.accept(results.stream().map(each -> each.apply(error)).toList()));
         });
     }
 

@@ -2,6 +2,7 @@ package minibroker.topics;
 
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,12 +10,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import minibroker.log.LogDirectory;
 import minibroker.log.Logs;
-import minibroker.log.PartitionLog;
 import minibroker.metadata.LocalJournal;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.Responder;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsPartition;
@@ -82,8 +83,9 @@ public final class DescribeLogDirsHandler implements ApiHandler {
 
     private List<DescribeLogDirsTopic> topics(LogDirectory directory, DescribeLogDirsRequest request) {
         Map<String, DescribeLogDirsTopic> topics = new LinkedHashMap<>();
+        var isRequested = requested(request);
         for (var log : directory.logs()) {
-            if (!log.partition().equals(LocalJournal.PARTITION) && isRequested(request, log)) {
+            if (!log.partition().equals(LocalJournal.PARTITION) && isRequested.test(log.partition().topicPartition())) {
                 topics.computeIfAbsent(log.partition().topic(), name -> new DescribeLogDirsTopic().setName(name))
                         .partitions().add(new DescribeLogDirsPartition()
                                 .setPartitionIndex(log.partition().partition())
@@ -93,11 +95,13 @@ public final class DescribeLogDirsHandler implements ApiHandler {
         return List.copyOf(topics.values());
     }
 
-    private static boolean isRequested(DescribeLogDirsRequest request, PartitionLog log) {
+    private static Predicate<TopicPartition> requested(DescribeLogDirsRequest request) {
         if (request.isAllTopicPartitions()) {
-            return true;
+            return partition -> true;
         }
-        return request.data().topics().findAll(log.partition().topic()).stream()          // a topic may be listed twice
-                .anyMatch(topic -> topic.partitions().contains(log.partition().partition()));
+        var named = new LinkedHashSet<TopicPartition>();
+        request.data().topics().forEach(topic -> topic.partitions().forEach(
+                number -> named.add(new TopicPartition(topic.topic(), number))));
+        return named::contains;
     }
 }

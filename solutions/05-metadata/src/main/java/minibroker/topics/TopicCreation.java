@@ -2,18 +2,21 @@ package minibroker.topics;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import minibroker.metadata.MetadataImage;
+import minibroker.metadata.MetadataRecord;
 import minibroker.metadata.MetadataRecord.ConfigRecord;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.metadata.MetadataRecord.ResourceKind;
 import minibroker.metadata.MetadataRecord.TopicRecord;
-import minibroker.metadata.MetadataRecord;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.ApiException;
@@ -102,10 +105,8 @@ public final class TopicCreation {
         }
         // In names of metrics dots become underscores, so Kafka does not allow two topics that differ only in that.
         if (Topic.hasCollisionChars(name)) {
-            for (var existing : image.topics().keySet()) {
-                if (Topic.hasCollision(name, existing)) {
-                    throw new InvalidTopicException("Topic '" + name + "' collides with existing topic: " + existing);
-                }
+            for (var existing : spellings(image, name, each -> each == '.' || each == '_' ? "._" : Character.toString(each))) {
+                throw new InvalidTopicException("Topic '" + name + "' collides with existing topic: " + existing);
             }
         }
         whyNoFolder(image, name).ifPresent(why -> {
@@ -125,10 +126,34 @@ public final class TopicCreation {
             return Optional.of("Topic '" + name
                     + "' cannot have a folder: Windows reserves names that begin like this for devices.");
         }
-        return Stream.concat(image.topics().keySet().stream(), Stream.of(Topic.CLUSTER_METADATA_TOPIC_NAME))
+        return Stream.concat(spellings(image, name, TopicCreation::cases).stream(), Stream.of(Topic.CLUSTER_METADATA_TOPIC_NAME))
                 .filter(existing -> existing.equalsIgnoreCase(name) && !existing.equals(name)).findFirst()
                 .map(existing -> "Topic '" + name + "' differs from existing topic '" + existing
                         + "' only in upper and lower case, which the disk of this broker does not distinguish.");
+    }
+
+    private static String cases(int character) {
+        var text = Character.toString(character);
+        return Character.isLetter(character) ? text.toUpperCase(Locale.ROOT) + text.toLowerCase(Locale.ROOT) : text;
+    }
+
+    /**
+     * Returns the topics whose names differ from this one at most in variants of its characters. It extends only the prefixes
+     * with which some topic begins, so it does not look at all topics.
+     *
+     * @param variants returns the characters that count as equal to one, including itself
+     */
+    private static List<String> spellings(MetadataImage image, String name, IntFunction<String> variants) {
+        var prefixes = List.of("");
+        for (var character : name.toCharArray()) {
+            var longer = new ArrayList<String>();
+            for (var variant : variants.apply(character).toCharArray()) {
+                prefixes.forEach(prefix -> longer.add(prefix + variant));
+            }
+            longer.removeIf(prefix -> !Objects.toString(image.topics().ceilingKey(prefix), "").startsWith(prefix));
+            prefixes = longer;
+        }
+        return prefixes.stream().filter(image.topics()::containsKey).toList();
     }
 
     private static Map<String, String> configOf(CreatableTopic wanted) {

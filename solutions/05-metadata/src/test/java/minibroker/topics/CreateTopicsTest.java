@@ -9,12 +9,12 @@ import java.util.stream.IntStream;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
-import org.apache.kafka.common.message.CreateTopicsRequestData;
-import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.CreateTopicsRequest;
@@ -59,6 +59,24 @@ class CreateTopicsTest {
         desk.journal.commit();
 
         assertThat(reply.<CreateTopicsResponse>response().data().topics().find("readings").errorCode()).isZero();
+    }
+
+    @Test
+    @DisplayName("commits many topics in several turns, and finds collisions between them")
+    void manyTopics() {
+        IntStream.range(0, 150).forEach(i -> request.topics().add(topic("ship.readings_" + i, 1, 1)));
+        request.topics().add(topic("ship_readings.1", 1, 1));
+        request.topics().add(topic("ship_readings.", 1, 1));
+        var reply = desk.send(handler(), request());
+
+        desk.journal.commit();
+        assertThat(desk.image().topics()).hasSize(100);
+        desk.world.runFor(1);
+        desk.journal.commit();
+
+        assertThat(reply.<CreateTopicsResponse>response().errorCounts())
+                .isEqualTo(Map.of(Errors.NONE, 151, Errors.INVALID_TOPIC_EXCEPTION, 1));
+        assertThat(desk.image().topic("ship_readings.1")).isEmpty();
     }
 
     @Test

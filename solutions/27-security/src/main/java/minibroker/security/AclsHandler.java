@@ -1,6 +1,7 @@
 package minibroker.security;
 
 import java.util.List;
+import java.util.stream.Stream;
 import minibroker.metadata.ClusterMetadata;
 import minibroker.metadata.MetadataImage;
 import minibroker.runtime.EventLoop;
@@ -65,8 +66,9 @@ public final class AclsHandler {
                 new DescribeAclsResponseData().setResources(DescribeAclsResponse.aclsResources(found)), context.apiVersion()));
     }
 
+    /** The ACLs take effect together, because a permission without the denial next to it would allow too much. */
     private void create(ApiContext context, AbstractRequest request, Responder reply) {
-        new AdminResponse(loop, AdminResponse.NO_TIMEOUT, request, reply).decide(metadata,
+        new AdminResponse(loop, AdminResponse.NO_TIMEOUT, request, reply).atomically().decide(metadata,
                 ((CreateAclsRequest) request).aclCreations(), false,
                 (image, creation) -> added(image, checked(creation)),
                 (image, creation, error) ->
@@ -80,7 +82,7 @@ public final class AclsHandler {
 
     /** Each filter reports what it matches before the request, also if an earlier filter has removed that already. */
     private void delete(ApiContext context, AbstractRequest request, Responder reply) {
-        new AdminResponse(loop, AdminResponse.NO_TIMEOUT, request, reply).decide(metadata,
+        new AdminResponse(loop, AdminResponse.NO_TIMEOUT, request, reply).atomically().decide(metadata,
                 ((DeleteAclsRequest) request).filters(), false,
                 (image, filter) -> matching(image, filter).stream().map(acl -> new Acls.AclRecord(acl, true)).toList(),
                 (image, filter, error) -> deleted(error.isSuccess() ? matching(metadata.image(), filter) : List.of(), error),
@@ -93,7 +95,16 @@ public final class AclsHandler {
     }
 
     private static List<Acl> matching(MetadataImage image, AclBindingFilter filter) {
-        return Acls.in(image).all().stream().filter(acl -> filter.matches(binding(acl))).toList();
+        return candidates(Acls.in(image), filter).filter(acl -> filter.matches(binding(acl))).toList();
+    }
+
+    /** Looks up the resource if the filter names exactly one, because a request can have a filter for each ACL. */
+    private static Stream<Acl> candidates(Acls acls, AclBindingFilter filter) {
+        var resource = filter.patternFilter();
+        var user = filter.entryFilter().principal();
+        return resource.matchesAtMostOne() && resource.patternType().isSpecific()
+                ? acls.about(resource.resourceType(), resource.patternType(), resource.name(), user)
+                : acls.all().stream().filter(acl -> user == null || acl.user().equals(user));
     }
 
     private static AclBinding binding(Acl acl) {

@@ -4,8 +4,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import minibroker.metadata.MetadataImage;
-import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.metadata.MetadataRecord;
+import minibroker.metadata.MetadataRecord.PartitionRecord;
 import org.apache.kafka.common.Uuid;
 import org.pcollections.TreePMap;
 
@@ -22,7 +22,7 @@ public record Reassignments(TreePMap<String, ReassignmentRecord> byPartition) im
     }
 
     public Optional<ReassignmentRecord> find(Uuid topicId, int partition) {
-        return Optional.ofNullable(byPartition.get(key(topicId, partition)));
+        return byPartition.isEmpty() ? Optional.empty() : Optional.ofNullable(byPartition.get(key(topicId, partition)));
     }
 
     public boolean isMoving(PartitionRecord partition) {
