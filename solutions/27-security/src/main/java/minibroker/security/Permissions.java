@@ -1,5 +1,7 @@
 package minibroker.security;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import minibroker.metadata.MetadataImage;
@@ -12,6 +14,10 @@ import org.apache.kafka.common.resource.PatternType;
  * its controller listener must be open before it can get the current ones. Loop thread only.
  */
 public final class Permissions {
+    private static final int MAX_DECISIONS = 10_000;
+    private static final int LONGEST_NAME = 249;                // that of a topic; a client can send much longer ones
+
+    private final Map<Action, Boolean> decisions = new LinkedHashMap<>();      // of the current authorizer
     private final Set<String> superUsers;
     private final boolean allowIfNoAcl;
     private Supplier<MetadataImage> image = () -> MetadataImage.EMPTY;
@@ -30,8 +36,14 @@ public final class Permissions {
         acls = null;
     }
 
+    /** Remembers its decisions, because a thousand users can have ACLs for one prefix, and a Fetch asks for each partition. */
     boolean allows(Action action) {
-        return authorizer().allows(action);
+        var current = authorizer();
+        if (decisions.size() == MAX_DECISIONS) {
+            decisions.clear();
+        }
+        var mayRemember = action.name().length() <= LONGEST_NAME;
+        return mayRemember ? decisions.computeIfAbsent(action, current::allows) : current.allows(action);
     }
 
     /**
@@ -51,6 +63,7 @@ public final class Permissions {
         var current = Acls.in(image.get());
         if (current != acls) {
             acls = current;
+            decisions.clear();
             authorizer = new Authorizer(acls.all(), superUsers, allowIfNoAcl);
         }
         return authorizer;

@@ -2,6 +2,7 @@ package minibroker.security;
 
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataRecord;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.pcollections.TreePSet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -94,6 +96,31 @@ class AuthorizerTest {
         permissions.begin(() -> MetadataImage.EMPTY);
 
         assertThat(permissions.allows(action("bob READ a"))).isTrue();
+    }
+
+    @Test
+    @DisplayName("forgets its decisions when an ACL changes")
+    void changedAcl() {
+        var acl = acls("ALLOW bob READ a").get(0);
+        var image = new AtomicReference<>(MetadataImage.EMPTY.with(new Acls.AclRecord(acl, false)));
+        var permissions = new Permissions(SUPER_USERS, false);
+        permissions.begin(image::get);
+        assertThat(permissions.allows(action("bob READ a"))).isTrue();
+
+        image.set(image.get().with(new Acls.AclRecord(acl, true)));
+
+        assertThat(permissions.allows(action("bob READ a"))).isFalse();
+    }
+
+    @Test
+    @DisplayName("finds the ACLs of one resource, for one user or for all")
+    void ofOneResource() {
+        var all = acls("ALLOW bob READ a, ALLOW alice READ b, DENY bob ALL b, ALLOW bob READ b, ALLOW eve READ b, DENY * ALL c");
+        var stored = new Acls(TreePSet.from(all));
+
+        assertThat(stored.about(ResourceType.TOPIC, PatternType.LITERAL, "b", null)).isEqualTo(all.subList(1, 5));
+        assertThat(stored.about(ResourceType.TOPIC, PatternType.LITERAL, "b", "User:bob")).isEqualTo(all.subList(2, 4));
+        assertThat(stored.about(ResourceType.TOPIC, PatternType.PREFIXED, "b", null)).isEmpty();
     }
 
     private static List<Acl> acls(String rules) {
