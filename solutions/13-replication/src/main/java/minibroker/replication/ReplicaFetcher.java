@@ -11,6 +11,7 @@ import java.util.Set;
 import minibroker.log.PartitionLog;
 import minibroker.record.BatchFormat;
 import minibroker.record.BatchHeader;
+import minibroker.runtime.Pacer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.ReplicaState;
@@ -169,13 +170,16 @@ final class ReplicaFetcher {
         session.drainTo(data);
         var request = new FetchRequest(data, ApiKeys.FETCH.latestVersion(false));
         shared.peers().<FetchResponse>send(address, request, shared.timeoutMs(), (response, failure) -> {
-            isFetching = false;
+            var truncations = shared.newPacer();
             if (failure == null) {
-                answered(response);
+                answered(response, truncations);
             } else {
                 LOG.debug("cannot fetch from broker {}: {}", leader, failure.getMessage());
             }
-            fetch();                                           // after a failure, the client waits a little before it connects
+            truncations.run(() -> {
+                isFetching = false;
+                fetch();                                       // after a failure, the client waits a little before it connects
+            });
         });
     }
 
@@ -191,7 +195,8 @@ final class ReplicaFetcher {
 
     // ---- response ----
 
-    private void answered(FetchResponse response) {
+    /** A truncation waits for the disk, and a former leader may need one in each partition, so these take several turns. */
+    private void answered(FetchResponse response, Pacer truncations) {
         if (response.error() != Errors.NONE) {
             pauseAll();
             return;
@@ -200,15 +205,20 @@ final class ReplicaFetcher {
         for (var topic : response.data().responses()) {
             for (var answer : topic.partitions()) {
                 var each = session.ownerOf(topic.topicId(), answer.partitionIndex());
-                if (each != null && followed.get(each.partition) == each) {
-                    touched.add(each.partition);
-                    answered(each, answer);
+                if (answer.divergingEpoch().endOffset() >= 0) {
+                    truncations.run(() -> answered(each, answer));
+                } else {
+                    answered(each, answer);                    // its records are valid only in this turn
                 }
             }
         }
     }
 
     private void answered(Followed each, PartitionData answer) {
+        if (each == null || followed.get(each.partition) != each) {
+            return;
+        }
+        touched.add(each.partition);
         var error = Errors.forCode(answer.errorCode());
         var log = shared.logOf(each.partition);
         if (error != Errors.NONE || log.isEmpty()) {

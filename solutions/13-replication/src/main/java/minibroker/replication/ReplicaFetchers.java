@@ -14,6 +14,7 @@ import minibroker.metadata.PartitionListener;
 import minibroker.produce.Partitions;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
+import minibroker.runtime.Pacer;
 import minibroker.runtime.Settings;
 import minibroker.wire.PeerClient;
 import org.apache.kafka.common.TopicIdPartition;
@@ -106,6 +107,10 @@ public final class ReplicaFetchers implements PartitionListener {
 
     EventLoop loop() {
         return loop;
+    }
+
+    Pacer newPacer() {
+        return partitions.logs().newPacer();
     }
 
     PeerClient peers() {
