@@ -33,11 +33,10 @@ final class LocalLog {
     private final BackgroundTasks background;
     private final SegmentList segments;
     private final RecoveryPoint recoveryPoint;
+    private final OldSegments oldSegments;
     private final RollRule rollRule;
     private final LongConsumer whenRolled;
     private LogSettings settings;
-    private long removals;                   // segments removed from the front since the start
-    private long removalsForced;             // how many of these removals are durable
 
     /** @param whenRolled receives the base offset of each new segment, before any other code learns of its batches */
     LocalLog(LogFiles files, BackgroundTasks background, SegmentList segments, LogSettings settings, RecoveryPoint.Guard guard,
@@ -48,6 +47,7 @@ final class LocalLog {
         this.settings = settings;
         this.whenRolled = whenRolled;
         this.recoveryPoint = new RecoveryPoint(files, segments, background, guard);
+        this.oldSegments = new OldSegments(files, segments, background, () -> settings().fileDeleteDelayMs());
         this.rollRule = new RollRule(background.env(), settings);
     }
 
@@ -93,7 +93,7 @@ final class LocalLog {
     }
 
     /**
-     * Lets the worker force the name of the first segment when that becomes half full. Otherwise {@link LogFiles#create} would do
+     * Lets the worker force the name of the first segment when that becomes half full. Otherwise {@link #nextSegment} would do
      * it on the event loop, and could wait until all records of the segment are on disk.
      */
     private void prepareFirstRoll(long bytesBefore) {
@@ -105,8 +105,7 @@ final class LocalLog {
 
     /** Adds the new segment to the log only after the append has succeeded, so a full disk leaves no trace. */
     private int appendToNewSegment(ByteBuffer bytes, AppendBatches batches) throws IOException {
-        segments.active().seal();
-        var fresh = files.create(endOffset(), settings);
+        var fresh = nextSegment();
         int position;
         try {
             position = fresh.append(bytes, batches.headers());
@@ -120,8 +119,20 @@ final class LocalLog {
 
     /** Starts a new segment without appending anything. */
     private void roll() throws IOException {
+        rolledTo(nextSegment());
+    }
+
+    /**
+     * Seals the active segment, and creates the next one. The name of the first segment must be durable before there is a second
+     * one: if a power loss lost only the first, the log would begin in the middle, and nothing would show that. Usually the
+     * worker has forced it by then. If a later segment is lost, recovery finds the gap.
+     */
+    private Segment nextSegment() throws IOException {
         segments.active().seal();
-        rolledTo(files.create(endOffset(), settings));
+        if (segments.size() == 1 && files.hasUnforcedCreations()) {
+            files.forceNamesNow();
+        }
+        return files.create(endOffset(), settings);
     }
 
     /** Makes {@code fresh} the active segment, reports that, and lets the worker force the segments before it. */
@@ -186,8 +197,9 @@ final class LocalLog {
     }
 
     Optional<TimestampAndOffset> maxTimestamp(long fromOffset) throws IOException {
-        var youngest = segments.first();
-        for (var segment : segments.all()) {
+        var readable = segments.all().subList(segments.indexOf(fromOffset), segments.size());
+        var youngest = readable.get(0);
+        for (var segment : readable) {
             youngest = segment.maxTimestamp() > youngest.maxTimestamp() ? segment : youngest;
         }
         return youngest.findByTimestamp(youngest.maxTimestamp(), fromOffset);
@@ -214,40 +226,9 @@ final class LocalLog {
         }
     }
 
-    /** Removes the segments that end at {@code offset} or before it, except the active one. Their files are deleted later. */
+    /** See {@link OldSegments#removeBelow}. */
     void removeBelow(long offset) throws IOException {
-        var gone = new ArrayList<LogFiles.RemovedFiles>();
-        try {
-            while (segments.size() > 1 && segments.endOf(0) <= offset) {
-                gone.add(removeFirst());
-            }
-        } finally {                                   // if one cannot be renamed, those before it are still removed
-            forceRemovalsLater();
-            deleteLater(gone);
-        }
-    }
-
-    /**
-     * Renames the files of the oldest segment, and removes it from the list. Before that, the previous removal and the names of
-     * the remaining segments must be durable, because a power loss that undid an earlier rename but kept a later one would leave
-     * a gap. Usually the worker has forced them by then.
-     */
-    private LogFiles.RemovedFiles removeFirst() throws IOException {
-        if (removals > removalsForced || files.hasUnforcedCreations()) {
-            files.forceNamesNow();
-        }
-        var removed = files.remove(segments.first());
-        segments.removeFirst();
-        removals++;
-        return removed;
-    }
-
-    private void forceRemovalsLater() {
-        var removalsNow = removals;
-        if (removalsNow > removalsForced) {
-            background.onWorker(files::forceNames, () -> removalsForced = removalsNow,
-                    failure -> background.cleanUpFailed("force the names in", files.directory(), failure));
-        }
+        oldSegments.removeBelow(offset);
     }
 
     private void deleteLater(List<LogFiles.RemovedFiles> gone) {
@@ -275,6 +256,7 @@ final class LocalLog {
 
     /** Truncates the log to {@code newEnd}, which is after its start. Forces this, so that removed batches cannot reappear. */
     void truncateTo(long newEnd) throws IOException {
+        oldSegments.stop();
         recoveryPoint.beforeTruncation(segments.get(segments.indexOf(newEnd)).baseOffset(), newEnd);
         var gone = new ArrayList<LogFiles.RemovedFiles>();
         while (segments.active().baseOffset() >= newEnd) {        // the last one first, so a crash leaves no gap
@@ -290,6 +272,7 @@ final class LocalLog {
 
     /** Removes all segments. The log is then empty and continues at {@code offset}. */
     void truncateFullyAndStartAt(long offset) throws IOException {
+        oldSegments.stop();
         recoveryPoint.beforeTruncation(Math.min(offset, startOffset()), offset);
         var gone = new ArrayList<LogFiles.RemovedFiles>();
         for (int i = segments.size() - 1; i > 0; i--) {
@@ -347,6 +330,7 @@ final class LocalLog {
     /** Completes the index files and releases all files. */
     void close() throws IOException {
         recoveryPoint.stop();
+        oldSegments.stop();
         for (var segment : segments.all()) {
             segment.close();
         }
@@ -355,6 +339,7 @@ final class LocalLog {
     /** Releases all files without writing, because a log may be deleted while the disk is full. */
     void release() {
         recoveryPoint.stop();
+        oldSegments.stop();
         segments.all().forEach(Segment::release);
     }
 }

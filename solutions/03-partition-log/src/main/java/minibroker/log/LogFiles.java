@@ -69,15 +69,8 @@ final class LogFiles {
         return storage.list(directory);
     }
 
-    /**
-     * Creates an empty segment. The name of the first segment must be durable before there is a second one: if a power loss lost
-     * only the first, the log would begin in the middle, and nothing would show that. Usually the worker has forced it by then.
-     * If a later segment is lost, recovery finds the gap.
-     */
+    /** Creates an empty segment. Its name is not durable yet. */
     Segment create(long baseOffset, LogSettings settings) throws IOException {
-        if (hasUnforcedCreations() && baseOffsets(SegmentNames.LOG).size() == 1) {
-            forceNamesNow();
-        }
         creations++;
         return Segment.create(storage, directory, baseOffset, limits(settings));
     }

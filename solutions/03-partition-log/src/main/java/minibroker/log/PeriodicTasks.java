@@ -3,10 +3,13 @@ package minibroker.log;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import minibroker.runtime.EventLoop;
+import minibroker.runtime.Pacer;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,12 +23,15 @@ final class PeriodicTasks {
     private final Checkpoints checkpoints;
     private final Map<TopicPartition, PartitionLog> logs;
     private final Map<String, EventLoop.Timer> timers = new LinkedHashMap<>();           // the next run of each task
+    private final Set<TopicPartition> dueForRetention = new LinkedHashSet<>();
+    private final Pacer pacer;
 
     /** @param logs a live view of the open logs */
     PeriodicTasks(BackgroundTasks background, Checkpoints checkpoints, Map<TopicPartition, PartitionLog> logs) {
         this.background = background;
         this.checkpoints = checkpoints;
         this.logs = logs;
+        this.pacer = new Pacer(background.env().clock()::nanos, event -> background.in(0, event));
     }
 
     /** Schedules the first run of each task. {@code whenDeleted} is called if a folder has disappeared. */
@@ -56,17 +62,27 @@ final class PeriodicTasks {
         }));
     }
 
+    /** Takes several turns if many logs have work, as when the segments of a large topic reach their age together. */
     private void applyRetention() {
-        for (var log : List.copyOf(logs.values())) {
-            try {
-                log.applyRetention(background.nowMs());
-            } catch (IOException e) {
-                LOG.warn("Could not apply retention to {}: {}", log, e.toString());
+        for (var name : List.copyOf(logs.keySet())) {
+            if (dueForRetention.add(name)) {
+                pacer.run(() -> applyRetention(name));
             }
         }
     }
 
+    private void applyRetention(TopicPartition name) {
+        try {
+            if (dueForRetention.remove(name) && logs.containsKey(name)) {
+                logs.get(name).applyRetention(background.nowMs());
+            }
+        } catch (IOException e) {
+            LOG.warn("Could not apply retention to {}: {}", logs.get(name), e.toString());
+        }
+    }
+
     void cancel() {
+        dueForRetention.clear();
         timers.values().forEach(EventLoop.Timer::cancel);
     }
 }

@@ -37,6 +37,7 @@ final class RecoveryPoint {
     private final BackgroundTasks background;
     private final Guard guard;
     private long offset;
+    private long requestedUpTo;              // the worker has the jobs that move the offset this far
     private int truncations;                 // a force that began before a truncation does not cover what is written after it
     private boolean directoryForced;         // segments force their own names, but not that of their directory
     private EventLoop.Timer flushTimer;
@@ -79,7 +80,8 @@ final class RecoveryPoint {
             if (!directoryForced) {
                 background.onWorker(files::forceDirectory, () -> directoryForced = true, this::failed);   // jobs run in order
             }
-            for (int i = segments.indexOf(offset); i < segments.size() && segments.get(i).baseOffset() < end; i++) {
+            var first = segments.indexOf(Math.max(offset, requestedUpTo));
+            for (int i = first; i < segments.size() && segments.get(i).baseOffset() < end; i++) {
                 forceLater(segments.get(i));
             }
         } catch (IOException e) {
@@ -91,6 +93,7 @@ final class RecoveryPoint {
         var end = segment.nextOffset();
         var truncationsBefore = truncations;
         background.onWorker(segment.forceJob(), () -> forced(end, truncationsBefore), this::failed);
+        requestedUpTo = end;
     }
 
     private void forced(long end, int truncationsBefore) {
@@ -149,6 +152,7 @@ final class RecoveryPoint {
         files.settleSwap();
         guard.beforeTruncation(intactTo, newEnd);
         offset = Math.min(offset, intactTo);
+        requestedUpTo = 0;
         truncations++;
     }
 
