@@ -106,7 +106,8 @@ final class CleanableLog {
 
     /** The share of dirty bytes in what is cleanable; 0 as long as the log need not be compacted. */
     double urgency(long nowMs) {
-        if (nowMs < notBeforeMs) {
+        var isLosingSegments = log.segments().get(0).nextOffset() <= log.offsets().logStartOffset();
+        if (nowMs < notBeforeMs || isLosingSegments || !log.settings().compacted()) {
             return 0;
         }
         long bytes = 0;

@@ -2,10 +2,12 @@ package minibroker.compaction;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.ToLongFunction;
 import minibroker.log.LogDirectory;
 import minibroker.log.OffsetCheckpoint;
@@ -18,7 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compacts the logs of a broker, one after the other: always the one with the largest share of dirty bytes.
+ * Compacts the logs of a broker, one after the other. Each round takes the logs that need it, beginning with the largest share of
+ * dirty bytes. Looking at all logs again after each compaction would take too long if there are thousands.
  *
  * <p>How far each log is compacted is known in memory, and written to a file when the broker stops. After a crash all logs count
  * as dirty again. Kafka writes that file, {@code cleaner-offset-checkpoint}, after each compaction, and so has to correct it
@@ -37,6 +40,7 @@ public final class LogCleaner {
     private final long heapBytes;
     private final OffsetCheckpoint checkpoint;
     private final Map<TopicIdPartition, CleanableLog> cleanable = new LinkedHashMap<>();
+    private final Queue<CleanableLog> round = new ArrayDeque<>();
     private ToLongFunction<TopicIdPartition> others = partition -> Long.MAX_VALUE;
     private boolean stopped;
 
@@ -99,9 +103,14 @@ public final class LogCleaner {
         if (stopped) {
             return;
         }
-        cleanable.values().removeIf(known -> !isOpen(known.log()));
-        logs.logs().forEach(log -> add(log, 0));
-        mostUrgent().ifPresentOrElse(this::compact, this::lookAgain);
+        var nowMs = env.clock().wallMs();
+        while (!round.isEmpty() && !(isOpen(round.element().log()) && round.element().urgency(nowMs) > 0)) {
+            round.remove();                                  // it has changed since the round began
+        }
+        if (round.isEmpty()) {
+            beginRound(nowMs);
+        }
+        Optional.ofNullable(round.poll()).ifPresentOrElse(this::compact, this::lookAgain);
     }
 
     private void compact(CleanableLog next) {
@@ -122,10 +131,12 @@ public final class LogCleaner {
         }
     }
 
-    private Optional<CleanableLog> mostUrgent() {
-        var nowMs = env.clock().wallMs();
-        return cleanable.values().stream()
-                .filter(log -> log.log().settings().compacted() && log.urgency(nowMs) > 0)
-                .max(Comparator.comparingDouble(log -> log.urgency(nowMs)));
+    private void beginRound(long nowMs) {
+        cleanable.values().removeIf(known -> !isOpen(known.log()));
+        logs.logs().forEach(log -> add(log, 0));
+        cleanable.values().stream().map(log -> Map.entry(log, log.urgency(nowMs)))
+                .filter(urgency -> urgency.getValue() > 0)
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .forEach(urgency -> round.add(urgency.getKey()));
     }
 }

@@ -12,6 +12,8 @@ import minibroker.segment.Segment;
  * <p>Loop thread only. Kafka: {@code Cleaner.groupSegmentsBySize}.
  */
 final class SegmentGroups {
+    private static final int MAX_SEGMENTS = 64;              // the event loop renames all files of a group in one turn
+
     private final ArrayDeque<Segment> segments;              // not in a group yet
     private final long segmentBytes;
     private Segment tail;                                    // of the group before; null if it has left none
@@ -45,7 +47,8 @@ final class SegmentGroups {
         do {
             bytes += segments.element().sizeBytes();
             group.add(segments.remove());
-        } while (canBeginAt(group.get(0).baseOffset()) && bytes + segments.element().sizeBytes() <= segmentBytes);
+        } while (group.size() < MAX_SEGMENTS && canBeginAt(group.get(0).baseOffset())
+                && bytes + segments.element().sizeBytes() <= segmentBytes);
         return group;
     }
 }

@@ -36,6 +36,20 @@ class CompactionTest {
     }
 
     @Test
+    @DisplayName("replaces at most 64 segments in one turn, even if all would fit into one")
+    void manySegments() {
+        world.start();
+        update(1500);
+        world.with("internal.segment.bytes", "1000000").stop();
+        var before = world.start().log.segments().size();
+
+        world.simulation.runUntil(() -> world.log.segments().size() < before, 10_000);
+
+        assertThat(before).isGreaterThan(100);
+        assertThat(before - world.log.segments().size()).isBetween(1, 64);
+    }
+
+    @Test
     @DisplayName("changes nothing while the disk is full, and succeeds later")
     void fullDisk() {
         world.start();
