@@ -117,6 +117,24 @@ final class Cluster {
         }
     }
 
+    /** Starts JMX in each node, as an exporter or JConsole would. */
+    void startJmx() throws Exception {
+        for (var process : processes.values()) {
+            run(Path.of(JAVA).resolveSibling("jcmd").toString(), Long.toString(process.pid()), "ManagementAgent.start_local");
+        }
+    }
+
+    /** Counts the names that contain {@code part} in this folder of all data directories. */
+    long countFiles(String subfolder, String part) throws IOException {
+        var count = 0L;
+        for (int node = 0; node < nodes; node++) {
+            try (var files = Files.list(file(node, "").resolve(subfolder))) {
+                count += files.filter(file -> file.getFileName().toString().contains(part)).count();
+            }
+        }
+        return count;
+    }
+
     void kill(int node) {
         processes.remove(node).destroyForcibly().onExit().join();
     }
