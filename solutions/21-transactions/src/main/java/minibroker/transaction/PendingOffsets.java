@@ -1,8 +1,10 @@
 package minibroker.transaction;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -24,10 +26,13 @@ import org.apache.kafka.common.protocol.Errors;
  * keeps that one, too. Loop thread only. Kafka: {@code OffsetMetadataManager.replayEndTransactionMarker}.
  */
 public final class PendingOffsets implements CoordinatorLog.State {
+    private record Key(String groupId, TopicPartition partition) {}
+
     private final CoordinatorLog log;
     private final OffsetCoordinator offsets;
     private final GroupCoordinator groups;
     private final Map<String, Map<TopicPartition, PendingCommits>> byGroup = new TreeMap<>();
+    private final Map<Long, Set<Key>> byProducer = new TreeMap<>();     // so a marker visits only the offsets of its producer
 
     /** Takes the place of {@code offsets} as the state of its log. */
     public PendingOffsets(CoordinatorLog log, OffsetCoordinator offsets, GroupCoordinator groups) {
@@ -59,15 +64,34 @@ public final class PendingOffsets implements CoordinatorLog.State {
             replay(record);
         } else if (batch.isControl()) {
             var isCommit = TransactionMarker.of(record).isCommit();
-            byGroup.keySet().stream().filter(keys).map(byGroup::get).forEach(partitions -> {
-                partitions.values().forEach(pending -> pending.end(batch.producerId(), isCommit).ifPresent(offsets::replay));
-                partitions.values().removeIf(PendingCommits::isEmpty);
-            });
-            byGroup.values().removeIf(Map::isEmpty);
+            take(batch.producerId(), keys).forEach(key -> end(key, batch.producerId(), isCommit));
         } else if (OffsetCoordinator.parse(record).orElse(null) instanceof OffsetCommit commit) {
             byGroup.computeIfAbsent(commit.groupId(), id -> new LinkedHashMap<>())
                     .computeIfAbsent(commit.partition(), partition -> new PendingCommits()).add(batch.producerId(), commit);
+            byProducer.computeIfAbsent(batch.producerId(), id -> new LinkedHashSet<>())
+                    .add(new Key(commit.groupId(), commit.partition()));
         }
+    }
+
+    /** Removes from the index what the producer has written for these groups, and returns it. */
+    private List<Key> take(long producerId, Predicate<String> groupIds) {
+        var written = byProducer.getOrDefault(producerId, Set.of());
+        var taken = written.stream().filter(key -> groupIds.test(key.groupId())).toList();
+        taken.forEach(written::remove);
+        if (written.isEmpty()) {
+            byProducer.remove(producerId);
+        }
+        return taken;
+    }
+
+    private void end(Key key, long producerId, boolean isCommit) {
+        byGroup.computeIfPresent(key.groupId(), (groupId, partitions) -> {
+            partitions.computeIfPresent(key.partition(), (partition, pending) -> {
+                pending.end(producerId, isCommit).ifPresent(offsets::replay);
+                return pending.isEmpty() ? null : pending;
+            });
+            return partitions.isEmpty() ? null : partitions;
+        });
     }
 
     @Override
@@ -89,6 +113,7 @@ public final class PendingOffsets implements CoordinatorLog.State {
     @Override
     public void dropped(Predicate<String> keys) {
         byGroup.keySet().removeIf(keys);
+        List.copyOf(byProducer.keySet()).forEach(producerId -> take(producerId, keys));
         offsets.dropped(keys);
     }
 }
