@@ -22,9 +22,11 @@ public final class ProtocolVote {
     /** Returns the protocol with the most votes. Each member votes for the first one on its list that all support. */
     public static String winner(GroupMetadata group) {
         var members = group.members().values();
+        var common = members.iterator().next().protocols().keySet().stream()
+                .filter(protocol -> isSupportedByAll(members, protocol)).toList();
         var votes = new LinkedHashMap<String, Integer>();
         for (var member : members) {
-            member.protocols().keySet().stream().filter(protocol -> isSupportedByAll(members, protocol)).findFirst()
+            member.protocols().keySet().stream().filter(common::contains).findFirst()
                     .ifPresent(protocol -> votes.merge(protocol, 1, Integer::sum));
         }
         return Collections.max(votes.entrySet(), Map.Entry.comparingByValue()).getKey();

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import minibroker.group.GroupEffect.Answer;
 import minibroker.group.GroupEffect.Save;
 import minibroker.group.GroupMetadata.State;
@@ -56,7 +57,8 @@ final class TimedGroup {
         if (belongsToThisGeneration(joining)) {
             return List.of(new Answer(memberId, Errors.NONE, now));
         }
-        var former = now.members().values().stream().filter(member -> member.isReplacedBy(joining)).toList();
+        var former = !joining.isStatic() ? List.<String>of()
+                : now.members().values().stream().filter(each -> each.isReplacedBy(joining)).map(GroupMember::memberId).toList();
         startWaiting(memberId);
         var answers = new LinkedHashMap<>(group.join(joining));
         answers.remove(memberId, Errors.REBALANCE_IN_PROGRESS);           // meant for an earlier request of the same member
@@ -64,7 +66,7 @@ final class TimedGroup {
         if (now.state() == State.PREPARING_REBALANCE) {
             missing.remove(memberId);
         }
-        former.forEach(member -> effects.addAll(remove(nowMs, member.memberId())));
+        effects.addAll(remove(nowMs, former));
         return effects;
     }
 
@@ -109,16 +111,20 @@ final class TimedGroup {
         return error;
     }
 
-    /** A member leaves, or is removed. */
-    List<GroupEffect> leave(long nowMs, String memberId) {
-        return now.members().containsKey(memberId) ? remove(nowMs, memberId) : List.of();
+    /** Members leave, or are removed. */
+    List<GroupEffect> leave(long nowMs, String... memberIds) {
+        return remove(nowMs, Stream.of(memberIds).filter(this::hasMember).toList());
     }
 
     /** Time has passed: removes members that are silent or late. Due at {@link #nextTickMs}; harmless at any other time. */
     List<GroupEffect> tick(long nowMs) {
-        var effects = new ArrayList<GroupEffect>();
-        sessions.ended(nowMs).forEach(memberId -> effects.addAll(remove(nowMs, memberId)));
-        if (nowMs >= phaseEndsMs) {
+        return tick(nowMs, nowMs);
+    }
+
+    /** The same for a tick that has waited since {@code dueMs}. It ignores later deadlines, because requests have waited, too. */
+    List<GroupEffect> tick(long nowMs, long dueMs) {
+        var effects = remove(nowMs, sessions.ended(dueMs));
+        if (dueMs >= phaseEndsMs) {
             phaseEndsMs = NEVER;
             effects.addAll(endPhase(nowMs));
         }
@@ -129,13 +135,8 @@ final class TimedGroup {
 
     /** Goes on without the missing members. A static member that has not joined keeps its place while its session lasts. */
     private List<GroupEffect> endPhase(long nowMs) {
-        var effects = new ArrayList<GroupEffect>();
         var wasJoining = now.state() == State.PREPARING_REBALANCE;
-        for (var memberId : List.copyOf(missing)) {
-            if (!wasJoining || !now.members().get(memberId).isStatic()) {
-                effects.addAll(remove(nowMs, memberId));
-            }
-        }
+        var effects = remove(nowMs, missing.stream().filter(id -> !wasJoining || !now.members().get(id).isStatic()).toList());
         if (wasJoining && now.state() == State.PREPARING_REBALANCE) {
             effects.addAll(beginGeneration(nowMs));
         }
@@ -150,14 +151,21 @@ final class TimedGroup {
         return after(nowMs, group.beginGeneration());
     }
 
-    private List<GroupEffect> remove(long nowMs, String memberId) {
+    /** Calls {@link #after}, which copies all members, only for the last removal and for those that can begin a phase. */
+    private List<GroupEffect> remove(long nowMs, List<String> memberIds) {
         var effects = new ArrayList<GroupEffect>();
-        if (waiting.remove(memberId)) {
-            effects.add(new Answer(memberId, Errors.UNKNOWN_MEMBER_ID, now));
+        for (var left = memberIds.iterator(); left.hasNext();) {
+            var memberId = left.next();
+            if (waiting.remove(memberId)) {
+                effects.add(new Answer(memberId, Errors.UNKNOWN_MEMBER_ID, now));
+            }
+            sessions.suspend(memberId);
+            missing.remove(memberId);
+            var answers = group.remove(memberId);
+            if (!left.hasNext() || !answers.isEmpty() || now.state() != State.PREPARING_REBALANCE) {
+                effects.addAll(after(nowMs, answers));
+            }
         }
-        sessions.suspend(memberId);
-        missing.remove(memberId);
-        effects.addAll(after(nowMs, group.remove(memberId)));
         return effects;
     }
 
