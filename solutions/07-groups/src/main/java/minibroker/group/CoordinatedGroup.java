@@ -3,9 +3,11 @@ package minibroker.group;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import minibroker.group.GroupEffect.Answer;
@@ -13,6 +15,7 @@ import minibroker.group.GroupEffect.Save;
 import minibroker.group.GroupMetadata.State;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
+import minibroker.runtime.Pacer;
 import minibroker.runtime.Settings;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -32,8 +35,12 @@ import org.apache.kafka.common.protocol.Errors;
 public final class CoordinatedGroup {
     private static final long NEVER = Long.MAX_VALUE;
 
+    /** A member as LeaveGroup names it. */
+    record Leaving(String memberId, String groupInstanceId) {}
+
     private final String groupId;
     private final EventLoop loop;
+    private final Pacer pacer;
     private final Environment env;
     private final Settings settings;
     private final GroupStore store;
@@ -46,9 +53,10 @@ public final class CoordinatedGroup {
     private long timerMs = NEVER;
     private boolean stopped;
 
-    CoordinatedGroup(String groupId, EventLoop loop, Environment env, Settings settings, GroupStore store) {
+    CoordinatedGroup(String groupId, EventLoop loop, Pacer pacer, Environment env, Settings settings, GroupStore store) {
         this.groupId = groupId;
         this.loop = loop;
+        this.pacer = pacer;
         this.env = env;
         this.settings = settings;
         this.store = store;
@@ -150,16 +158,26 @@ public final class CoordinatedGroup {
 
     /** A static member may be removed by its instance id alone, with an empty member id. */
     public Errors leave(String memberId, String groupInstanceId) {
+        return leave(List.of(new Leaving(memberId, groupInstanceId))).get(0);
+    }
+
+    /** Removes several members in one step, and returns the result for each. */
+    List<Errors> leave(List<Leaving> members) {
+        var accepted = new LinkedHashSet<String>();
+        var errors = new ArrayList<Errors>();
+        members.forEach(each -> errors.add(acceptLeave(each.memberId(), each.groupInstanceId(), accepted)));
+        perform(group.leave(nowMs(), accepted.toArray(String[]::new)));
+        return errors;
+    }
+
+    private Errors acceptLeave(String memberId, String groupInstanceId, Set<String> accepted) {
         if (newIds.remove(memberId) != null) {
             return Errors.NONE;
         }
         var leaving = memberId.isEmpty() && groupInstanceId != null
                 ? memberWithInstance(groupInstanceId).map(GroupMember::memberId).orElse("") : memberId;
         var error = memberError(leaving, groupInstanceId);
-        if (error == Errors.NONE) {
-            perform(group.leave(nowMs(), leaving));
-        }
-        return error;
+        return error != Errors.NONE || accepted.add(leaving) ? error : Errors.UNKNOWN_MEMBER_ID;
     }
 
     /** Calls {@code then} once: with the result of the running save, or immediately if there is none. */
@@ -191,7 +209,8 @@ public final class CoordinatedGroup {
     }
 
     private Errors memberError(String memberId, String groupInstanceId) {
-        if (groupInstanceId != null) {
+        var known = group.metadata().members().get(memberId);
+        if (groupInstanceId != null && (known == null || !groupInstanceId.equals(known.groupInstanceId()))) {
             var current = memberWithInstance(groupInstanceId);
             if (current.isPresent() && !current.get().memberId().equals(memberId)) {
                 return Errors.FENCED_INSTANCE_ID;                        // another process uses this name now
@@ -290,9 +309,16 @@ public final class CoordinatedGroup {
         }
         timerMs = nextMs;
         timer = loop.schedule(nextMs - nowMs(), () -> {
-            timerMs = NEVER;
-            perform(group.tick(nowMs()));
+            var dueMs = nowMs();
+            pacer.run(() -> tick(dueMs));
         });
+    }
+
+    private void tick(long dueMs) {
+        timerMs = NEVER;
+        if (!stopped) {
+            perform(group.tick(nowMs(), dueMs));
+        }
     }
 
     private int initialDelayMs() {

@@ -66,12 +66,13 @@ public final class GroupAdminHandler {
 
     public void describe(ApiContext context, AbstractRequest body, Responder reply) {
         var request = ((DescribeGroupsRequest) body).data();
-        var described = request.groups().stream().map(groupId -> describe(context, groupId)).toList();
-        if (request.includeAuthorizedOperations()) {
-            described.stream().filter(group -> group.errorCode() == Errors.NONE.code())
-                    .forEach(group -> group.setAuthorizedOperations(operations(context, group.groupId())));
-        }
-        reply.reply(new DescribeGroupsResponse(new DescribeGroupsResponseData().setGroups(described)));
+        groups.answerEach(request.groups(), reply, groupId -> describe(context, groupId), described -> {
+            if (request.includeAuthorizedOperations()) {
+                described.stream().filter(group -> group.errorCode() == Errors.NONE.code())
+                        .forEach(group -> group.setAuthorizedOperations(operations(context, group.groupId())));
+            }
+            reply.reply(new DescribeGroupsResponse(new DescribeGroupsResponseData().setGroups(described)));
+        });
     }
 
     private DescribedGroup describe(ApiContext context, String groupId) {
@@ -114,13 +115,14 @@ public final class GroupAdminHandler {
         if (groupIds.isEmpty()) {
             reply.reply(new DeleteGroupsResponse(response));
         }
+        var pacer = groups.newPacer();
         for (var groupId : groupIds) {
-            delete(context, groupId, error -> {
+            pacer.run(() -> delete(context, groupId, error -> {
                 response.results().add(new DeletableGroupResult().setGroupId(groupId).setErrorCode(error.code()));
                 if (response.results().size() == groupIds.size()) {
                     reply.reply(new DeleteGroupsResponse(response));
                 }
-            });
+            }));
         }
     }
 

@@ -7,11 +7,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import minibroker.runtime.Environment;
 import minibroker.runtime.EventLoop;
+import minibroker.runtime.Pacer;
 import minibroker.runtime.Settings;
+import minibroker.wire.PacedRequest;
+import minibroker.wire.Responder;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -23,6 +27,7 @@ public final class GroupCoordinator {
     private final Environment env;
     private final Settings settings;
     private final GroupStore store;
+    private final Pacer pacer;
     private final Map<String, CoordinatedGroup> groups = new TreeMap<>();
     private final List<Map<String, ? extends Group>> otherKinds = new ArrayList<>();
 
@@ -31,6 +36,23 @@ public final class GroupCoordinator {
         this.env = env;
         this.settings = settings;
         this.store = store;
+        this.pacer = newPacer();
+    }
+
+    /** Returns the pacer for the requests and deadlines of all members. So a session does not end while its heartbeat waits. */
+    public Pacer pacer() {
+        return pacer;
+    }
+
+    /** Returns a pacer for one task with thousands of groups, for which the members should not wait. */
+    public Pacer newPacer() {
+        return new Pacer(env.clock()::nanos, loop::submit);
+    }
+
+    /** Answers for each group of a request, over several turns if there are many, and passes the results to {@code then}. */
+    public <G, A> void answerEach(List<G> asked, Responder reply, Function<G, A> answer, Consumer<List<A>> then) {
+        var answers = new ArrayList<A>();
+        PacedRequest.forEach(asked, this::newPacer, reply, group -> answers.add(answer.apply(group)), () -> then.accept(answers));
     }
 
     /** Returns {@code NONE} if this broker can answer for the group, whether it exists or not; otherwise the error to answer. */
@@ -50,7 +72,7 @@ public final class GroupCoordinator {
 
     /** A group that was saved continues where it was. Its members have a full session timeout for their next heartbeat. */
     public CoordinatedGroup findOrCreate(String groupId) {
-        return groups.computeIfAbsent(groupId, id -> new CoordinatedGroup(id, loop, env, settings, store));
+        return groups.computeIfAbsent(groupId, id -> new CoordinatedGroup(id, loop, pacer, env, settings, store));
     }
 
     /** All classic groups by id: a live view. */

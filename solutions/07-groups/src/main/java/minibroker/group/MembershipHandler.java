@@ -1,11 +1,13 @@
 package minibroker.group;
 
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import minibroker.group.CoordinatedGroup.Leaving;
 import minibroker.group.GroupEffect.Answer;
 import minibroker.group.GroupMetadata.State;
 import minibroker.runtime.Settings;
@@ -14,10 +16,9 @@ import minibroker.wire.Responder;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
-import org.apache.kafka.common.message.JoinGroupResponseData.JoinGroupResponseMember;
 import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.JoinGroupResponseData.JoinGroupResponseMember;
 import org.apache.kafka.common.message.LeaveGroupResponseData.MemberResponse;
-import org.apache.kafka.common.message.LeaveGroupResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -188,16 +189,13 @@ public final class MembershipHandler {
         var request = (LeaveGroupRequest) body;
         var groupId = request.data().groupId();
         var error = error(context, groupId);
-        var group = groups.find(groupId);
-        var members = error != Errors.NONE ? List.<MemberResponse>of() : request.members().stream()
-                .map(member -> new MemberResponse()
-                        .setMemberId(member.memberId())
-                        .setGroupInstanceId(member.groupInstanceId())
-                        .setErrorCode(group.map(known -> known.leave(member.memberId(), member.groupInstanceId()))
-                                .orElse(Errors.UNKNOWN_MEMBER_ID).code()))
-                .toList();
+        var group = groups.find(groupId).filter(known -> error == Errors.NONE);
+        var asked = request.members().stream().map(each -> new Leaving(each.memberId(), each.groupInstanceId())).toList();
+        var errors = group.map(known -> known.leave(asked)).orElse(Collections.nCopies(asked.size(), Errors.UNKNOWN_MEMBER_ID));
+        var members = IntStream.range(0, asked.size()).mapToObj(i -> new MemberResponse().setMemberId(asked.get(i).memberId())
+                .setGroupInstanceId(asked.get(i).groupInstanceId()).setErrorCode(errors.get(i).code())).toList();
         Consumer<Errors> answer = outcome -> reply.reply(
                 new LeaveGroupResponse(outcome == Errors.NONE ? members : List.of(), outcome, 0, context.apiVersion()));
-        group.filter(known -> error == Errors.NONE).ifPresentOrElse(known -> known.whenSaved(answer), () -> answer.accept(error));
+        group.ifPresentOrElse(known -> known.whenSaved(answer), () -> answer.accept(error));
     }
 }
