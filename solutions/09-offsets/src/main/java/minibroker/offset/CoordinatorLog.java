@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class CoordinatorLog implements PartitionListener {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorLog.class);
-    private static final int BYTES_PER_TURN = 1 << 18;
+    private static final int BYTES_PER_TURN = 1 << 16;
     private static final int RETRY_MS = 1_000;
     private static final short ACKS_ALL = -1;
 
@@ -144,7 +144,8 @@ public final class CoordinatorLog implements PartitionListener {
     }
 
     private Predicate<String> keysOf(TopicIdPartition partition) {
-        return key -> partitionOf(key) == partition.partition();
+        var count = partitionCount();
+        return key -> CoordinatorTopic.partitionFor(key, count) == partition.partition();
     }
 
     // ---- writing ----
@@ -176,8 +177,9 @@ public final class CoordinatorLog implements PartitionListener {
 
     private void append(TopicIdPartition partition, ByteBuffer batch, Consumer<Errors> then) {
         var header = BatchHeader.read(batch, 0);
+        var keys = keysOf(partition);
         leader.append(partition, batch, AppendOrigin.COORDINATOR, ACKS_ALL, commitTimeoutMs,
-                baseOffset -> BatchRecords.of(batch, 0).forEach(record -> state.replay(header, record, keysOf(partition))),
+                baseOffset -> BatchRecords.of(batch, 0).forEach(record -> state.replay(header, record, keys)),
                 outcome -> then.accept(forClients(outcome.error())));
     }
 

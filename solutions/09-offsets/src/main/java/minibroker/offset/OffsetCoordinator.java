@@ -2,6 +2,7 @@ package minibroker.offset;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +27,7 @@ import minibroker.record.BatchBuilder;
 import minibroker.record.Record;
 import minibroker.runtime.Clock;
 import minibroker.runtime.EventLoop;
+import minibroker.runtime.Pacer;
 import minibroker.runtime.Settings;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -45,7 +47,11 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     private final StoredGroups stored = new StoredGroups();
     private final UnreplicatedOffsets unreplicated;
     private final Set<String> groupIds = new TreeSet<>();               // groups of which something is stored
+    private final Set<String> deletedTopics = new TreeSet<>();          // the search for their offsets has not begun
+    private final List<Runnable> afterSearch = new ArrayList<>();       // requests that have arrived since
     private GroupCoordinator groups;
+    private EventLoop loop;
+    private Pacer pacer;
     private Function<String, Set<TopicPartition>> unstable = groupId -> Set.of();
 
     public OffsetCoordinator(Clock clock, CoordinatorLog log) {
@@ -58,14 +64,25 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     /** Sets the coordinator whose groups are stored here, and begins to remove old offsets. */
     public void begin(GroupCoordinator coordinator, EventLoop loop, Settings settings) {
         groups = coordinator;
+        this.loop = loop;
+        pacer = coordinator.newPacer();
         var retentionMs = TimeUnit.MINUTES.toMillis(settings.get(OffsetSettings.OFFSETS_RETENTION_MINUTES));
-        expireRegularly(loop, settings.get(OffsetSettings.OFFSETS_RETENTION_CHECK_INTERVAL_MS), retentionMs);
+        expireRegularly(settings.get(OffsetSettings.OFFSETS_RETENTION_CHECK_INTERVAL_MS), retentionMs);
     }
 
-    private void expireRegularly(EventLoop loop, long intervalMs, long retentionMs) {
+    /** Handles a request about offsets now or in a later turn, but only after the offsets of deleted topics are removed. */
+    public void pace(Runnable request) {
+        if (deletedTopics.isEmpty()) {
+            pacer.run(request);
+        } else {
+            afterSearch.add(request);
+        }
+    }
+
+    private void expireRegularly(long intervalMs, long retentionMs) {
         loop.schedule(intervalMs, () -> {
-            expire(retentionMs);
-            expireRegularly(loop, intervalMs, retentionMs);
+            groups.groupIds().forEach(groupId -> pacer.run(() -> expire(groupId, retentionMs)));
+            pacer.run(() -> expireRegularly(intervalMs, retentionMs));
         });
     }
 
@@ -90,6 +107,13 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
         return replicated;
     }
 
+    /** The same for single partitions, without copying the others. The function returns null if there is no offset. */
+    Function<TopicPartition, OffsetAndMetadata> replicatedOffsetOf(String groupId) {
+        var before = unreplicated.before(groupId);
+        var newest = offsets(groupId);
+        return partition -> before.getOrDefault(partition, newest.get(partition));
+    }
+
     /** Returns the partitions whose newest offset still waits for replicas. */
     Set<TopicPartition> unreplicated(String groupId) {
         return unreplicated.before(groupId).keySet();
@@ -107,7 +131,8 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
 
     /** Returns the partitions for which the log has an offset of the group, committed or unstable. */
     private Stream<TopicPartition> partitionsOf(String groupId) {
-        return Stream.concat(offsets(groupId).keySet().stream(), unstable(groupId).stream()).distinct();
+        var stable = offsets(groupId).keySet();
+        return Stream.concat(stable.stream(), unstable(groupId).stream().filter(partition -> !stable.contains(partition)));
     }
 
     /** Calls {@code then} when the offsets are committed. */
@@ -123,23 +148,33 @@ public final class OffsetCoordinator implements GroupStore, CoordinatorLog.State
     /** Removes the topic's offsets: they mean nothing in a topic that is created with the same name later. */
     @Override
     public void topicDeleted(Topic topic) {
-        groups.groupIds().forEach(groupId ->
-                deleteOffsets(groupId, partition -> partition.topic().equals(topic.name()), ignored -> {}));
+        if (deletedTopics.isEmpty()) {
+            loop.submit(() -> pacer.run(this::searchForDeletedTopics));
+        }
+        deletedTopics.add(topic.name());
     }
 
-    private void expire(long retentionMs) {
-        var nowMs = clock.wallMs();
-        for (var groupId : groups.groupIds()) {
-            if (!unstable(groupId).isEmpty() || groups.group(groupId).filter(Group::holdsOffsets).isPresent()) {
-                continue;                                         // a transaction uses it, or members that are stored elsewhere
-            }
-            var offsets = offsets(groupId);
-            deleteOffsets(groupId, partition -> stored.isExpired(groupId, offsets.get(partition), nowMs, retentionMs), error -> {
-                if (error == Errors.NONE && partitionsOf(groupId).findAny().isEmpty()) {
-                    groups.delete(groupId, ignored -> {});                        // does nothing if the group has members
-                }
-            });
+    /** Adds one step for each group, however many topics were deleted. It is a step itself, so those run after it. */
+    private void searchForDeletedTopics() {
+        var names = new LinkedHashSet<>(deletedTopics);
+        groups.groupIds().forEach(groupId ->
+                pacer.run(() -> deleteOffsets(groupId, partition -> names.contains(partition.topic()), ignored -> {})));
+        afterSearch.forEach(pacer::run);
+        afterSearch.clear();
+        deletedTopics.clear();
+    }
+
+    private void expire(String groupId, long retentionMs) {
+        if (!unstable(groupId).isEmpty() || groups.group(groupId).filter(Group::holdsOffsets).isPresent()) {
+            return;                                               // a transaction uses it, or members that are stored elsewhere
         }
+        var nowMs = clock.wallMs();
+        var offsets = offsets(groupId);
+        deleteOffsets(groupId, partition -> stored.isExpired(groupId, offsets.get(partition), nowMs, retentionMs), error -> {
+            if (error == Errors.NONE && partitionsOf(groupId).findAny().isEmpty()) {
+                groups.delete(groupId, ignored -> {});            // does nothing if the group has members
+            }
+        });
     }
 
     // ---- the groups of layer 07 ----

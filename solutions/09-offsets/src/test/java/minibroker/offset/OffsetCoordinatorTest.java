@@ -6,7 +6,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -21,6 +23,7 @@ import minibroker.log.LogDirectory;
 import minibroker.log.LogDirectorySettings;
 import minibroker.log.LogSettings;
 import minibroker.metadata.MetadataImage;
+import minibroker.metadata.MetadataImage.Topic;
 import minibroker.metadata.MetadataRecord.PartitionRecord;
 import minibroker.metadata.MetadataRecord.TopicRecord;
 import minibroker.produce.AppendGate;
@@ -28,6 +31,7 @@ import minibroker.produce.LeaderAppend;
 import minibroker.produce.Partitions;
 import minibroker.record.BatchBuilder;
 import minibroker.record.Record;
+import minibroker.runtime.Pacer;
 import minibroker.runtime.Settings;
 import minibroker.simulator.SimNode;
 import minibroker.simulator.Simulation;
@@ -38,6 +42,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.pcollections.TreePMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -107,6 +112,7 @@ class OffsetCoordinatorTest {
         commit(42);
         commit(43);
         assertThat(offsets.replicatedOffsets(GROUP).get(READINGS).offset()).isEqualTo(41);
+        assertThat(offsets.replicatedOffsetOf(GROUP).apply(READINGS).offset()).isEqualTo(41);
         assertThat(offsets.unreplicated(GROUP)).containsExactly(READINGS);
 
         partitions.find(HOME).orElseThrow().log().advanceHighWatermark(Long.MAX_VALUE);
@@ -248,6 +254,30 @@ class OffsetCoordinatorTest {
 
         assertThat(offsets.offsets(GROUP)).isEmpty();
         assertThat(groups.all()).isEmpty();
+    }
+
+    @Test
+    @DisplayName("visits each group once when many topics are deleted, and before it handles the next request")
+    void removesOffsetsOfDeletedTopics() {
+        leadAndLoad();
+        var groupIds = IntStream.range(0, 2 * Pacer.MAX_STEPS).mapToObj(i -> "group-" + i).toList();
+        groupIds.forEach(groups::findOrCreate);
+        onLoop(() -> groupIds.forEach(id -> offsets.commit(id, Map.of(READINGS, committed(1)), error -> {})));
+        var visits = new AtomicInteger();
+        offsets.findUnstableWith(groupId -> {
+            visits.incrementAndGet();
+            return Set.of();
+        });
+
+        var withOffsets = new ArrayList<Long>();
+        onLoop(() -> {
+            Stream.of("alarms", "positions", "readings")
+                    .forEach(name -> offsets.topicDeleted(new Topic(name, Uuid.ONE_UUID, TreePMap.empty())));
+            offsets.pace(() -> withOffsets.add(groupIds.stream().filter(id -> !offsets.offsets(id).isEmpty()).count()));
+        });
+
+        assertThat(withOffsets).containsExactly(0L);
+        assertThat(visits).hasValue(groupIds.size());
     }
 
     // ---- scenario ----
