@@ -1,5 +1,6 @@
 package minibroker.reconciliation;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -8,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 
 /** The ways to compute targets. A consumer names one in {@code group.remote.assignor}; the first is the default. */
 public enum Assignor {
@@ -35,8 +37,8 @@ public enum Assignor {
     private static Map<String, Set<Partition>> ranges(List<Subscriber> members) {
         var targets = new TreeMap<String, Set<Partition>>();
         members.forEach(member -> targets.put(member.memberId(), new TreeSet<>()));
-        Subscriber.topicsOf(members).forEach((topicId, size) -> {
-            var readers = members.stream().filter(member -> member.topics().containsKey(topicId)).toList();
+        firstReaders(members).forEach((topicId, readers) -> {
+            int size = readers.get(0).topics().get(topicId);
             var next = 0;
             for (int i = 0; i < readers.size(); i++) {
                 var end = next + size / readers.size() + (i < size % readers.size() ? 1 : 0);
@@ -46,6 +48,17 @@ public enum Assignor {
             }
         });
         return targets;
+    }
+
+    /** Returns the subscribers of each topic in their order. Of each cohort, it takes no more than the topic has partitions. */
+    private static Map<Uuid, List<Subscriber>> firstReaders(List<Subscriber> members) {
+        var readers = new TreeMap<Uuid, List<Subscriber>>();
+        for (var cohort : Subscriber.cohorts(members)) {
+            cohort.get(0).topics().forEach((topicId, size) -> cohort.stream().limit(size)
+                    .forEach(member -> readers.computeIfAbsent(topicId, id -> new ArrayList<>()).add(member)));
+        }
+        readers.values().forEach(each -> each.sort(RANGE_ORDER));
+        return readers;
     }
 
     @Override

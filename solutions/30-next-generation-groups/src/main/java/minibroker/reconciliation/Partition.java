@@ -3,7 +3,6 @@ package minibroker.reconciliation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +12,6 @@ import org.apache.kafka.common.Uuid;
 
 /** A partition as this protocol names it: by the id of its topic, so that a new topic with an old name is another topic. */
 public record Partition(Uuid topicId, int number) implements Comparable<Partition> {
-    private static final Comparator<Partition> ORDER = Comparator.comparing(Partition::topicId).thenComparing(Partition::number);
     private static final int SHOWN_CHARACTERS = 8;
 
     /** Returns an unmodifiable copy that has the same order in each run. */
@@ -22,7 +20,7 @@ public record Partition(Uuid topicId, int number) implements Comparable<Partitio
     }
 
     /** Groups partitions as records, requests and responses list them. */
-    static Map<Uuid, List<Integer>> byTopic(Collection<Partition> partitions) {
+    public static Map<Uuid, List<Integer>> byTopic(Collection<Partition> partitions) {
         var topics = new LinkedHashMap<Uuid, List<Integer>>();
         partitions.forEach(each -> topics.computeIfAbsent(each.topicId, id -> new ArrayList<>()).add(each.number));
         return topics;
@@ -30,7 +28,8 @@ public record Partition(Uuid topicId, int number) implements Comparable<Partitio
 
     @Override
     public int compareTo(Partition other) {
-        return ORDER.compare(this, other);
+        var byTopic = topicId.compareTo(other.topicId);
+        return byTopic != 0 ? byTopic : Integer.compare(number, other.number);
     }
 
     /** Returns the beginning of the topic's id, and the number. */

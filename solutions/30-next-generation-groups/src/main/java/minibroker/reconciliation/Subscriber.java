@@ -1,5 +1,7 @@
 package minibroker.reconciliation;
 
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -18,10 +20,10 @@ public record Subscriber(String memberId, String instanceId, SortedMap<Uuid, Int
         return partition.number() < topics.getOrDefault(partition.topicId(), 0);
     }
 
-    /** Returns the number of partitions of each topic that has a subscriber. */
-    static SortedMap<Uuid, Integer> topicsOf(List<Subscriber> members) {
-        var topics = new TreeMap<Uuid, Integer>();
-        members.forEach(member -> topics.putAll(member.topics()));
-        return topics;
+    /** Groups the members that have the same topics, and keeps their order. Most groups are a single such cohort. */
+    static Collection<List<Subscriber>> cohorts(List<Subscriber> members) {
+        var cohorts = new TreeMap<Set<Uuid>, List<Subscriber>>(Subscriptions::compare);
+        members.forEach(member -> cohorts.computeIfAbsent(member.topics.keySet(), topics -> new ArrayList<>()).add(member));
+        return cohorts.values();
     }
 }

@@ -1,6 +1,8 @@
 package minibroker.reconciliation;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -9,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.Uuid;
 
 /**
  * One run of the assignor {@code uniform}. Each member keeps what it can still read, free partitions go to those who have the
@@ -18,63 +21,84 @@ import java.util.stream.IntStream;
  * {@code UniformAssignor} promises the same, but chooses other partitions.
  */
 final class UniformShares {
-    private record Share(Subscriber member, NavigableSet<Partition> partitions) {
+    /** The partitions of one member; {@code cohort} has the shares of all members with the same topics, by size. */
+    private record Share(String memberId, NavigableSet<Partition> partitions, NavigableSet<Share> cohort) {
         int size() {
             return partitions.size();
         }
     }
 
-    private final NavigableSet<Share> bySize =
-            new TreeSet<>(Comparator.comparing(Share::size).thenComparing(share -> share.member().memberId()));
+    private static final Comparator<Share> BY_SIZE = Comparator.comparingInt(Share::size).thenComparing(Share::memberId);
+
+    private final List<Share> shares = new ArrayList<>();
+    private final Map<Uuid, List<NavigableSet<Share>>> cohortsByTopic = new LinkedHashMap<>();
+    private final NavigableSet<Share> givers = new TreeSet<>(BY_SIZE);      // those that may still give a partition in this pass
+    private final Set<Partition> free = new TreeSet<>();
 
     UniformShares(List<Subscriber> members) {
-        var free = new TreeSet<Partition>();
-        Subscriber.topicsOf(members).forEach((topicId, size) ->
-                IntStream.range(0, size).forEach(number -> free.add(new Partition(topicId, number))));
+        Subscriber.cohorts(members).forEach(this::addCohort);
+        free.forEach(partition -> resize(smallestReader(partition), partitions -> partitions.add(partition)));
+    }
+
+    private void addCohort(List<Subscriber> members) {
+        var cohort = new TreeSet<>(BY_SIZE);
+        members.get(0).topics().forEach((topicId, size) -> {
+            if (!cohortsByTopic.containsKey(topicId)) {
+                IntStream.range(0, size).forEach(number -> free.add(new Partition(topicId, number)));
+            }
+            cohortsByTopic.computeIfAbsent(topicId, id -> new ArrayList<>()).add(cohort);
+        });
         for (var member : members) {
             var kept = new TreeSet<>(member.previous());
             kept.removeIf(partition -> !member.canRead(partition) || !free.remove(partition));
-            bySize.add(new Share(member, kept));
+            cohort.add(new Share(member.memberId(), kept, cohort));
         }
-        for (var partition : free) {
-            var smallest = bySize.stream().filter(share -> share.member().canRead(partition)).findFirst().orElseThrow();
-            resize(smallest, partitions -> partitions.add(partition));
-        }
+        shares.addAll(cohort);
     }
 
     /** Returns the target of each member by its id. */
     Map<String, Set<Partition>> balanced() {
         var hasMoved = true;
         while (hasMoved) {
-            hasMoved = moveOne();
+            hasMoved = false;
+            givers.addAll(shares);
+            while (!givers.isEmpty()) {
+                hasMoved |= giveOne(givers.pollLast());
+            }
         }
         var targets = new TreeMap<String, Set<Partition>>();
-        bySize.forEach(share -> targets.put(share.member().memberId(), share.partitions()));
+        shares.forEach(share -> targets.put(share.memberId(), share.partitions()));
         return targets;
     }
 
-    /** Returns false if no member can read a partition of a member that has at least two more. */
-    private boolean moveOne() {
-        for (var from : bySize.descendingSet()) {
-            for (var to : bySize) {
-                if (from.size() - to.size() < 2) {
-                    break;
-                }
-                var moving = from.partitions().descendingSet().stream().filter(to.member()::canRead).findFirst();
-                if (moving.isPresent()) {
-                    resize(from, partitions -> partitions.remove(moving.get()));
-                    resize(to, partitions -> partitions.add(moving.get()));
-                    return true;
-                }
-            }
+    /** Offers the last partition of each topic. Returns false if no member with at least two partitions fewer can read one. */
+    private boolean giveOne(Share from) {
+        var lastFirst = from.partitions().descendingSet();
+        var offered = lastFirst.isEmpty() ? null : lastFirst.first();
+        while (offered != null && from.size() - smallestReader(offered).size() < 2) {
+            offered = lastFirst.higher(new Partition(offered.topicId(), 0));
         }
-        return false;
+        if (offered != null) {
+            move(offered, from, smallestReader(offered));
+        }
+        return offered != null;
     }
 
-    /** The size decides the place in {@link #bySize}, so the share must be outside while it changes. */
+    private Share smallestReader(Partition partition) {
+        return cohortsByTopic.get(partition.topicId()).stream().map(NavigableSet::first).min(BY_SIZE).orElseThrow();
+    }
+
+    private void move(Partition partition, Share from, Share to) {
+        resize(from, partitions -> partitions.remove(partition));
+        resize(to, partitions -> partitions.add(partition));
+    }
+
+    /** The size decides the place in both sorted sets, so the share must be outside while it changes. */
     private void resize(Share share, Consumer<Set<Partition>> change) {
-        bySize.remove(share);
+        givers.remove(share);
+        share.cohort().remove(share);
         change.accept(share.partitions());
-        bySize.add(share);
+        share.cohort().add(share);
+        givers.add(share);
     }
 }
