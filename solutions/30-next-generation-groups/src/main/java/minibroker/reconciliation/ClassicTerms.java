@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import minibroker.group.GroupMember;
 import minibroker.metadata.MetadataImage;
@@ -29,7 +28,7 @@ record ClassicTerms(int sessionTimeoutMs, Map<String, ByteBuffer> protocols) {
         var terms = new ClassicTerms(classic.sessionTimeoutMs(), classic.protocols());
         var subscription = terms.subscription();
         return new Member(classic.groupInstanceId(), subscription.rackId().orElse(null), classic.clientId(), classic.clientHost(),
-                new TreeSet<>(subscription.topics()), "", classic.rebalanceTimeoutMs(), null, terms);
+                Member.sorted(subscription.topics().stream()), "", classic.rebalanceTimeoutMs(), null, terms);
     }
 
     /** Returns the name of its preferred assignor. The member is told that the group uses it, although nobody runs it. */

@@ -3,7 +3,6 @@ package minibroker.reconciliation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -91,6 +90,10 @@ public final class ConsumerGroupCoordinator implements CoordinatorLog.State {
         return rebalances;
     }
 
+    GroupCoordinator allKinds() {
+        return below.classic();
+    }
+
     MetadataImage image() {
         return image.get();
     }
@@ -105,7 +108,7 @@ public final class ConsumerGroupCoordinator implements CoordinatorLog.State {
      *
      * @throws Migration.Refusal if that is not possible; {@code then} is not called
      */
-    void heartbeat(String groupId, Heartbeat heartbeat, Function<String, Set<String>> matching, Consumer<Answer> then) {
+    void heartbeat(String groupId, Heartbeat heartbeat, Function<String, List<String>> matching, Consumer<Answer> then) {
         var classic = below.classic().find(groupId).map(CoordinatedGroup::metadata).filter(now -> !now.members().isEmpty());
         if (classic.isPresent() && heartbeat.isJoining()) {
             var upgrade = new Migration(settings).upgrade(classic.get(), below.offsets().saved(groupId), image());
@@ -123,7 +126,7 @@ public final class ConsumerGroupCoordinator implements CoordinatorLog.State {
 
     /** A group is kept as long as something of it is stored. */
     private void change(String groupId, Consumer<CoordinatedConsumerGroup> change) {
-        var group = groups.computeIfAbsent(groupId, id -> new CoordinatedConsumerGroup(id, this, loop, settings));
+        var group = groups.computeIfAbsent(groupId, id -> new CoordinatedConsumerGroup(id, this, loop, clock, settings));
         try {
             change.accept(group);
         } finally {

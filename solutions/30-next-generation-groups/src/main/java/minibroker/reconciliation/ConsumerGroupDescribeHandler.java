@@ -1,6 +1,5 @@
 package minibroker.reconciliation;
 
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import minibroker.group.GroupAdminHandler;
@@ -28,12 +27,13 @@ public record ConsumerGroupDescribeHandler(ConsumerGroupCoordinator groups) impl
     @Override
     public void handle(ApiContext context, AbstractRequest body, Responder reply) {
         var request = ((ConsumerGroupDescribeRequest) body).data();
-        var described = request.groupIds().stream().map(groupId -> describe(context, groupId).setGroupId(groupId)).toList();
-        if (request.includeAuthorizedOperations()) {
-            described.stream().filter(group -> group.errorCode() == Errors.NONE.code())
-                    .forEach(group -> group.setAuthorizedOperations(GroupAdminHandler.operations(context, group.groupId())));
-        }
-        reply.reply(new ConsumerGroupDescribeResponse(new ConsumerGroupDescribeResponseData().setGroups(described)));
+        groups.allKinds().answerEach(request.groupIds(), reply, id -> describe(context, id).setGroupId(id), described -> {
+            if (request.includeAuthorizedOperations()) {
+                described.stream().filter(group -> group.errorCode() == Errors.NONE.code())
+                        .forEach(group -> group.setAuthorizedOperations(GroupAdminHandler.operations(context, group.groupId())));
+            }
+            reply.reply(new ConsumerGroupDescribeResponse(new ConsumerGroupDescribeResponseData().setGroups(described)));
+        });
     }
 
     private DescribedGroup describe(ApiContext context, String groupId) {
@@ -67,7 +67,7 @@ public record ConsumerGroupDescribeHandler(ConsumerGroupCoordinator groups) impl
                 .setMemberType(member.isClassic() ? CLASSIC : NOT_CLASSIC)
                 .setInstanceId(member.instanceId()).setRackId(member.rackId())
                 .setClientId(member.clientId()).setClientHost(member.clientHost())
-                .setSubscribedTopicNames(List.copyOf(member.topics())).setSubscribedTopicRegex(member.regex())
+                .setSubscribedTopicNames(member.topics()).setSubscribedTopicRegex(member.regex())
                 .setMemberEpoch(current.epoch()).setAssignment(describe(current.ownedSince().keySet()))
                 .setTargetAssignment(describe(group.target(memberId).partitions()));
     }

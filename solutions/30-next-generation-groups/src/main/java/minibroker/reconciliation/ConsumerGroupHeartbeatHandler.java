@@ -3,8 +3,6 @@ package minibroker.reconciliation;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import minibroker.reconciliation.CoordinatedConsumerGroup.Answer;
@@ -33,6 +31,7 @@ public final class ConsumerGroupHeartbeatHandler implements ApiHandler {
 
     private final ConsumerGroupCoordinator groups;
     private final RandomGenerator random;
+    private final TopicMatches matches = new TopicMatches();
 
     public ConsumerGroupHeartbeatHandler(ConsumerGroupCoordinator groups, RandomGenerator random) {
         this.groups = groups;
@@ -114,7 +113,7 @@ public final class ConsumerGroupHeartbeatHandler implements ApiHandler {
     private Heartbeat heartbeat(ApiContext context, ConsumerGroupHeartbeatRequestData request) {
         var memberId = request.memberId().isEmpty() ? new Uuid(random.nextLong(), random.nextLong()).toString()
                 : request.memberId();
-        var topics = request.subscribedTopicNames() == null ? null : new TreeSet<>(request.subscribedTopicNames());
+        var topics = request.subscribedTopicNames() == null ? null : Member.sorted(request.subscribedTopicNames().stream());
         var changes = new Member(request.instanceId(), request.rackId(), context.request().clientId(),
                 context.request().clientAddress.toString(), topics, request.subscribedTopicRegex(), request.rebalanceTimeoutMs(),
                 request.serverAssignor(), null);
@@ -125,10 +124,8 @@ public final class ConsumerGroupHeartbeatHandler implements ApiHandler {
     }
 
     /** A regular expression selects only topics that the client may describe. */
-    private Set<String> matching(ApiContext context, String regex) {
-        var matches = ClientPatterns.compile(regex).orElse(topic -> false);
-        return new TreeSet<>(groups.image().topics().keySet().stream()
-                .filter(topic -> matches.test(topic) && mayDescribe(context, topic)).toList());
+    private List<String> matching(ApiContext context, String regex) {
+        return matches.of(regex, groups.image()).stream().filter(topic -> mayDescribe(context, topic)).toList();
     }
 
     private static boolean mayDescribe(ApiContext context, String topic) {

@@ -1,6 +1,7 @@
 package minibroker.reconciliation;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -13,6 +14,7 @@ import minibroker.metadata.MetadataImage.Topic;
 import minibroker.reconciliation.GroupRecord.AssignmentOf;
 import minibroker.reconciliation.GroupRecord.MemberOf;
 import minibroker.reconciliation.GroupRecord.TopicsOf;
+import minibroker.runtime.Clock;
 import minibroker.runtime.EventLoop;
 import minibroker.runtime.Settings;
 import org.apache.kafka.common.TopicPartition;
@@ -41,6 +43,7 @@ final class CoordinatedConsumerGroup implements Group {
     private final ConsumerGroupCoordinator coordinator;
     private final Settings settings;
     private final Migration migration;
+    private final AssignorBudget budget;
     private final Deadlines sessions;
     private final Deadlines steps;                                  // to give up partitions, or for a classic one to join or sync
     private final Set<String> committed = new TreeSet<>();          // members whose assignments are known to be committed
@@ -48,13 +51,16 @@ final class CoordinatedConsumerGroup implements Group {
     private MetadataImage checkedImage;
     private ConsumerGroup group = ConsumerGroup.NONE;
 
-    CoordinatedConsumerGroup(String groupId, ConsumerGroupCoordinator coordinator, EventLoop loop, Settings settings) {
+    CoordinatedConsumerGroup(String groupId, ConsumerGroupCoordinator coordinator, EventLoop loop, Clock clock,
+            Settings settings) {
         this.groupId = groupId;
         this.coordinator = coordinator;
         this.settings = settings;
         this.migration = new Migration(settings);
-        this.sessions = new Deadlines(loop, memberId -> expel(memberId, "its session has ended"));
-        this.steps = new Deadlines(loop, memberId -> expel(memberId, "it has not followed a rebalance in time"));
+        this.budget = new AssignorBudget(clock);
+        var pacer = coordinator.allKinds().pacer();
+        this.sessions = new Deadlines(loop, pacer, memberId -> expel(memberId, "its session has ended"));
+        this.steps = new Deadlines(loop, pacer, memberId -> expel(memberId, "it has not followed a rebalance in time"));
     }
 
     ConsumerGroup state() {
@@ -85,7 +91,7 @@ final class CoordinatedConsumerGroup implements Group {
      *
      * @param change has no records yet, or those of an upgrade, which are written only if the member is accepted
      */
-    void heartbeat(GroupChange change, Heartbeat heartbeat, Function<String, Set<String>> matching, Consumer<Answer> then) {
+    void heartbeat(GroupChange change, Heartbeat heartbeat, Function<String, List<String>> matching, Consumer<Answer> then) {
         var error = Admission.error(change.result(), heartbeat, settings.get(ConsumerGroupSettings.MAX_SIZE));
         Consumer<Errors> left = outcome -> then.accept(new Answer(outcome, heartbeat.epoch(), Optional.empty()));
         if (error != Errors.NONE) {
@@ -99,14 +105,26 @@ final class CoordinatedConsumerGroup implements Group {
         }
     }
 
-    private void stay(GroupChange change, Heartbeat heartbeat, Function<String, Set<String>> matching, Consumer<Answer> then) {
+    private void stay(GroupChange change, Heartbeat heartbeat, Function<String, List<String>> matching, Consumer<Answer> then) {
         var memberId = heartbeat.memberId();
         var before = group.current(memberId).assignment().assigned();
-        var after = change.heartbeat(heartbeat, topicsMayHaveChanged(memberId), matching).result().current(memberId);
+        var after = decide(change, heartbeat, topicsMayHaveChanged(heartbeat), matching).current(memberId);
         tell(memberId, change, heartbeat.isFull() || !after.assignment().assigned().equals(before), then);
-        if (group.members().containsKey(memberId) && group.epoch() == change.result().epoch()) {    // the log has the records
+        // If the log has rejected the change, the group has not followed the topics, so the next heartbeat must check them again.
+        var wasAppended = group.members().containsKey(memberId) && group.epoch() == change.result().epoch();
+        if (wasAppended) {
             checkedRegexes.add(group.members().get(memberId).regex());
         }
+    }
+
+    /** Adds the heartbeat to the change, and returns the group as it will be afterwards. */
+    private ConsumerGroup decide(GroupChange change, Heartbeat heartbeat, boolean checkTopics,
+            Function<String, List<String>> matching) {
+        var after = change.heartbeat(heartbeat, checkTopics, budget.allowsRun(), matching).result();
+        if (after.targetEpoch() != group.targetEpoch()) {
+            budget.count(after);
+        }
+        return after;
     }
 
     /** Writes the change, and answers when the assignment of the member is committed. */
@@ -128,12 +146,13 @@ final class CoordinatedConsumerGroup implements Group {
     }
 
     /** Most heartbeats need not look at the topics, because the metadata is the same as at the last one. */
-    private boolean topicsMayHaveChanged(String memberId) {
+    private boolean topicsMayHaveChanged(Heartbeat heartbeat) {
         if (checkedImage != coordinator.image()) {
             checkedImage = coordinator.image();
             checkedRegexes.clear();
         }
-        return !checkedRegexes.contains(group.members().getOrDefault(memberId, Member.NEW).regex());
+        var member = group.members().getOrDefault(heartbeat.memberId(), Member.NEW).updatedBy(heartbeat.changes());
+        return !checkedRegexes.contains(member.regex());
     }
 
     private GroupChange change() {
@@ -158,11 +177,11 @@ final class CoordinatedConsumerGroup implements Group {
     /** Calls {@code then} once, without partitions. */
     void join(Heartbeat heartbeat, Consumer<Answer> then) {
         var memberId = heartbeat.memberId();
-        var change = change().heartbeat(heartbeat, true, regex -> Set.of());
-        var after = change.result();
+        var change = change();
+        var after = decide(change, heartbeat, true, regex -> List.of());
         if (heartbeat.isStatic() && !group.hasOnlyClassicMembers() && migration.canDowngrade(after)) {
             // The last static member returns as a classic one. If all have their partitions, the others notice nothing.
-            var hasNewTargets = after.targetEpoch() != group.targetEpoch();
+            var hasNewTargets = after.epoch() != group.targetEpoch();
             var generation = hasNewTargets ? 0 : after.current(memberId).epoch();
             downgrade(change, hasNewTargets || !after.isReconciled(),
                     error -> then.accept(new Answer(error, generation, Optional.empty())));
@@ -286,7 +305,7 @@ final class CoordinatedConsumerGroup implements Group {
 
     @Override
     public boolean isSubscribedTo(String topic) {
-        return group.subscribedTopics().anyMatch(topic::equals);
+        return group.subscriptions().topics().contains(topic);
     }
 
     @Override

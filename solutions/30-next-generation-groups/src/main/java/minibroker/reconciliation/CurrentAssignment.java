@@ -1,5 +1,6 @@
 package minibroker.reconciliation;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -38,6 +39,11 @@ record CurrentAssignment(Assignment assignment, int previousEpoch, Map<Partition
         next.revoking().forEach(each -> since.put(each, since(each)));
         return new CurrentAssignment(next, epoch(), since,
                 next.revoking().isEmpty() && !next.assigned().containsAll(target.partitions()));
+    }
+
+    /** Returns the partitions that the member owns in this state, but not in the other one. */
+    List<Partition> ownedExcept(CurrentAssignment other) {
+        return ownedSince.keySet().stream().filter(each -> !other.ownedSince.containsKey(each)).toList();
     }
 
     int since(Partition partition) {

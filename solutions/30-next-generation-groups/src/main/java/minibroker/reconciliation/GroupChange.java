@@ -1,10 +1,12 @@
 package minibroker.reconciliation;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -27,14 +29,18 @@ import org.apache.kafka.common.Uuid;
  */
 final class GroupChange {
     private static final long HASH_FACTOR = 0x9E3779B97F4A7C15L;           // large, so that changes of two topics do not cancel
+    private static final Comparator<Member> BY_SUBSCRIPTION =
+            Comparator.comparing(Member::regex).thenComparing(Member::topics, Subscriptions::compare);
 
     private final MetadataImage image;
+    private final Subscriptions subscriptionsBefore;
     private final List<GroupRecord> records = new ArrayList<>();
     private ConsumerGroup group;                                           // as it will be after the records
 
     GroupChange(ConsumerGroup group, MetadataImage image) {
         this.group = group;
         this.image = image;
+        this.subscriptionsBefore = group.subscriptions();
     }
 
     List<GroupRecord> records() {
@@ -75,20 +81,22 @@ final class GroupChange {
      * Applies a heartbeat that {@link Admission} has accepted, and with which the member does not leave.
      *
      * @param checkTopics whether topics may have changed since they were compared with this member's subscription
-     * @param matching    returns the names of the topics that a regular expression selects
+     * @param mayAssign   false leaves new targets to a later heartbeat
+     * @param matching    returns the sorted names of the topics that a regular expression selects
      */
-    GroupChange heartbeat(Heartbeat heartbeat, boolean checkTopics, Function<String, Set<String>> matching) {
+    GroupChange heartbeat(Heartbeat heartbeat, boolean checkTopics, boolean mayAssign, Function<String, List<String>> matching) {
         if (heartbeat.isJoining()) {
             join(heartbeat);
         }
         var hasOtherWishes = updateMember(heartbeat);
         if (hasOtherWishes || checkTopics) {
             var matchesOtherTopics = resolve(group.members().get(heartbeat.memberId()).regex(), matching);
-            if (hasOtherWishes || matchesOtherTopics || topicsHash() != group.topicsHash()) {
-                nextEpoch();
+            var hash = checkTopics ? topicsHash() : hashAfterChange();
+            if (hasOtherWishes || matchesOtherTopics || hash != group.topicsHash()) {
+                nextEpoch(hash);
             }
         }
-        if (group.targetEpoch() < group.epoch()) {
+        if (group.targetEpoch() < group.epoch() && mayAssign) {
             assign();
         }
         reconcile(heartbeat.memberId(), heartbeat.reported());
@@ -97,7 +105,7 @@ final class GroupChange {
 
     private void join(Heartbeat heartbeat) {
         if (!group.exists()) {
-            nextEpoch();                                                   // as in Kafka, a group begins with epoch 1
+            nextEpoch(topicsHash());                                       // as in Kafka, a group begins with epoch 1
         }
         if (heartbeat.isStatic()) {
             group.memberWithInstance(heartbeat.changes().instanceId()).ifPresent(former -> replace(former, heartbeat.memberId()));
@@ -128,7 +136,7 @@ final class GroupChange {
     }
 
     /** Returns whether the regular expression selects other topics than before. */
-    private boolean resolve(String regex, Function<String, Set<String>> matching) {
+    private boolean resolve(String regex, Function<String, List<String>> matching) {
         var topics = regex.isEmpty() ? null : matching.apply(regex);
         var hasChanged = !Objects.equals(topics, group.topicsByRegex().get(regex));
         if (hasChanged) {
@@ -137,12 +145,17 @@ final class GroupChange {
         return hasChanged;
     }
 
-    private void nextEpoch() {
-        add(new GroupEpoch(group.epoch() + 1, topicsHash()));
+    private void nextEpoch(long topicsHash) {
+        add(new GroupEpoch(group.epoch() + 1, topicsHash));
+    }
+
+    /** Returns the stored hash unless this change has added or removed a subscribed topic. */
+    private long hashAfterChange() {
+        return group.subscriptions().mayDifferFrom(subscriptionsBefore) ? topicsHash() : group.topicsHash();
     }
 
     private long topicsHash() {
-        return existing(group.subscribedTopics().sorted())
+        return existing(group.subscribedTopics())
                 .mapToLong(topic -> topic.id().getMostSignificantBits() ^ topic.id().getLeastSignificantBits()
                         ^ topic.partitions().size())
                 .reduce(0, (hash, topic) -> hash * HASH_FACTOR + topic);
@@ -155,9 +168,9 @@ final class GroupChange {
     /** Computes the targets of all members, and stores those that have changed. */
     private void assign() {
         var subscribers = new ArrayList<Subscriber>();
+        var sizes = new TreeMap<Member, SortedMap<Uuid, Integer>>(BY_SUBSCRIPTION);
         group.members().forEach((memberId, member) -> {
-            var topics = new TreeMap<Uuid, Integer>();
-            existing(group.topicsOf(member)).forEach(topic -> topics.put(topic.id(), topic.partitions().size()));
+            var topics = sizes.computeIfAbsent(member, this::topicSizes);
             subscribers.add(new Subscriber(memberId, member.instanceId(), topics, group.target(memberId).partitions()));
         });
         group.assignor().assign(subscribers).forEach((memberId, partitions) -> {
@@ -166,6 +179,12 @@ final class GroupChange {
             }
         });
         add(new TargetEpoch(group.epoch()));
+    }
+
+    private SortedMap<Uuid, Integer> topicSizes(Member member) {
+        var sizes = new TreeMap<Uuid, Integer>();
+        existing(group.topicsOf(member)).forEach(topic -> sizes.put(topic.id(), topic.partitions().size()));
+        return sizes;
     }
 
     private void reconcile(String memberId, Optional<Set<Partition>> reported) {
@@ -187,10 +206,12 @@ final class GroupChange {
 
     /** A member that is giving up partitions gets no further step, but it must not keep topics that it has unsubscribed from. */
     private Assignment withoutOtherTopics(Assignment assignment, Member member) {
-        var topicIds = new TreeSet<>(existing(group.topicsOf(member)).map(Topic::id).toList());
         var assigned = new TreeSet<Partition>();
         var revoking = new TreeSet<>(assignment.revoking());
-        assignment.assigned().forEach(each -> (topicIds.contains(each.topicId()) ? assigned : revoking).add(each));
+        for (var each : assignment.assigned()) {
+            var isSubscribed = image.topic(each.topicId()).filter(topic -> group.isSubscribed(member, topic.name())).isPresent();
+            (isSubscribed ? assigned : revoking).add(each);
+        }
         return new Assignment(assignment.epoch(), assigned, revoking);
     }
 
@@ -206,7 +227,7 @@ final class GroupChange {
     GroupChange remove(Set<String> memberIds) {
         memberIds.forEach(this::forget);
         forgetUnusedRegexes();
-        nextEpoch();
+        nextEpoch(hashAfterChange());
         if (group.members().isEmpty()) {
             add(new TargetEpoch(group.epoch()));
         }
@@ -229,8 +250,8 @@ final class GroupChange {
     }
 
     private void forgetUnusedRegexes() {
-        var unused = new TreeSet<>(group.topicsByRegex().keySet());
-        group.members().values().forEach(member -> unused.remove(member.regex()));
-        unused.forEach(regex -> add(new TopicsOf(regex, null)));
+        var used = group.membership().regexes();
+        group.topicsByRegex().keySet().stream().filter(regex -> used.of(regex) == 0)
+                .forEach(regex -> add(new TopicsOf(regex, null)));
     }
 }

@@ -2,12 +2,12 @@ package minibroker.reconciliation;
 
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import minibroker.reconciliation.GroupRecord.AssignmentOf;
 import minibroker.reconciliation.GroupRecord.GroupEpoch;
@@ -240,8 +240,8 @@ final class GroupRecordCodec {
         return new ClassicTerms(fields.getInt("sessionTimeoutMs"), protocols);
     }
 
-    private static Set<String> topicNames(Struct fields) {
-        return new TreeSet<>(Stream.of(fields.getArray("topics")).map(String.class::cast).toList());
+    private static List<String> topicNames(Struct fields) {
+        return Member.sorted(Stream.of(fields.getArray("topics")).map(String.class::cast));
     }
 
     private static CurrentAssignment assignment(Struct fields) {

@@ -1,26 +1,31 @@
 package minibroker.reconciliation;
 
-import java.util.Collections;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What a member has said about itself. In a {@link Heartbeat}, null and -1 mean that a field is unchanged.
  *
  * @param instanceId         the {@code group.instance.id} of a static member; otherwise null
+ * @param topics             as {@link #sorted} returns them
  * @param regex              selects more topics; empty if there is none
  * @param rebalanceTimeoutMs how long the member may take to give up partitions
  * @param assignor           the name of the {@link Assignor} that it asks for; null if it does not care
  * @param classic            null for a member with {@code group.protocol=consumer}
  */
-record Member(String instanceId, String rackId, String clientId, String clientHost, Set<String> topics, String regex,
+record Member(String instanceId, String rackId, String clientId, String clientHost, List<String> topics, String regex,
         int rebalanceTimeoutMs, String assignor, ClassicTerms classic) {
 
     static final int UNCHANGED = -1;
-    static final Member NEW = new Member(null, null, "", "", Set.of(), "", UNCHANGED, null, null);
+    static final Member NEW = new Member(null, null, "", "", List.of(), "", UNCHANGED, null, null);
 
-    Member {
-        topics = topics == null ? null : Collections.unmodifiableSet(new TreeSet<>(topics));
+    /** Returns the names sorted, and without duplicates. */
+    static List<String> sorted(Stream<String> topics) {
+        return topics.sorted().distinct().toList();
+    }
+
+    Member withTopics(List<String> names) {
+        return new Member(instanceId, rackId, clientId, clientHost, names, regex, rebalanceTimeoutMs, assignor, classic);
     }
 
     boolean isClassic() {

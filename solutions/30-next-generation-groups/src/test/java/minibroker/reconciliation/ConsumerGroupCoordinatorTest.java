@@ -74,12 +74,8 @@ class ConsumerGroupCoordinatorTest {
     private static final List<Integer> US = List.of(1);
 
     private final Simulation simulation = new Simulation(1);
-    private final SimNode node = simulation.addNode("broker");
-    private final Configuration configuration = new Configuration(1, List.of(),
-            Stream.of(GroupSettings.ALL, OffsetSettings.ALL, ConsumerGroupSettings.ALL).flatMap(List::stream).toList(), List.of(),
-            List.of(ConsumerGroupSettings.OF_GROUPS), List.of(), Map.of("offsets.retention.minutes", "1",
-                    "group.consumer.max.size", "2", "offsets.retention.check.interval.ms", "1000"));
-    private final Settings settings = configuration.broker(MetadataImage.EMPTY);
+    private SimNode node;
+    private Settings settings;
     private MetadataImage image = MetadataImage.EMPTY;
     private Access access = Access.ALLOW_ALL;
     private Errors admitted = Errors.NONE;
@@ -94,6 +90,16 @@ class ConsumerGroupCoordinatorTest {
     void boot() {
         addTopic(HOME.topic(), HOME.topicId(), 1);
         addTopic("readings", READINGS, 2);
+        startCoordinator(2);
+    }
+
+    private void startCoordinator(int maxSize) {
+        var ofBroker = Stream.of(GroupSettings.ALL, OffsetSettings.ALL, ConsumerGroupSettings.ALL).flatMap(List::stream).toList();
+        var configuration = new Configuration(1, List.of(), ofBroker, List.of(), List.of(ConsumerGroupSettings.OF_GROUPS),
+                List.of(), Map.of("offsets.retention.minutes", "1", "group.consumer.max.size", "" + maxSize,
+                        "offsets.retention.check.interval.ms", "1000"));
+        settings = configuration.broker(MetadataImage.EMPTY);
+        node = simulation.addNode("broker-" + maxSize);
         node.boot(here -> {
             try {
                 var logs = LogDirectory.open(here.env(), here.loop(), LogDirectorySettings.defaults(1), DerivedStateFactory.NONE);
@@ -280,7 +286,43 @@ class ConsumerGroupCoordinatorTest {
         }
     }
 
+    @Test
+    @DisplayName("runs the assignor only a few times when hundreds join, and gives each a target a second later")
+    void assignsLargeGroupsRarely() {
+        joinMany(300);
+        assertThat(groups.rebalances()).isLessThan(10);
+
+        simulation.runFor(1_000);
+        ask(heartbeat("m0", group().current("m0").epoch()));
+        assertThat(group().targets().values()).hasSize(300).allMatch(target -> target.size() == 2);
+    }
+
+    @Test
+    @DisplayName("keeps a subscription that all members have only once, even after a replay")
+    void sharesSubscriptions() {
+        joinMany(3);
+        reload();
+
+        assertThat(group().members().get("m0").topics()).isSameAs(group().members().get("m2").topics());
+    }
+
+    @Test
+    @DisplayName("adds a new topic to a regular expression that it has evaluated before")
+    void matchesNewTopics() {
+        var epoch = ask(join("a").setSubscribedTopicNames(null).setSubscribedTopicRegex("read.*")).memberEpoch();
+        addTopic("ready", new Uuid(9, 9), 1);
+
+        assertThat(ask(heartbeat("a", epoch)).assignment().topicPartitions()).hasSize(2);
+    }
+
     // ---- scenario ----
+
+    private void joinMany(int count) {
+        startCoordinator(count);
+        addTopic("wide", new Uuid(9, 9), 2 * count);
+        IntStream.range(0, count).forEach(i ->
+                assertThat(error(join("m" + i).setSubscribedTopicNames(List.of("wide")))).isEqualTo(Errors.NONE));
+    }
 
     private ClassicMemberHandler classicMembers() {
         return new ClassicMemberHandler(groups, node.env().random(), new MembershipHandler(classic, settings));

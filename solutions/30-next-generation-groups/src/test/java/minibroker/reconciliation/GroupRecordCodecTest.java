@@ -29,9 +29,9 @@ class GroupRecordCodecTest {
 
     private static final List<Sample> SAMPLES = List.of(
             new Sample(new GroupEpoch(6, 77), "0003 000167", "0000 00000006 01 00 08 000000000000004d"),
-            new Sample(new MemberOf("m", new Member("i", null, "c", "/h", Set.of("t"), "r.*", 300_000, "range", null)),
+            new Sample(new MemberOf("m", new Member("i", null, "c", "/h", List.of("t"), "r.*", 300_000, "range", null)),
                     "0005 000167 00016d", "0000 0269 00 0263 032f68 02 0274 04722e2a 000493e0 0672616e6765 00"),
-            new Sample(new MemberOf("m", new Member(null, null, "c", "/h", Set.of("t"), "", 300_000, null,
+            new Sample(new MemberOf("m", new Member(null, null, "c", "/h", List.of("t"), "", 300_000, null,
                     new ClassicTerms(45_000, Map.of("range", bytes("0102"))))), "0005 000167 00016d",
                     "0000 00 00 0263 032f68 02 0274 01 000493e0 00 01 00 11 01 0000afc8 02 0672616e6765 030102 00 00"),
             new Sample(new TargetEpoch(6), "0006 000167", "0000 00000006 00"),
@@ -39,7 +39,7 @@ class GroupRecordCodecTest {
             new Sample(new AssignmentOf("m", new CurrentAssignment(new Assignment(5, Set.of(FIRST), Set.of(SECOND)), 4,
                     Map.of(FIRST, 2, SECOND, 3), false)), "0008 000167 00016d", "0000 00000005 00000004 01"
                     + "02" + TOPIC + "02 00000000 01 00 05 02 00000002 02" + TOPIC + "02 00000001 01 00 05 02 00000003 00"),
-            new Sample(new TopicsOf("r.*", Set.of("rt")), "0010 000167 0003722e2a",
+            new Sample(new TopicsOf("r.*", List.of("rt")), "0010 000167 0003722e2a",
                     "0000 02 037274 0000000000000000 0000000000000000 00"));
 
     @Test
