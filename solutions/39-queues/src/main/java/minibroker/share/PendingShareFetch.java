@@ -39,6 +39,7 @@ import org.apache.kafka.common.requests.ShareFetchResponse;
  */
 final class PendingShareFetch implements Purgatory.Waiting {
     private static final byte RECORD_LIMIT = 1;                     // the value of share.acquire.mode
+    private static final int NEW_PARTITIONS_PER_ATTEMPT = 100;      // each one costs a write of the coordinator
 
     private final ShareLeader leader;
     private final ShareMetrics metrics;
@@ -51,6 +52,7 @@ final class PendingShareFetch implements Purgatory.Waiting {
     private final Map<Partition, Delivery> deliveries = new LinkedHashMap<>();
     private Map<Partition, Errors> acknowledged;                    // null until they are stored
     private boolean isConfirmed;
+    private int newPartitions;                                      // in this attempt
 
     PendingShareFetch(ShareLeader leader, ShareMetrics metrics, ApiContext context, ShareFetchRequestData request,
             Session session, Responder reply) {
@@ -75,12 +77,29 @@ final class PendingShareFetch implements Purgatory.Waiting {
 
     @Override
     public boolean tryComplete() {
+        if (leader.waking().filter(this::hasNothingNew).isPresent()) {
+            return false;
+        }
         var mayWait = acquire() && request.maxWaitMs() > 0 && deliveries.isEmpty() && errors.size() < partitions.size()
                 && !errors.containsValue(Errors.NOT_LEADER_OR_FOLLOWER);
         if (!mayWait) {
             confirm();
         }
         return !mayWait;
+    }
+
+    /** Looks at one partition only. Otherwise, a change in each of 3,000 partitions would cause 3,000 attempts at all of them. */
+    private boolean hasNothingNew(Partition changed) {
+        var error = ShareFetchHandler.error(leader, context, changed);
+        if (!hasSession() || error != errors.getOrDefault(changed, Errors.NONE)) {
+            return false;
+        }
+        return error != Errors.NONE
+                || leader.findOrCreate(request.groupId(), changed).filter(SharePartition::mayHaveRecords).isEmpty();
+    }
+
+    private boolean hasSession() {
+        return leader.sessions().find(session.owner).orElse(null) == session;
     }
 
     @Override
@@ -96,10 +115,11 @@ final class PendingShareFetch implements Purgatory.Waiting {
 
     /** Takes what is available now. Returns false if this request can never get a record. */
     private boolean acquire() {
-        if (request.maxRecords() <= 0 || leader.sessions().find(session.owner).orElse(null) != session) {
+        if (request.maxRecords() <= 0 || !hasSession()) {
             return false;
         }
         errors.clear();
+        newPartitions = 0;
         var isExact = request.shareAcquireMode() == RECORD_LIMIT;
         var room = new Room(request.maxRecords(), isExact, Math.max(0, request.maxBytes()), true);
         for (var partition : partitions) {
@@ -116,7 +136,7 @@ final class PendingShareFetch implements Purgatory.Waiting {
     /** Returns the room that is left. */
     private Room acquire(Partition partition, Room room) {
         try {
-            var share = leader.findOrCreate(request.groupId(), partition);
+            var share = leader.find(request.groupId(), partition).or(() -> createOrPostpone(partition));
             var delivery = share.isEmpty() ? Optional.<Delivery>empty() : share.get().acquire(request.memberId(), room);
             delivery.ifPresent(taken -> deliveries.put(partition, taken));
             return delivery.map(room::after).orElse(room);
@@ -124,6 +144,14 @@ final class PendingShareFetch implements Purgatory.Waiting {
             errors.put(partition, e instanceof DamagedFileException ? Errors.CORRUPT_MESSAGE : Errors.KAFKA_STORAGE_ERROR);
             return room;
         }
+    }
+
+    private Optional<SharePartition> createOrPostpone(Partition partition) {
+        if (newPartitions++ < NEW_PARTITIONS_PER_ATTEMPT) {
+            return leader.findOrCreate(request.groupId(), partition);
+        }
+        leader.wakeSoon(partition);                                 // which creates it, if a fetch is waiting then
+        return Optional.empty();
     }
 
     private void confirm() {

@@ -5,10 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import minibroker.epoch.EpochComparison;
 import minibroker.epoch.HostedEpochs;
@@ -20,6 +21,7 @@ import minibroker.produce.Partitions;
 import minibroker.reconciliation.Partition;
 import minibroker.runtime.Clock;
 import minibroker.runtime.EventLoop;
+import minibroker.runtime.Pacer;
 import minibroker.topics.Configuration;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -38,10 +40,9 @@ public final class ShareLeader implements PartitionListener {
     private static final int FEW_PARTITIONS = 64;
     private static final int CLEANING_INTERVAL_MS = 30_000;
 
-    private record Key(String groupId, Partition partition) {}
-
     private final EventLoop loop;
     private final Clock clock;
+    private final Pacer pacer;
     private final Configuration configuration;
     private final Supplier<MetadataImage> image;
     private final Partitions partitions;
@@ -50,8 +51,10 @@ public final class ShareLeader implements PartitionListener {
     private final long heapBytes;
     private final ShareSessions sessions;
     private final Purgatory<Partition> purgatory;
-    private final Map<Key, SharePartition> shares = new LinkedHashMap<>();
-    private final Set<Partition> changed = new LinkedHashSet<>();   // in this turn of the event loop
+    private final Map<Partition, Map<String, SharePartition>> shares = new LinkedHashMap<>();       // and by group id
+    private final Set<Partition> changed = new LinkedHashSet<>();   // their fetches have not been tried again yet
+    private Partition waking;                                       // null unless its fetches are being tried again
+    private int shareCount;
     private boolean isCleaning;
     private boolean hasWarned;
 
@@ -60,6 +63,7 @@ public final class ShareLeader implements PartitionListener {
             Partitions partitions, EpochComparison epochs, ShareStore store, long heapBytes) {
         this.loop = loop;
         this.clock = clock;
+        this.pacer = new Pacer(clock::nanos, loop::submit);
         this.configuration = configuration;
         this.image = image;
         this.partitions = partitions;
@@ -76,6 +80,11 @@ public final class ShareLeader implements PartitionListener {
         });
     }
 
+    /** Returns the pacer for fetches and acknowledgements, and for the work that follows from them. */
+    public Pacer pacer() {
+        return pacer;
+    }
+
     public ShareSessions sessions() {
         return sessions;
     }
@@ -86,15 +95,15 @@ public final class ShareLeader implements PartitionListener {
     }
 
     Optional<SharePartition> find(String groupId, Partition partition) {
-        return Optional.ofNullable(shares.get(new Key(groupId, partition))).filter(share -> !share.isClosed());
+        return Optional.ofNullable(shares.getOrDefault(partition, Map.of()).get(groupId)).filter(share -> !share.isClosed());
     }
 
     /** The partition must have no {@link #leaderError}. The result is empty if there is no room for another one. */
     Optional<SharePartition> findOrCreate(String groupId, Partition partition) {
         return find(groupId, partition).or(() -> {
-            if (shares.size() >= heapBytes / HEAP_BYTES_PER_SHARE) {
+            if (shareCount >= heapBytes / HEAP_BYTES_PER_SHARE) {
                 if (!hasWarned) {
-                    LOG.warn("share groups use {} partitions; with this heap, more must wait until some are idle", shares.size());
+                    LOG.warn("share groups use {} partitions; with this heap, more must wait until some are idle", shareCount);
                 }
                 hasWarned = true;
                 return Optional.empty();
@@ -103,17 +112,17 @@ public final class ShareLeader implements PartitionListener {
                 cleanLater();
             }
             var hosted = image().partition(partition.topicId(), partition.number()).flatMap(partitions::find).orElseThrow();
-            shares.put(new Key(groupId, partition), new SharePartition(this, groupId, partition, hosted));
-            return find(groupId, partition);
+            var share = new SharePartition(this, groupId, partition, hosted);
+            if (shares.computeIfAbsent(partition, same -> new LinkedHashMap<>()).put(groupId, share) == null) {
+                shareCount++;
+            }
+            return Optional.of(share);
         });
     }
 
     private void release(ShareSessions.Owner owner) {
-        shares.forEach((key, share) -> {
-            if (key.groupId.equals(owner.groupId())) {
-                share.release(lock -> lock.memberId().equals(owner.memberId()));
-            }
-        });
+        shares.values().stream().map(byGroup -> byGroup.get(owner.groupId())).filter(Objects::nonNull)
+                .forEach(share -> share.releaseAllOf(owner.memberId()));
     }
 
     // ---- waiting ----
@@ -129,14 +138,19 @@ public final class ShareLeader implements PartitionListener {
 
     /** Tries the fetches of this partition again in the next turn, when the change that causes this is complete. */
     void wakeSoon(Partition partition) {
-        if (changed.isEmpty()) {
-            loop.schedule(0, () -> {
-                var all = List.copyOf(changed);
-                changed.clear();
-                all.forEach(purgatory::wake);
-            });
+        if (changed.add(partition)) {
+            loop.schedule(0, () -> pacer.run(() -> {
+                changed.remove(partition);
+                waking = partition;
+                purgatory.wake(partition);
+                waking = null;
+            }));
         }
-        changed.add(partition);
+    }
+
+    /** Returns the partition because of which a fetch is being tried again, since the purgatory does not pass it on. */
+    Optional<Partition> waking() {
+        return Optional.ofNullable(waking);
     }
 
     // ---- dropping ----
@@ -144,7 +158,7 @@ public final class ShareLeader implements PartitionListener {
     private void cleanLater() {
         isCleaning = true;
         loop.schedule(CLEANING_INTERVAL_MS, () -> {
-            drop((key, share) -> share.isClosed() || share.isIdle());
+            List.copyOf(shares.keySet()).forEach(partition -> drop(partition, share -> share.isClosed() || share.isIdle()));
             isCleaning = false;
             if (!shares.isEmpty()) {
                 cleanLater();
@@ -152,9 +166,14 @@ public final class ShareLeader implements PartitionListener {
         });
     }
 
-    private void drop(BiPredicate<Key, SharePartition> unwanted) {
-        shares.entrySet().stream().filter(each -> unwanted.test(each.getKey(), each.getValue())).map(Map.Entry::getKey).toList()
-                .forEach(key -> shares.remove(key).close());
+    private void drop(Partition partition, Predicate<SharePartition> unwanted) {
+        var byGroup = shares.getOrDefault(partition, Map.of());
+        var groupIds = byGroup.keySet().stream().filter(groupId -> unwanted.test(byGroup.get(groupId))).toList();
+        groupIds.forEach(groupId -> byGroup.remove(groupId).close());
+        shareCount -= groupIds.size();
+        if (byGroup.isEmpty()) {
+            shares.remove(partition);
+        }
     }
 
     /** The state is read again even if this broker stays the leader, because another one may have led in between. */
@@ -171,7 +190,7 @@ public final class ShareLeader implements PartitionListener {
     @Override
     public void gone(TopicIdPartition named) {
         var partition = new Partition(named.topicId(), named.partition());
-        drop((key, share) -> key.partition.equals(partition));
+        drop(partition, share -> true);
         if (sessions.size() > 0) {
             wakeSoon(partition);
         }

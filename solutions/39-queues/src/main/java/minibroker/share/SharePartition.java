@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import minibroker.log.LogOffsets;
 import minibroker.produce.Partitions;
 import minibroker.reconciliation.Partition;
 import minibroker.runtime.EventLoop;
@@ -49,7 +50,7 @@ final class SharePartition {
         this.groupId = groupId;
         this.partition = partition;
         this.hosted = hosted;
-        this.writer = new StateWriter(leader.loop(), leader::nowMs, then ->
+        this.writer = new StateWriter(leader.loop(), leader.pacer(), leader::nowMs, then ->
                 leader.store().write(groupId, partition, new StoredState(stateEpoch, hosted.leaderEpoch(), state), then),
                 this::written);
         this.skipped = new SkippedRecords(leader.loop(), groupId, hosted.partition().topicPartition());
@@ -144,6 +145,16 @@ final class SharePartition {
 
     // ---- delivering ----
 
+    /** Returns false if {@link #acquire} would certainly change nothing. Reads the stored state if necessary. */
+    boolean mayHaveRecords() {
+        var offsets = hosted.log().offsets();
+        return prepare() && (next.first() < offsets.logStartOffset() || next.first() < Math.min(next.end(), upToOffset(offsets)));
+    }
+
+    private long upToOffset(LogOffsets offsets) {
+        return options.readsCommitted() ? offsets.lastStableOffset() : offsets.highWatermark();
+    }
+
     /** Locks records for a member. The caller must {@link #confirm} the result before it sends it. */
     Optional<Delivery> acquire(String memberId, Room room) throws IOException {
         if (!prepare()) {
@@ -156,7 +167,7 @@ final class SharePartition {
             records.skip(next.first(), offsets.logStartOffset());
             changed();
         }
-        var upToOffset = options.readsCommitted() ? offsets.lastStableOffset() : offsets.highWatermark();
+        var upToOffset = upToOffset(offsets);
         var delivery = next.first() < Math.min(next.end(), upToOffset) ? acquire(newLock(memberId), room, upToOffset)
                 : Optional.<Delivery>empty();
         if (state != before) {
@@ -246,7 +257,15 @@ final class SharePartition {
         release(lock -> lock.untilMs() <= nowMs && !unconfirmed.contains(lock));
     }
 
-    void release(Predicate<Lock> ended) {
+    /** Releases the records of a member whose session has ended. */
+    void releaseAllOf(String memberId) {
+        Predicate<Lock> isOfMember = lock -> lock.memberId().equals(memberId);
+        if (state != null && !state.ranges().isEmpty() && state.locks().anyMatch(isOfMember)) {
+            release(isOfMember);
+        }
+    }
+
+    private void release(Predicate<Lock> ended) {
         if (records != null && !isClosed()) {
             var before = state;
             reportFailed(state, range -> range.lock() != null && ended.test(range.lock()));

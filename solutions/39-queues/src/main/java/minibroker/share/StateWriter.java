@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import minibroker.runtime.EventLoop;
+import minibroker.runtime.Pacer;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -17,6 +18,7 @@ final class StateWriter {
     private record Waiter(long giveUpAtMs, Consumer<Errors> then) {}
 
     private final EventLoop loop;
+    private final Pacer pacer;
     private final Supplier<Long> nowMs;
     private final Consumer<Consumer<Errors>> write;
     private final Consumer<Errors> afterEachWrite;
@@ -26,8 +28,10 @@ final class StateWriter {
     private boolean isClosed;
 
     /** @param write sends the state as it is at that moment, and reports the result */
-    StateWriter(EventLoop loop, Supplier<Long> nowMs, Consumer<Consumer<Errors>> write, Consumer<Errors> afterEachWrite) {
+    StateWriter(EventLoop loop, Pacer pacer, Supplier<Long> nowMs, Consumer<Consumer<Errors>> write,
+            Consumer<Errors> afterEachWrite) {
         this.loop = loop;
+        this.pacer = pacer;
         this.nowMs = nowMs;
         this.write = write;
         this.afterEachWrite = afterEachWrite;
@@ -46,10 +50,12 @@ final class StateWriter {
     }
 
     private void send() {
-        var included = waiters.size();
-        if (!isClosed) {
-            write.accept(error -> written(included, error));
-        }
+        pacer.run(() -> {
+            var included = waiters.size();
+            if (!isClosed) {
+                write.accept(error -> written(included, error));
+            }
+        });
     }
 
     private void written(int included, Errors error) {

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
@@ -74,6 +75,21 @@ class ShareGroupCheck {
         assertThat(List.of(fetchedAhead, ofOther))
                 .isIn(List.of(List.of(), List.of("c1", "d1", "e1")), List.of(List.of("c1", "d1"), List.of("e1")));
         queue.awaitLag(0);
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("gets the records of hundreds of partitions, each once")
+    void readsManyPartitions(Clients clients) throws Exception {
+        var jobs = IntStream.range(0, 250).mapToObj(i -> "job " + i + ", delivery ").toList();
+        clients.createTopic("wide", jobs.size());
+        try (var producer = clients.producer(Map.of())) {
+            jobs.forEach(job -> producer.send(new ProducerRecord<>("wide", jobs.indexOf(job), job, job)));
+        }
+        var worker = queue.worker(500);
+        worker.subscribe(List.of("wide"));
+
+        assertThat(work(worker, jobs.size(), ACCEPT)).hasSameSizeAs(jobs).containsAll(jobs.stream().map(job -> job + 1).toList());
     }
 
     @Test
