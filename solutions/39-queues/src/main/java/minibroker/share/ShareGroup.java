@@ -5,8 +5,10 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -15,6 +17,7 @@ import minibroker.group.Group;
 import minibroker.metadata.MetadataImage.Topic;
 import minibroker.reconciliation.Deadlines;
 import minibroker.reconciliation.Partition;
+import minibroker.reconciliation.Subscriptions;
 import minibroker.runtime.EventLoop;
 import minibroker.share.ShareRecord.BeginningOf;
 import minibroker.share.ShareRecord.Epoch;
@@ -30,8 +33,8 @@ import org.slf4j.LoggerFactory;
 /**
  * One share group on its coordinator: its members, its {@link Beginning} with each topic, and its state in each partition.
  *
- * <p>Each member is assigned all partitions of its topics. No member owns a partition, so none must give one up, and the epoch
- * only tells members that their topics have changed. Loop thread only.
+ * <p>No member owns a partition, so none must give one up. The epoch only tells members that the {@link ShareAssignor} may have
+ * other partitions for them. Loop thread only.
  */
 final class ShareGroup implements Group {
     static final int JOIN = 0;
@@ -44,18 +47,23 @@ final class ShareGroup implements Group {
     private static final Logger LOG = LoggerFactory.getLogger(ShareGroup.class);
     private static final int HEAP_BYTES_PER_OBJECT = 64;
 
+    /** The hash of the subscribed topics, with what it was computed from. */
+    private record Hash(Subscriptions subscriptions, Map<String, Topic> topics, long value) {}
+
     private final String groupId;
     private final ShareGroupCoordinator coordinator;
     private final Deadlines sessions;
-    private final Map<String, Member> members = new TreeMap<>();
+    private final NavigableMap<String, Member> members = new TreeMap<>();
     private final Map<String, Beginning> beginnings = new TreeMap<>();
-    private final Map<Partition, StateOf> states = new TreeMap<>();
+    private final NavigableMap<Partition, StateOf> states = new TreeMap<>();
+    private Subscriptions subscriptions = Subscriptions.NONE;
+    private Hash lastHash = new Hash(Subscriptions.NONE, Map.of(), 0);
     private Epoch epoch;                                            // null until the group exists
 
     ShareGroup(String groupId, ShareGroupCoordinator coordinator, EventLoop loop) {
         this.groupId = groupId;
         this.coordinator = coordinator;
-        this.sessions = new Deadlines(loop, memberId -> remove(memberId, error -> {
+        this.sessions = new Deadlines(loop, coordinator.allKinds().pacer(), memberId -> remove(memberId, error -> {
             if (error == Errors.NONE) {
                 LOG.info("share group {}: member {} is removed, because its session has ended", groupId, memberId);
             }
@@ -66,10 +74,11 @@ final class ShareGroup implements Group {
     long replay(ShareRecord record) {
         Object before = epoch;
         if (record instanceof MemberOf each) {
-            before = each.value() == null ? members.remove(each.memberId()) : members.put(each.memberId(), each.value());
             if (each.value() == null) {
                 sessions.cancel(each.memberId());
             }
+            var freed = removeMember(each.memberId());
+            return (each.value() == null ? 0 : addMember(each.memberId(), each.value())) - freed;
         } else if (record instanceof StateOf each) {
             before = each.value() == null ? states.remove(each.partition()) : states.put(each.partition(), each);
             return heapBytes(states.get(each.partition())) - heapBytes(before);
@@ -82,9 +91,30 @@ final class ShareGroup implements Group {
         return heapBytes(record.value()) - heapBytes(before);
     }
 
+    /** Returns the heap that becomes free. */
+    private long removeMember(String memberId) {
+        var former = members.remove(memberId);
+        var freed = heapBytes(former);
+        subscriptions = subscriptions.replace(topicsOf(former), null);
+        return freed;
+    }
+
+    /** Returns the heap that it takes. Members with the same topics share one list, which counts only once. */
+    private long addMember(String memberId, Member sent) {
+        var member = sent.withTopics(subscriptions.shared(sent.topics()));
+        members.put(memberId, member);
+        subscriptions = subscriptions.replace(null, member.topics());
+        return heapBytes(member);
+    }
+
+    private static List<String> topicsOf(Member memberOrNull) {
+        return memberOrNull == null ? null : memberOrNull.topics();
+    }
+
     private long heapBytes(Object valueOrNull) {
         if (valueOrNull instanceof Member member) {
-            return Stream.concat(Stream.of(groupId, member.rackId(), member.clientId()), member.topics().stream())
+            var unshared = subscriptions.count(member.topics()) == 1 ? member.topics() : List.<String>of();
+            return Stream.concat(Stream.of(groupId, member.rackId(), member.clientId()), unshared.stream())
                     .mapToLong(text -> 2 * HEAP_BYTES_PER_OBJECT + (text == null ? 0 : text.length())).sum();
         } else if (valueOrNull instanceof StateOf stored) {
             return HEAP_BYTES_PER_OBJECT * (5L + stored.value().state().ranges().size() + stored.epochs().size());
@@ -108,6 +138,25 @@ final class ShareGroup implements Group {
         return Collections.unmodifiableMap(members);
     }
 
+    /** Returns how many members have the same topics as this one, including itself. */
+    int cohortSize(String memberId) {
+        return subscriptions.count(members.get(memberId).topics());
+    }
+
+    /** Returns how many of those have a smaller id. They all share one list of topics. */
+    int rankInCohort(String memberId) {
+        var topics = members.get(memberId).topics();
+        return (int) members.headMap(memberId).values().stream().filter(other -> other.topics() == topics).count();
+    }
+
+    Set<String> topics() {
+        return subscriptions.topics();
+    }
+
+    private Set<Partition> partitionsWithState(Topic topic) {
+        return states.subMap(new Partition(topic.id(), 0), new Partition(topic.id(), Integer.MAX_VALUE)).keySet();
+    }
+
     Map<Partition, StateOf> states() {
         return Collections.unmodifiableMap(states);
     }
@@ -115,14 +164,14 @@ final class ShareGroup implements Group {
     /** A state shows that the group has begun, too, because release 4 stored nothing else. */
     Optional<Beginning> beginning(String topic) {
         return Optional.ofNullable(beginnings.get(topic)).or(() -> coordinator.image().topic(topic)
-                .filter(known -> states.keySet().stream().anyMatch(partition -> partition.topicId().equals(known.id())))
+                .filter(known -> !partitionsWithState(known).isEmpty())
                 .map(known -> Beginning.EMPTY));
     }
 
     /** Returns the beginnings that a group of release 4 lacks. Without them, it would forget a topic that is deleted. */
     List<ShareRecord> missingBeginnings() {
         var used = states.keySet().stream().flatMap(each -> coordinator.image().topic(each.topicId()).stream()).map(Topic::name);
-        return Stream.concat(used, members.values().stream().flatMap(member -> member.topics().stream())).distinct()
+        return Stream.concat(used, topics().stream()).distinct()
                 .filter(topic -> !beginnings.containsKey(topic))
                 .<ShareRecord>map(topic -> new BeginningOf(topic, Beginning.EMPTY)).toList();
     }
@@ -165,8 +214,7 @@ final class ShareGroup implements Group {
         if (!Objects.equals(known, memberOrNull)) {
             records.add(new MemberOf(memberId, memberOrNull));
         }
-        var others = members.keySet().stream().filter(id -> !id.equals(memberId)).map(members::get);
-        var hash = topicsHash(Stream.concat(others, Stream.ofNullable(memberOrNull)));
+        var hash = topicsHash(subscriptions.replace(topicsOf(known), topicsOf(memberOrNull)));
         var hasSameTopics = known != null && memberOrNull != null && known.topics().equals(memberOrNull.topics());
         if (!hasSameTopics || epoch == null || hash != epoch.topicsHash()) {
             records.add(new EpochOf(new Epoch(epoch() + 1, hash)));
@@ -174,10 +222,13 @@ final class ShareGroup implements Group {
         coordinator.append(groupId, records, then);
     }
 
-    private long topicsHash(Stream<Member> all) {
-        return all.flatMap(member -> member.topics().stream()).distinct()
-                .flatMap(name -> coordinator.image().topic(name).stream())
-                .mapToLong(topic -> (topic.id().getLeastSignificantBits() | 1) * topic.partitions().size()).sum();
+    private long topicsHash(Subscriptions all) {
+        var existing = coordinator.image().topics();
+        if (existing != lastHash.topics() || all.mayDifferFrom(lastHash.subscriptions())) {
+            lastHash = new Hash(all, existing, all.topics().stream().map(existing::get).filter(Objects::nonNull)
+                    .mapToLong(topic -> (topic.id().getLeastSignificantBits() | 1) * topic.partitions().size()).sum());
+        }
+        return lastHash.value();
     }
 
     /** Gives all members their full time, because nobody knows when the last coordinator has heard from them. */
@@ -196,8 +247,9 @@ final class ShareGroup implements Group {
 
     /** Returns the records after which the group would begin anew with this topic, which need not exist. */
     List<ShareRecord> tombstones(String topic) {
-        var topicId = coordinator.image().topic(topic).map(Topic::id).orElse(null);
-        var records = new ArrayList<>(tombstones(partition -> partition.topicId().equals(topicId)));
+        var records = new ArrayList<ShareRecord>();
+        coordinator.image().topic(topic).map(this::partitionsWithState).orElse(Set.of())
+                .forEach(partition -> records.add(new StateOf(partition, null)));
         beginning(topic).ifPresent(known -> records.add(new BeginningOf(topic, null)));
         return records;
     }
@@ -235,7 +287,7 @@ final class ShareGroup implements Group {
 
     @Override
     public boolean isSubscribedTo(String topic) {
-        return members.values().stream().anyMatch(member -> member.topics().contains(topic));
+        return topics().contains(topic);
     }
 
     @Override

@@ -60,6 +60,7 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
     private final Map<String, ShareGroup> groups = new TreeMap<>();
     private long freeHeapBytes;
     private long rebalances;
+    private boolean isSearchPlanned;                                // for the states of deleted topics
 
     /** Becomes the state of the log. When its groups take {@code heapBytes}, it refuses new groups, members and partitions. */
     public ShareGroupCoordinator(EventLoop loop, Environment env, Configuration configuration, Supplier<MetadataImage> image,
@@ -100,6 +101,10 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
     /** Returns how often the epoch of a group has changed on this broker. */
     long rebalances() {
         return rebalances;
+    }
+
+    GroupCoordinator allKinds() {
+        return below.allKinds();
     }
 
     MetadataImage image() {
@@ -243,11 +248,18 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
 
     @Override
     public void topicDeleted(Topic topic) {
-        List.copyOf(groups.keySet()).forEach(this::forgetDeletedTopics);
+        if (!isSearchPlanned && !groups.isEmpty()) {
+            isSearchPlanned = true;
+            loop.submit(() -> allKinds().pacer().run(() -> {
+                isSearchPlanned = false;
+                List.copyOf(groups.keySet()).forEach(groupId -> allKinds().pacer().run(() -> forgetDeletedTopics(groupId)));
+            }));
+        }
     }
 
     private void forgetDeletedTopics(String groupId) {
-        append(groupId, groups.get(groupId).tombstones(partition -> image().topic(partition.topicId()).isEmpty()), error -> {});
+        find(groupId).ifPresent(group ->
+                append(groupId, group.tombstones(partition -> image().topic(partition.topicId()).isEmpty()), error -> {}));
     }
 
     // ---- the log ----

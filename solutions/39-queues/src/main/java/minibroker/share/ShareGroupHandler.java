@@ -1,9 +1,9 @@
 package minibroker.share;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -38,6 +38,7 @@ import org.apache.kafka.common.resource.ResourceType;
 public final class ShareGroupHandler {
     private final ShareGroupCoordinator groups;
     private final OtherBrokers brokers;
+    private final ShareAssignor assignor = new ShareAssignor();
 
     public ShareGroupHandler(ShareGroupCoordinator groups, OtherBrokers brokers) {
         this.groups = groups;
@@ -77,7 +78,8 @@ public final class ShareGroupHandler {
             reply.reply(failed(refusal));
             return;
         }
-        var topics = request.subscribedTopicNames() == null ? null : List.copyOf(new TreeSet<>(request.subscribedTopicNames()));
+        var topics = request.subscribedTopicNames() == null ? null
+                : request.subscribedTopicNames().stream().sorted().distinct().toList();
         var newTopics = Objects.requireNonNullElse(topics, List.<String>of()).stream()
                 .filter(topic -> !groups.hasBegun(request.groupId(), topic)).toList();
         if (!newTopics.isEmpty() && !newTopics.equals(found.stream().map(BeginningOf::topic).toList())) {
@@ -133,9 +135,10 @@ public final class ShareGroupHandler {
         data.setMemberEpoch(group.get().epoch())
                 .setHeartbeatIntervalMs(groups.setting(request.groupId(), ShareGroupSettings.HEARTBEAT_INTERVAL_MS));
         if (request.memberEpoch() != data.memberEpoch() || request.subscribedTopicNames() != null) {
-            data.setAssignment(new ShareGroupHeartbeatResponseData.Assignment().setTopicPartitions(
-                    topicsOf(group.get().members().get(request.memberId())).map(topic -> new ShareGroupHeartbeatResponseData
-                            .TopicPartitions().setTopicId(topic.id()).setPartitions(numbers(topic))).toList()));
+            data.setAssignment(new ShareGroupHeartbeatResponseData.Assignment());
+            assignor.assigned(group.get(), request.memberId(), groups.image()).forEach((topicId, numbers) ->
+                    data.assignment().topicPartitions().add(
+                            new ShareGroupHeartbeatResponseData.TopicPartitions().setTopicId(topicId).setPartitions(numbers)));
         }
         return new ShareGroupHeartbeatResponse(data);
     }
@@ -149,19 +152,21 @@ public final class ShareGroupHandler {
 
     private void describe(ApiContext context, AbstractRequest body, Responder reply) {
         var request = ((ShareGroupDescribeRequest) body).data();
-        var described = request.groupIds().stream().distinct().map(id -> describe(context, id).setGroupId(id)).toList();
-        if (request.includeAuthorizedOperations()) {
-            described.stream().filter(group -> group.errorCode() == Errors.NONE.code())
-                    .forEach(group -> group.setAuthorizedOperations(GroupAdminHandler.operations(context, group.groupId())));
-        }
-        reply.reply(new ShareGroupDescribeResponse(new ShareGroupDescribeResponseData().setGroups(described)));
+        var groupIds = request.groupIds().stream().distinct().toList();
+        groups.allKinds().answerEach(groupIds, reply, id -> describe(context, id).setGroupId(id), described -> {
+            if (request.includeAuthorizedOperations()) {
+                described.stream().filter(group -> group.errorCode() == Errors.NONE.code())
+                        .forEach(group -> group.setAuthorizedOperations(GroupAdminHandler.operations(context, group.groupId())));
+            }
+            reply.reply(new ShareGroupDescribeResponse(new ShareGroupDescribeResponseData().setGroups(described)));
+        });
     }
 
     private DescribedGroup describe(ApiContext context, String groupId) {
         var error = context.allows(AclOperation.DESCRIBE, ResourceType.GROUP, groupId) ? groups.error(groupId, false)
                 : Errors.GROUP_AUTHORIZATION_FAILED;
         var group = groups.find(groupId).orElse(null);
-        if (error == Errors.NONE && !group.members().values().stream().flatMap(this::topicsOf)
+        if (error == Errors.NONE && !group.topics().stream().flatMap(name -> groups.image().topic(name).stream())
                 .allMatch(topic -> mayDescribe(context, topic.name()))) {
             error = Errors.TOPIC_AUTHORIZATION_FAILED;
         }
@@ -174,16 +179,14 @@ public final class ShareGroupHandler {
 
     private ShareGroupDescribeResponseData.Member describe(ShareGroup group, String memberId) {
         var member = group.members().get(memberId);
-        var assigned = topicsOf(member).map(topic -> new ShareGroupDescribeResponseData.TopicPartitions().setTopicId(topic.id())
-                .setTopicName(topic.name()).setPartitions(numbers(topic))).toList();
+        var assigned = new ArrayList<ShareGroupDescribeResponseData.TopicPartitions>();
+        assignor.assigned(group, memberId, groups.image()).forEach((topicId, numbers) ->
+                assigned.add(new ShareGroupDescribeResponseData.TopicPartitions().setTopicId(topicId)
+                        .setTopicName(groups.image().topic(topicId).orElseThrow().name()).setPartitions(numbers)));
         return new ShareGroupDescribeResponseData.Member().setMemberId(memberId).setMemberEpoch(group.epoch())
                 .setRackId(member.rackId()).setClientId(member.clientId()).setClientHost(member.clientHost())
                 .setSubscribedTopicNames(member.topics())
                 .setAssignment(new ShareGroupDescribeResponseData.Assignment().setTopicPartitions(assigned));
-    }
-
-    private Stream<Topic> topicsOf(Member member) {
-        return member.topics().stream().flatMap(name -> groups.image().topic(name).stream());
     }
 
     private static List<Integer> numbers(Topic topic) {

@@ -18,10 +18,14 @@ sealed interface ShareRecord {
 
     /** A member, and the topics to which it subscribes, sorted by name. */
     record Member(String rackId, String clientId, String clientHost, List<String> topics) {
-        /** Returns this member after a heartbeat, which has null in place of what has not changed. */
+        /** Returns this member with the values from a heartbeat. If its rack or its topics are null, the old ones are kept. */
         Member with(Member changes) {
             return new Member(changes.rackId == null ? rackId : changes.rackId, changes.clientId, changes.clientHost,
                     changes.topics == null ? topics : changes.topics);
+        }
+
+        Member withTopics(List<String> names) {
+            return new Member(rackId, clientId, clientHost, names);
         }
     }
 
