@@ -1,8 +1,9 @@
 package minibroker.group;
 
-import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import minibroker.group.GroupMetadata.State;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.TopicPartition;
@@ -33,18 +34,16 @@ record ClassicGroupAdapter(String groupId, CoordinatedGroup group, GroupCoordina
 
     /** A member names the same topics for each protocol, so the first one is enough. */
     @Override
-    public boolean isSubscribedTo(String topic) {
-        return group.metadata().members().values().stream()
-                .map(member -> member.protocols().values().iterator().next())
-                .anyMatch(subscription -> mayInclude(subscription, topic));
-    }
-
-    /** A subscription that cannot be read may include any topic, so no offset of its group can be deleted. */
-    private static boolean mayInclude(ByteBuffer subscription, String topic) {
+    public Predicate<String> subscribedTopics() {
+        var topics = new LinkedHashSet<String>();
         try {
-            return ConsumerProtocol.deserializeConsumerProtocolSubscription(subscription.duplicate()).topics().contains(topic);
+            for (var member : group.metadata().members().values()) {
+                var subscription = member.protocols().values().iterator().next().duplicate();
+                topics.addAll(ConsumerProtocol.deserializeConsumerProtocolSubscription(subscription).topics());
+            }
+            return topics::contains;
         } catch (SchemaException e) {
-            return true;
+            return topic -> true;                                   // a subscription that cannot be read may include any topic
         }
     }
 

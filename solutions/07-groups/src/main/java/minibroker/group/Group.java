@@ -2,6 +2,7 @@ package minibroker.group;
 
 import java.util.Collection;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -22,7 +23,8 @@ public interface Group {
 
     boolean hasMembers();
 
-    boolean isSubscribedTo(String topic);
+    /** Returns a test for the topics to which a member is subscribed now. Call this once for each request: it may be slow. */
+    Predicate<String> subscribedTopics();
 
     /**
      * Returns {@code NONE} if offsets of these partitions may be committed.

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import minibroker.group.Group;
 import minibroker.group.GroupCoordinator;
@@ -143,11 +145,13 @@ public final class OffsetsHandler {
     /** From version 8 on, a request may ask about several groups. */
     public void fetch(ApiContext context, AbstractRequest body, Responder reply) {
         var request = (OffsetFetchRequest) body;
-        var answers = request.groups().stream().map(group -> fetch(context, group)).toList();
-        if (request.requireStable()) {
-            answers.forEach(this::withholdUnstable);
-        }
-        reply.reply(new OffsetFetchResponse.Builder(answers).build(context.apiVersion()));
+        groups.answerEach(request.groups(), reply, asked -> {
+            var answer = fetch(context, asked);
+            if (request.requireStable()) {
+                withholdUnstable(answer);
+            }
+            return answer;
+        }, answers -> reply.reply(new OffsetFetchResponse.Builder(answers).build(context.apiVersion())));
     }
 
     /**
@@ -155,12 +159,12 @@ public final class OffsetsHandler {
      * goes for a commit that still waits for replicas, where Kafka delays its response.
      */
     private void withholdUnstable(OffsetFetchResponseGroup group) {
-        var unstable = new LinkedHashSet<>(offsets.unstable(group.groupId()));
-        unstable.addAll(offsets.unreplicated(group.groupId()));
+        Predicate<TopicPartition> isInTransaction = offsets.unstable(group.groupId())::contains;
+        var unstable = isInTransaction.or(offsets.unreplicated(group.groupId())::contains);
         for (var topic : group.topics()) {
             var name = image.get().topic(topic.topicId()).map(Topic::name).orElse(topic.name());
             topic.setPartitions(topic.partitions().stream().map(each ->
-                    each.errorCode() == Errors.NONE.code() && unstable.contains(new TopicPartition(name, each.partitionIndex()))
+                    each.errorCode() == Errors.NONE.code() && unstable.test(new TopicPartition(name, each.partitionIndex()))
                             ? answer(each.partitionIndex(), null).setErrorCode(Errors.UNSTABLE_OFFSET_COMMIT.code()) : each)
                     .toList());
         }
@@ -175,8 +179,8 @@ public final class OffsetsHandler {
         if (error != Errors.NONE) {
             return OffsetFetchResponse.groupError(asked, error, context.apiVersion());
         }
-        var committed = offsets.replicatedOffsets(asked.groupId());
-        var topics = asked.topics() == null ? allTopics(context, committed)
+        var committed = offsets.replicatedOffsetOf(asked.groupId());
+        var topics = asked.topics() == null ? allTopics(context, offsets.replicatedOffsets(asked.groupId()))
                 : asked.topics().stream().map(topic -> fetch(context, topic, committed)).sorted(REFUSED_LAST).toList();
         return new OffsetFetchResponseGroup().setGroupId(asked.groupId()).setTopics(topics);
     }
@@ -195,7 +199,7 @@ public final class OffsetsHandler {
     }
 
     private OffsetFetchResponseTopics fetch(ApiContext context, OffsetFetchRequestTopics asked,
-            Map<TopicPartition, OffsetAndMetadata> committed) {
+            Function<TopicPartition, OffsetAndMetadata> committed) {
         var byId = OffsetFetchRequest.useTopicIds(context.apiVersion());
         var name = byId ? image.get().topic(asked.topicId()).map(Topic::name) : Optional.of(asked.name());
         var isAllowed = name.isEmpty() || context.allows(AclOperation.DESCRIBE, ResourceType.TOPIC, name.get());
@@ -203,7 +207,7 @@ public final class OffsetsHandler {
         return new OffsetFetchResponseTopics().setName(asked.name()).setTopicId(asked.topicId())
                 .setPartitions(asked.partitionIndexes().stream()
                         .map(partition -> error != Errors.NONE ? answer(partition, null).setErrorCode(error.code())
-                                : answer(partition, committed.get(new TopicPartition(name.get(), partition))))
+                                : answer(partition, committed.apply(new TopicPartition(name.get(), partition))))
                         .toList());
     }
 
@@ -232,11 +236,12 @@ public final class OffsetsHandler {
             reply.reply(new OffsetDeleteResponse(new OffsetDeleteResponseData().setErrorCode(error.code())));
             return;
         }
+        var subscribed = group.orElseThrow().subscribedTopics();
         var answer = new OffsetDeleteResponse.Builder();
         var accepted = new LinkedHashSet<TopicPartition>();
         for (var topic : request.topics()) {
             for (var partition : topic.partitions()) {
-                var refusal = deleteError(context, group.orElseThrow(), topic.name(), partition.partitionIndex());
+                var refusal = deleteError(context, subscribed, topic.name(), partition.partitionIndex());
                 if (refusal == Errors.NONE) {
                     accepted.add(new TopicPartition(topic.name(), partition.partitionIndex()));
                 } else {
@@ -250,13 +255,13 @@ public final class OffsetsHandler {
         });
     }
 
-    private Errors deleteError(ApiContext context, Group group, String topic, int partition) {
+    private Errors deleteError(ApiContext context, Predicate<String> subscribed, String topic, int partition) {
         if (!context.allows(AclOperation.READ, ResourceType.TOPIC, topic)) {
             return Errors.TOPIC_AUTHORIZATION_FAILED;
         }
         if (image.get().partition(topic, partition).isEmpty()) {
             return Errors.UNKNOWN_TOPIC_OR_PARTITION;
         }
-        return group.isSubscribedTo(topic) ? Errors.GROUP_SUBSCRIBED_TO_TOPIC : Errors.NONE;
+        return subscribed.test(topic) ? Errors.GROUP_SUBSCRIBED_TO_TOPIC : Errors.NONE;
     }
 }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import minibroker.group.Group;
 import minibroker.group.GroupMember;
 import minibroker.metadata.MetadataImage;
@@ -304,8 +305,8 @@ final class CoordinatedConsumerGroup implements Group {
     }
 
     @Override
-    public boolean isSubscribedTo(String topic) {
-        return group.subscriptions().topics().contains(topic);
+    public Predicate<String> subscribedTopics() {
+        return group.subscriptions().topics()::contains;
     }
 
     @Override

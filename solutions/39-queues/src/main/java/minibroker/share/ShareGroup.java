@@ -286,8 +286,8 @@ final class ShareGroup implements Group {
     }
 
     @Override
-    public boolean isSubscribedTo(String topic) {
-        return topics().contains(topic);
+    public Predicate<String> subscribedTopics() {
+        return topics()::contains;
     }
 
     @Override
