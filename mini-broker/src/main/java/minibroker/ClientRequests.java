@@ -241,6 +241,11 @@ final class ClientRequests {
                 .put(ApiKeys.OFFSET_COMMIT, commits::commit)
                 .put(ApiKeys.OFFSET_FETCH, new StableOffsetsHandler(metadata::image, groups, pending, commits::fetch))
                 .put(ApiKeys.OFFSET_DELETE, commits::delete);
+        security.queued().add(groups.pacer()::run, ApiKeys.JOIN_GROUP, ApiKeys.SYNC_GROUP, ApiKeys.HEARTBEAT,
+                ApiKeys.LEAVE_GROUP, ApiKeys.CONSUMER_GROUP_HEARTBEAT, ApiKeys.SHARE_GROUP_HEARTBEAT, ApiKeys.LIST_GROUPS,
+                ApiKeys.DESCRIBE_GROUPS, ApiKeys.CONSUMER_GROUP_DESCRIBE, ApiKeys.SHARE_GROUP_DESCRIBE);
+        security.queued().add(offsets::pace, ApiKeys.OFFSET_COMMIT, ApiKeys.TXN_OFFSET_COMMIT, ApiKeys.OFFSET_FETCH,
+                ApiKeys.OFFSET_DELETE);
         return new Groups(log, modern, groups, pending, commits);
     }
 
@@ -250,7 +255,7 @@ final class ClientRequests {
         var ids = new ProducerIds(metadata);
         var log = new CoordinatorLog(TransactionSettings.TOPIC, loop, metadata::image, partitions, leader,
                 TransactionSettings.WRITE_TIMEOUT_MS);
-        var markers = new MarkerWriter(env.clock(), metadata::image, states.transactions(), leader, groups.log());
+        var markers = new MarkerWriter(loop, env.clock(), metadata::image, states.transactions(), leader, groups.log());
         var coordinator = new TransactionCoordinator(loop, env.clock(), settings, log, ids,
                 new MarkerSender(loop, newLeaders("transactions"), markers));
         metadata.addPartitionListener(log);
@@ -271,6 +276,8 @@ final class ClientRequests {
                 .put(ApiKeys.DESCRIBE_TRANSACTIONS, admin::describe)
                 .put(ApiKeys.DESCRIBE_PRODUCERS,
                         new DescribeProducersHandler(metadata::image, states.producers(), states.transactions()));
+        security.queued().add(coordinator.pacer()::run, ApiKeys.INIT_PRODUCER_ID, ApiKeys.ADD_PARTITIONS_TO_TXN,
+                ApiKeys.ADD_OFFSETS_TO_TXN, ApiKeys.END_TXN);
     }
 
     // ---- share groups ----
@@ -282,7 +289,8 @@ final class ClientRequests {
         var others = new OtherBrokers(metadata::image, newLeaders("share-groups"), coordinator, partitions);
         var leader = notified(new ShareLeader(loop, env.clock(), config.configuration(), metadata::image, partitions,
                 states.epochs(), others, Heap.shareBytes()));
-        security.onConnectionClosed(leader.sessions()::connectionClosed);
+        security.onConnectionClosed(id -> leader.pacer().run(() -> leader.sessions().connectionClosed(id)));
+        security.queued().add(leader.pacer()::run, ApiKeys.SHARE_FETCH, ApiKeys.SHARE_ACKNOWLEDGE);
 
         var measured = new ShareMetrics(metrics, states.traffic(), coordinator, leader.sessions());
         var records = new ShareFetchHandler(leader, measured, settings.get(FetchSettings.FETCH_MAX_BYTES));

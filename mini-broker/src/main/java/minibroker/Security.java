@@ -53,6 +53,7 @@ final class Security {
     private final List<ScramUsers.Credential> formattedUsers;
     private final ConnectionMetrics connections = new ConnectionMetrics();
     private final List<Consumer<String>> closeListeners = new ArrayList<>();
+    private final QueuedRequests queued = new QueuedRequests();
     private Supplier<MetadataImage> image = () -> MetadataImage.EMPTY;
 
     /** @throws IOException if the key of a listener cannot be used */
@@ -114,8 +115,13 @@ final class Security {
         var shared = new ClientAcceptor.Shared(loop, env.clock(), () -> image.get(), permissions, Heap.shareBytes());
         var acceptor = new ClientAcceptor(shared, config.security().of(listener.name()), requests);
         return transports.get(listener.name()).listen(new InetSocketAddress(listener.host(), listener.port()),
-                config.socketRequestMaxBytes(), connections.counting(listener.name(), acceptor)
+                config.socketRequestMaxBytes(), connections.counting(listener.name(), queued.around(acceptor))
                         .onClosed(connection -> closeListeners.forEach(each -> each.accept(connection.id()))));
+    }
+
+    /** Returns the kinds of requests that all listeners spread over several turns. */
+    QueuedRequests queued() {
+        return queued;
     }
 
     /** Calls {@code listener} with the id of each connection that is closed. */

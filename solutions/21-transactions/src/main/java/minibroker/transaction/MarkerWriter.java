@@ -11,6 +11,8 @@ import minibroker.offset.OffsetSettings;
 import minibroker.produce.LeaderAppend;
 import minibroker.record.TransactionMarker;
 import minibroker.runtime.Clock;
+import minibroker.runtime.EventLoop;
+import minibroker.runtime.Pacer;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
 import minibroker.wire.Responder;
@@ -33,14 +35,16 @@ import org.apache.kafka.common.resource.ResourceType;
 public final class MarkerWriter implements ApiHandler {
     private static final short ACKS_ALL = -1;
 
+    private final Pacer pacer;
     private final Clock clock;
     private final Supplier<MetadataImage> image;
     private final TransactionalPartitions partitions;
     private final LeaderAppend leader;
     private final CoordinatorLog offsetsLog;
 
-    public MarkerWriter(Clock clock, Supplier<MetadataImage> image, TransactionalPartitions partitions, LeaderAppend leader,
-            CoordinatorLog offsetsLog) {
+    public MarkerWriter(EventLoop loop, Clock clock, Supplier<MetadataImage> image, TransactionalPartitions partitions,
+            LeaderAppend leader, CoordinatorLog offsetsLog) {
+        this.pacer = new Pacer(clock::nanos, loop::submit);
         this.clock = clock;
         this.image = image;
         this.partitions = partitions;
@@ -66,7 +70,7 @@ public final class MarkerWriter implements ApiHandler {
     /** Calls {@code then} when the marker is committed, or has failed, in each of its partitions. */
     void write(TxnMarkerEntry marker, Consumer<Map<TopicPartition, Errors>> then) {
         Answers.collect(marker.partitions(), (name, whenDone) -> image.get().partition(name.topic(), name.partition())
-                .ifPresentOrElse(partition -> append(marker, partition, whenDone),
+                .ifPresentOrElse(partition -> pacer.run(() -> append(marker, partition, whenDone)),
                         () -> whenDone.accept(Errors.UNKNOWN_TOPIC_OR_PARTITION)), then);
     }
 

@@ -17,6 +17,7 @@ import minibroker.offset.CoordinatorLog;
 import minibroker.record.Record;
 import minibroker.runtime.Clock;
 import minibroker.runtime.EventLoop;
+import minibroker.runtime.Pacer;
 import minibroker.runtime.Settings;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -33,6 +34,7 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
 
     private final CoordinatedTransaction.Shared shared;
     private final Settings settings;
+    private final Pacer pacer;
     private final Map<String, CoordinatedTransaction> transactions = new TreeMap<>();
     private final Map<String, TransactionalProducer> lastStarted = new TreeMap<>();    // to recognise retries; never stored
     private boolean isCleaningUp;
@@ -41,7 +43,13 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
             MarkerSender markers) {
         this.shared = new CoordinatedTransaction.Shared(loop, clock, log, ids, markers);
         this.settings = settings;
+        this.pacer = new Pacer(clock::nanos, loop::submit);
         log.begin(this);
+    }
+
+    /** Returns the pacer for the requests and timeouts of producers. */
+    public Pacer pacer() {
+        return pacer;
     }
 
     /** Returns {@code NONE} if this broker can answer for the id, whether it exists or not; otherwise the error to answer. */
@@ -151,8 +159,8 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
         shared.loop().schedule(settings.get(TransactionSettings.CLEANUP_INTERVAL_MS), () -> {
             var nowMs = shared.clock().wallMs();
             transactionsOf(id -> availability(id) == Errors.NONE)
-                    .forEach(each -> each.cleanUp(nowMs, settings.get(TransactionSettings.ID_EXPIRATION_MS)));
-            cleanUpRegularly();
+                    .forEach(each -> pacer.run(() -> each.cleanUp(nowMs, settings.get(TransactionSettings.ID_EXPIRATION_MS))));
+            pacer.run(this::cleanUpRegularly);
         });
     }
 

@@ -1,0 +1,81 @@
+package minibroker;
+
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import minibroker.runtime.Connection;
+import minibroker.runtime.FrameHandler;
+import minibroker.runtime.Transport;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/**
+ * Spreads a burst of requests over several turns of the event loop, for example when a thousand members join together. Other
+ * clients, and the broker's own heartbeats, are served in between. Kafka has separate threads for its group coordinator.
+ *
+ * <p>The requests wait as frames in the buffers of their connections, because parsing is a large part of the work, and a parsed
+ * request takes several times as much memory. Loop thread only.
+ */
+final class QueuedRequests {
+    private final Map<Short, Consumer<Runnable>> byApiKey = new TreeMap<>();
+
+    /** From now on, each request of these kinds is a step of {@code pacer}, which runs it now or in a later turn. */
+    void add(Consumer<Runnable> pacer, ApiKeys... apis) {
+        Stream.of(apis).forEach(api -> byApiKey.put(api.id, pacer));
+    }
+
+    /** Returns the acceptor to use in place of {@code acceptor}. */
+    Transport.Acceptor around(Transport.Acceptor acceptor) {
+        return new Transport.Acceptor() {
+            @Override
+            public FrameHandler accept(Connection connection) {
+                return new QueuingHandler(acceptor.accept(connection));
+            }
+
+            @Override
+            public boolean makeRoom() {
+                return acceptor.makeRoom();
+            }
+        };
+    }
+
+    private final class QueuingHandler implements FrameHandler {
+        private final FrameHandler next;
+        private ByteBuffer waiting;                                 // or null; a connection delivers one frame at a time
+
+        QueuingHandler(FrameHandler next) {
+            this.next = next;
+        }
+
+        @Override
+        public void frame(Connection connection, ByteBuffer frame) {
+            var pacer = frame.remaining() < Short.BYTES ? null : byApiKey.get(frame.getShort(frame.position()));
+            if (pacer == null) {
+                next.frame(connection, frame);
+            } else {
+                waiting = frame;
+                pacer.accept(() -> handleWaiting(connection));
+            }
+        }
+
+        /** Handles a waiting request first, because a member may send its last one without waiting for the response. */
+        @Override
+        public void closed(Connection connection, String why) {
+            handleWaiting(connection);
+            next.closed(connection, why);
+        }
+
+        private void handleWaiting(Connection connection) {
+            var frame = waiting;
+            waiting = null;
+            try {
+                if (frame != null) {
+                    next.frame(connection, frame);
+                }
+            } catch (RuntimeException | OutOfMemoryError e) {       // in a later turn, it would stop the broker
+                connection.close("the handler failed: " + e);
+            }
+        }
+    }
+}
