@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public final class Bench {
     static final Path HOME = Path.of(System.getProperty("bench.home"));
     static final Path WORK = Path.of(System.getProperty("bench.work"));
-    private static final Map<String, Scenario> SCENARIOS = new TreeMap<>(Stream.of(PartitionScenarios.ALL)
+    private static final Map<String, Scenario> SCENARIOS = new TreeMap<>(Stream.of(PartitionScenarios.ALL, GroupScenarios.ALL)
             .flatMap(List::stream).collect(Collectors.toMap(scenario -> "size-" + scenario.name(), scenario -> scenario)));
     private static final String USAGE =
             "usage: bench.sh [--jar JAR] [--before JAR] [--port FIRST] [--only kafka|ours] [PART[=SECONDS]]...\n"
