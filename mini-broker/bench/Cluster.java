@@ -2,6 +2,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -94,6 +95,13 @@ final class Cluster {
         return this;
     }
 
+    /** Adds lines to the properties file of each node. They override earlier lines, from the next start on. */
+    void addSettings(String lines) throws IOException {
+        for (int node = 0; node < nodes; node++) {
+            Files.writeString(file(node, ".properties"), lines + "\n", StandardOpenOption.APPEND);
+        }
+    }
+
     /** Starts the nodes that are not running, and waits until their ports are open. */
     void start() throws Exception {
         for (int node = 0; node < nodes; node++) {
@@ -107,6 +115,24 @@ final class Cluster {
         for (int node = 0; node < nodes; node++) {
             awaitPort(node);
         }
+    }
+
+    /** Starts JMX in each node, as an exporter or JConsole would. */
+    void startJmx() throws Exception {
+        for (var process : processes.values()) {
+            run(Path.of(JAVA).resolveSibling("jcmd").toString(), Long.toString(process.pid()), "ManagementAgent.start_local");
+        }
+    }
+
+    /** Counts the names that contain {@code part} in this folder of all data directories. */
+    long countFiles(String subfolder, String part) throws IOException {
+        var count = 0L;
+        for (int node = 0; node < nodes; node++) {
+            try (var files = Files.list(file(node, "").resolve(subfolder))) {
+                count += files.filter(file -> file.getFileName().toString().contains(part)).count();
+            }
+        }
+        return count;
     }
 
     void kill(int node) {
