@@ -75,7 +75,7 @@ class TransactionsCheck {
         consumer.assign(all);
         consumer.seekToBeginning(all);
         consumer.endOffsets(all);                               // waits until all logs are open
-        var producer = clients.producer(Map.of("transactional.id", name, "linger.ms", 10_000));
+        var producer = clients.producer(Map.of("transactional.id", name, "linger.ms", 1_000, "delivery.timeout.ms", 120_000));
         producer.initTransactions();
 
         producer.beginTransaction();
