@@ -93,7 +93,7 @@ final class LocalLog {
     }
 
     /**
-     * Lets the worker force the name of the first segment when that becomes half full. Otherwise {@link #nextSegment} would do
+     * Lets the worker force the name of the first segment when that becomes half full. Otherwise {@link LogFiles#create} would do
      * it on the event loop, and could wait until all records of the segment are on disk.
      */
     private void prepareFirstRoll(long bytesBefore) {
@@ -105,7 +105,8 @@ final class LocalLog {
 
     /** Adds the new segment to the log only after the append has succeeded, so a full disk leaves no trace. */
     private int appendToNewSegment(ByteBuffer bytes, AppendBatches batches) throws IOException {
-        var fresh = nextSegment();
+        segments.active().seal();
+        var fresh = files.create(endOffset(), settings);
         int position;
         try {
             position = fresh.append(bytes, batches.headers());
@@ -119,20 +120,8 @@ final class LocalLog {
 
     /** Starts a new segment without appending anything. */
     private void roll() throws IOException {
-        rolledTo(nextSegment());
-    }
-
-    /**
-     * Seals the active segment, and creates the next one. The name of the first segment must be durable before there is a second
-     * one: if a power loss lost only the first, the log would begin in the middle, and nothing would show that. Usually the
-     * worker has forced it by then. If a later segment is lost, recovery finds the gap.
-     */
-    private Segment nextSegment() throws IOException {
         segments.active().seal();
-        if (segments.size() == 1 && files.hasUnforcedCreations()) {
-            files.forceNamesNow();
-        }
-        return files.create(endOffset(), settings);
+        rolledTo(files.create(endOffset(), settings));
     }
 
     /** Makes {@code fresh} the active segment, reports that, and lets the worker force the segments before it. */

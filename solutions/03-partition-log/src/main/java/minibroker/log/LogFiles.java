@@ -21,6 +21,7 @@ final class LogFiles {
     private final String directory;
     private final Set<String> stateSuffixes;
     private final Salvage salvage;
+    private boolean hadSeveral;              // segments at the last listing, and none was removed since
     private long creations;                  // segments created since the start
     private long creationsForced;            // how many of them have durable names
     private BackgroundSwap swap;             // null unless one is in progress
@@ -69,10 +70,27 @@ final class LogFiles {
         return storage.list(directory);
     }
 
-    /** Creates an empty segment. Its name is not durable yet. */
+    /**
+     * Creates an empty segment. The name of the first segment must be durable before there is a second one: if a power loss lost
+     * only the first, the log would begin in the middle, and nothing would show that. Usually the worker has forced it by then.
+     * If a later segment is lost, recovery finds the gap.
+     */
     Segment create(long baseOffset, LogSettings settings) throws IOException {
+        if (hasUnforcedCreations() && hasOneSegment()) {
+            forceNamesNow();
+        }
         creations++;
         return Segment.create(storage, directory, baseOffset, limits(settings));
+    }
+
+    /** Avoids listing the directory for each new segment, because there may be thousands. */
+    private boolean hasOneSegment() throws IOException {
+        if (hadSeveral) {
+            return false;
+        }
+        var count = baseOffsets(SegmentNames.LOG).size();
+        hadSeveral = count > 1;
+        return count == 1;
     }
 
     Segment open(long baseOffset, LogSettings settings) throws IOException {
@@ -114,6 +132,7 @@ final class LogFiles {
     /** Removes a segment: renames its files and those of derived states, so that the next start ignores them. */
     RemovedFiles remove(Segment segment) throws IOException {
         settleSwap();
+        hadSeveral = false;
         var suffix = freeSuffix(segment.baseOffset());
         segment.changeSuffix(suffix);
         return new RemovedFiles(segment, addSuffix(segment.baseOffset(), stateSuffixes, suffix));

@@ -180,12 +180,6 @@ public final class PartitionLog {
         return local.read(fromOffset, maxBytes, minOneBatch, upToOffset);
     }
 
-    /** Returns true if one {@link #read} cannot return all records between these offsets, because a segment ends in between. */
-    public boolean spansSegments(long fromOffset, long upToOffset) {
-        var segments = local.segments();
-        return fromOffset < segments.get(segments.indexOf(upToOffset - 1)).baseOffset();
-    }
-
     /** Returns the first record whose timestamp is at least {@code timestampMs}. It may be after the high watermark. */
     public Optional<TimestampAndOffset> findByTimestamp(long timestampMs) throws IOException {
         return local.findByTimestamp(timestampMs, offsets.logStartOffset());

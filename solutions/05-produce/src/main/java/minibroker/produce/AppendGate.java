@@ -24,31 +24,14 @@ public interface AppendGate {
      */
     void admit(TopicIdPartition partition, BatchHeader batch, AppendOrigin origin, short acks, Consumer<Errors> then);
 
-    /** Returns a gate for the batches of the Produce request that is being handled, which may also be asked in later turns. */
-    default AppendGate forCurrentRequest() {
-        return this;
-    }
-
     /** Returns a gate that admits a batch if both do. The other one is asked only if this one admits it. */
     default AppendGate and(AppendGate other) {
-        var first = this;
-        return new AppendGate() {
-            @Override
-            public void admit(TopicIdPartition partition, BatchHeader batch, AppendOrigin origin, short acks,
-                    Consumer<Errors> then) {
-                first.admit(partition, batch, origin, acks, error -> {
-                    if (error == Errors.NONE) {
-                        other.admit(partition, batch, origin, acks, then);
-                    } else {
-                        then.accept(error);
-                    }
-                });
+        return (partition, batch, origin, acks, then) -> admit(partition, batch, origin, acks, error -> {
+            if (error == Errors.NONE) {
+                other.admit(partition, batch, origin, acks, then);
+            } else {
+                then.accept(error);
             }
-
-            @Override
-            public AppendGate forCurrentRequest() {
-                return first.forCurrentRequest().and(other.forCurrentRequest());
-            }
-        };
+        });
     }
 }

@@ -13,7 +13,6 @@ import minibroker.record.BatchRecords;
 import minibroker.record.BatchValidator;
 import minibroker.record.MalformedBatchException;
 import minibroker.runtime.Clock;
-import minibroker.runtime.Pacer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -63,15 +62,6 @@ public final class LeaderAppend {
     public void append(TopicIdPartition partition, ByteBuffer batches, AppendOrigin origin, short acks, long timeoutMs,
             LongConsumer whenWritten, Consumer<AppendOutcome> then) {
         begin(new Attempt(partition, batches, origin, acks, timeoutMs, whenWritten, then));
-    }
-
-    /** See {@link AppendGate#forCurrentRequest}. */
-    LeaderAppend forCurrentRequest() {
-        return new LeaderAppend(clock, partitions, appendGate.forCurrentRequest(), ackGate);
-    }
-
-    Pacer newPacer() {
-        return partitions.logs().newPacer();
     }
 
     /** The arguments of one call of {@code append}. */

@@ -10,8 +10,9 @@ import minibroker.log.AppendOrigin;
 import minibroker.metadata.MetadataImage;
 import minibroker.record.BatchFormat;
 import minibroker.record.BatchHeader;
+import minibroker.runtime.Pacer;
 import minibroker.wire.ApiContext;
-import minibroker.wire.ApiHandler;
+import minibroker.wire.PacedHandler;
 import minibroker.wire.PacedRequest;
 import minibroker.wire.Responder;
 import org.apache.kafka.common.TopicIdPartition;
@@ -35,7 +36,7 @@ import org.apache.kafka.common.resource.ResourceType;
  * given back then, and not when the batches are acknowledged. Otherwise the producers that wait for the followers could use up
  * the memory that is needed to read the followers' requests. Kafka: {@code KafkaApis.handleProduceRequest}.
  */
-public final class ProduceHandler implements ApiHandler {
+public final class ProduceHandler implements PacedHandler {
     private static final String ADMIN_CLIENT_ID = "__admin_client";     // Kafka lets its tools write to internal topics
     private static final short FIRST_VERSION_WITH_ZSTD = 7;
     private static final int ZSTD = 4;
@@ -49,7 +50,7 @@ public final class ProduceHandler implements ApiHandler {
     }
 
     @Override
-    public void handle(ApiContext context, AbstractRequest body, Responder client) {
+    public void handle(ApiContext context, AbstractRequest body, Responder client, Supplier<Pacer> newPacer) {
         var request = (ProduceRequest) body;
         if (request.acks() < -1 || request.acks() > 1) {
             client.reply(refusal(request, new InvalidRequiredAcksException("acks is 0, 1 or -1 (all), got " + request.acks())));
@@ -63,7 +64,6 @@ public final class ProduceHandler implements ApiHandler {
             return;
         }
         var results = new ProduceResults(batches.size(), request.acks(), responder);
-        var writer = leader.forCurrentRequest();
         Consumer<Map.Entry<TopicIdPartition, PartitionProduceData>> append = batch -> {
             var partition = batch.getKey();
             var topic = ProduceResponder.topic(partition, now);
@@ -71,7 +71,7 @@ public final class ProduceHandler implements ApiHandler {
             if (error.isPresent()) {
                 results.add(partition, error.get());
             } else {
-                writer.append(new TopicIdPartition(topic.get().id(), partition.partition(), topic.get().name()),
+                leader.append(new TopicIdPartition(topic.get().id(), partition.partition(), topic.get().name()),
                         bytesOf(batch.getValue()), AppendOrigin.CLIENT, request.acks(), request.timeout(),
                         baseOffset -> responder.written(), result -> results.add(partition, result));
             }
@@ -79,7 +79,7 @@ public final class ProduceHandler implements ApiHandler {
         if (request.acks() == 0) {                                      // the producer may close its connection without waiting
             batches.entrySet().forEach(append);
         } else {
-            PacedRequest.forEach(batches.entrySet(), leader::newPacer, client, append, () -> {});
+            PacedRequest.forEach(batches.entrySet(), newPacer, client, append, () -> {});
         }
     }
 

@@ -113,7 +113,7 @@ class WideTopicTest {
                         MemoryRecords.readableRecords(BatchBuilder.startingAt(0).append(1, null, new byte[9]).build())))
                 .toList()));
         new ProduceHandler(() -> image, new LeaderAppend(node.env().clock(), partitions, AppendGate.OPEN, AckGate.AT_ONCE))
-                .handle(TestApiContext.of(ApiKeys.PRODUCE, VERSION), new ProduceRequest(data, VERSION), client);
+                .handle(TestApiContext.of(ApiKeys.PRODUCE, VERSION), new ProduceRequest(data, VERSION), client, logs::newPacer);
     }
 
     private long records() {

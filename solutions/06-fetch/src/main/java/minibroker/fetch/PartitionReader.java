@@ -2,12 +2,14 @@ package minibroker.fetch;
 
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import minibroker.log.LogOffsets;
 import minibroker.log.PartitionLog;
 import minibroker.produce.Partitions;
 import minibroker.segment.DamagedFileException;
+import minibroker.segment.Segment;
 import minibroker.segment.SegmentSlice;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -118,11 +120,20 @@ final class PartitionReader {
         }
         try {
             var slice = from.read(asked.fetchOffset(), Math.max(0, maxBytes), minOneBatch, bound);
-            var hasBacklog = slice.isPresent() && maxBytes >= 0 && from.spansSegments(asked.fetchOffset(), bound);
+            var hasBacklog = slice.isPresent() && maxBytes >= 0 && spansSegments(from.segments(), asked.fetchOffset(), bound);
             return new Reading(Errors.NONE, offsets, slice, hasBacklog);
         } catch (IOException e) {
             return failed(from, asked, e);
         }
+    }
+
+    /** Returns true if a segment begins between these offsets, so that one read cannot return all their records. */
+    private static boolean spansSegments(List<Segment> segments, long fromOffset, long upToOffset) {
+        var last = segments.size() - 1;
+        while (last > 0 && segments.get(last).baseOffset() >= upToOffset) {
+            last--;
+        }
+        return fromOffset < segments.get(last).baseOffset();
     }
 
     /**

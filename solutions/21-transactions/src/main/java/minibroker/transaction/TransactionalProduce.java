@@ -6,12 +6,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import minibroker.log.AppendOrigin;
+import minibroker.log.Logs;
 import minibroker.metadata.MetadataImage;
 import minibroker.produce.AppendGate;
 import minibroker.record.BatchFormat;
 import minibroker.record.BatchHeader;
+import minibroker.runtime.Pacer;
 import minibroker.wire.ApiContext;
 import minibroker.wire.ApiHandler;
+import minibroker.wire.PacedHandler;
 import minibroker.wire.Responder;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -33,12 +36,14 @@ public final class TransactionalProduce implements AppendGate {
     private record Verified(TransactionalProducer producer, short version, Function<TopicIdPartition, Errors> errors) {}
 
     private final Supplier<MetadataImage> image;
+    private final Logs logs;
     private final Map<Writer, Integer> postponed = new LinkedHashMap<>();      // sequence numbers of first batches to be retried
     private Verification verification;
     private Verified current;                                                  // null unless such a request is being handled
 
-    public TransactionalProduce(Supplier<MetadataImage> image) {
+    public TransactionalProduce(Supplier<MetadataImage> image, Logs logs) {
         this.image = image;
+        this.logs = logs;
     }
 
     /** Returns the handler to use in place of {@code produce}, which must have this object as its first gate. */
@@ -48,11 +53,35 @@ public final class TransactionalProduce implements AppendGate {
             var request = (ProduceRequest) body;
             var batches = transactionalBatches(context, request);
             if (batches.isEmpty()) {
-                produce.handle(context, request, reply);
+                handle(produce, context, request, reply);
             } else {
-                verify(request, batches, reply, () -> produce.handle(context, request, reply));
+                verify(request, batches, reply, () -> handle(produce, context, request, reply));
             }
         };
+    }
+
+    /** The handler may be a learner's, which cannot be paced. */
+    private void handle(ApiHandler produce, ApiContext context, ProduceRequest request, Responder reply) {
+        if (produce instanceof PacedHandler paced) {
+            paced.handle(context, request, reply, this::newPacer);
+        } else {
+            produce.handle(context, request, reply);
+        }
+    }
+
+    /** Returns a pacer in whose later turns this gate still answers for the current request. */
+    private Pacer newPacer() {
+        var request = current;
+        return new Pacer(logs::nanos, steps -> logs.later(0, () -> answerFor(request, steps)));
+    }
+
+    private void answerFor(Verified request, Runnable appends) {
+        current = request;
+        try {
+            appends.run();
+        } finally {
+            current = null;
+        }
     }
 
     /** Leaves out batches that will be rejected in any case. */
@@ -80,43 +109,33 @@ public final class TransactionalProduce implements AppendGate {
         var producer = new TransactionalProducer(request.transactionalId(), first.producerId(), first.producerEpoch());
         reply.whenGone(batches::clear);                                        // their memory belongs to the connection
         verification.verify(producer, batches.keySet(), ProduceRequest.isTransactionV2Requested(request.version()), errors -> {
-            current = new Verified(producer, request.version(), errors);
             try {
                 if (!batches.isEmpty()) {
-                    produce.run();
+                    answerFor(new Verified(producer, request.version(), errors), produce);
                 }
             } catch (RuntimeException | OutOfMemoryError e) {                  // in a later turn, it would stop the broker
                 reply.close("a transactional Produce request has failed: " + e);
-            } finally {
-                current = null;
             }
         });
     }
 
     @Override
     public void admit(TopicIdPartition partition, BatchHeader batch, AppendOrigin origin, short acks, Consumer<Errors> then) {
-        forCurrentRequest().admit(partition, batch, origin, acks, then);
+        then.accept(origin == AppendOrigin.CLIENT && batch.isTransactional() ? error(partition, batch) : Errors.NONE);
     }
 
-    @Override
-    public AppendGate forCurrentRequest() {
-        var request = current;
-        return (partition, batch, origin, acks, then) -> then.accept(
-                origin == AppendOrigin.CLIENT && batch.isTransactional() ? error(request, partition, batch) : Errors.NONE);
-    }
-
-    private Errors error(Verified request, TopicIdPartition partition, BatchHeader batch) {
-        if (request == null) {
+    private Errors error(TopicIdPartition partition, BatchHeader batch) {
+        if (current == null) {
             return Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;               // the request has none, or one that is forbidden
         }
-        if (batch.producerId() != request.producer().id() || batch.producerEpoch() != request.producer().epoch()) {
+        if (batch.producerId() != current.producer().id() || batch.producerEpoch() != current.producer().epoch()) {
             return Errors.INVALID_PRODUCER_ID_MAPPING;
         }
-        var error = request.errors().apply(partition);
+        var error = current.errors().apply(partition);
         return switch (error) {
-            case NONE -> overtakes(request, partition, batch) ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER : error;
+            case NONE -> overtakes(partition, batch) ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER : error;
             case COORDINATOR_NOT_AVAILABLE -> postpone(partition, batch);
-            case TRANSACTION_ABORTABLE -> request.version() >= FIRST_VERSION_WITH_ABORTABLE ? error : Errors.INVALID_TXN_STATE;
+            case TRANSACTION_ABORTABLE -> current.version() >= FIRST_VERSION_WITH_ABORTABLE ? error : Errors.INVALID_TXN_STATE;
             default -> error;
         };
     }
@@ -131,13 +150,13 @@ public final class TransactionalProduce implements AppendGate {
     }
 
     /** Layer 20 lets an unknown producer begin with any sequence number, so its second batch could overtake a postponed one. */
-    private boolean overtakes(Verified request, TopicIdPartition partition, BatchHeader batch) {
+    private boolean overtakes(TopicIdPartition partition, BatchHeader batch) {
         var writer = new Writer(partition, batch.producerId(), batch.producerEpoch());
-        if (verification.known(request.producer(), partition).orElseThrow().isKnown()) {
+        if (verification.known(current.producer(), partition).orElseThrow().isKnown()) {
             postponed.remove(writer);
             return false;
         }
-        var beginsAtZero = ProduceRequest.isTransactionV2Requested(request.version());
+        var beginsAtZero = ProduceRequest.isTransactionV2Requested(current.version());
         return batch.baseSequence() > (beginsAtZero ? 0 : postponed.getOrDefault(writer, Integer.MAX_VALUE));
     }
 }
