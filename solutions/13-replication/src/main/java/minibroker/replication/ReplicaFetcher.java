@@ -170,12 +170,14 @@ final class ReplicaFetcher {
         session.drainTo(data);
         var request = new FetchRequest(data, ApiKeys.FETCH.latestVersion(false));
         shared.peers().<FetchResponse>send(address, request, shared.timeoutMs(), (response, failure) -> {
+            isFetching = false;
             var truncations = shared.newPacer();
             if (failure == null) {
                 answered(response, truncations);
             } else {
                 LOG.debug("cannot fetch from broker {}: {}", leader, failure.getMessage());
             }
+            isFetching = true;                                 // until the last truncation is done
             truncations.run(() -> {
                 isFetching = false;
                 fetch();                                       // after a failure, the client waits a little before it connects
