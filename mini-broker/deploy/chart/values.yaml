@@ -86,7 +86,11 @@ podAnnotations: {}
 # true leaves out the user and group 10001, for a platform that assigns its own, such as OpenShift.
 platformChoosesUser: false
 
+# A new pod is not ready for this long, because the others may still get its old address. Otherwise a drain could stop the next
+# node too early. Use the time for which your DNS caches a name, often 30 seconds, plus 5 for the brokers' own cache and retry.
+readinessDelaySeconds: 35
+
 # An update stops the next node when the previous one has caught up. This adds a pause, in which clients forget its old address.
-# Kubernetes ignores it before 1.34, so there the chart delays the readiness probe instead.
+# Kubernetes ignores it before 1.34, so there the chart adds it to readinessDelaySeconds.
 minReadySeconds: 20
 terminationGracePeriodSeconds: 60

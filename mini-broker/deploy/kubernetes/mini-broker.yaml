@@ -211,6 +211,8 @@ spec:
           readinessProbe:
             exec:
               command: [env, -i, PROBE_READY=true, /opt/java/bin/java, "@probe", "9092"]
+            # until then, DNS may give the other nodes the address of the previous pod
+            initialDelaySeconds: 35
             periodSeconds: 5
             timeoutSeconds: 10
             failureThreshold: 1

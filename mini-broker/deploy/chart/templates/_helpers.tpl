@@ -137,3 +137,9 @@ securityContext:
 {{- $memory := dict "limits" (dict "memory" $limit) "requests" (dict "memory" (dig "requests" "memory" $limit $resources)) }}
 resources: {{- merge (deepCopy $resources) $memory | toYaml | nindent 2 }}
 {{- end -}}
+
+{{/* Seconds before the first readiness probe. Before 1.34, Kubernetes ignores minReadySeconds if pods are started in parallel. */}}
+{{- define "mini-broker.readinessDelay" -}}
+{{- $pause := semverCompare "<1.34.0-0" .Capabilities.KubeVersion.Version | ternary .Values.minReadySeconds 0 -}}
+{{- dig "readinessDelaySeconds" 35 .Values.AsMap | add $pause -}}
+{{- end }}

@@ -177,9 +177,9 @@ spec:
           readinessProbe:
             exec:
               command: [{{ $probe | replace "-i," "-i, PROBE_READY=true," }}, "9092"]
-            {{- if and $many (semverCompare "<1.34.0-0" .Capabilities.KubeVersion.Version) }}
-            # these versions ignore minReadySeconds if pods are started in parallel
-            initialDelaySeconds: {{ toJson .Values.minReadySeconds }}
+            {{- if $many }}
+            # until then, DNS may give the other nodes the address of the previous pod
+            initialDelaySeconds: {{ include "mini-broker.readinessDelay" . }}
             {{- end }}
             periodSeconds: 5
             timeoutSeconds: 10

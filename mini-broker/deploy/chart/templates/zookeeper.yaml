@@ -97,6 +97,7 @@ spec:
           readinessProbe:
             exec:
               command: [sh, -c, echo srvr | nc -w 5 127.0.0.1 2181 | grep Mode]
+            initialDelaySeconds: {{ include "mini-broker.readinessDelay" . }}
             periodSeconds: 5
             timeoutSeconds: 10
             failureThreshold: 1

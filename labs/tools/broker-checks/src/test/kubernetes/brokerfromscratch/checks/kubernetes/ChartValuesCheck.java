@@ -89,8 +89,8 @@ class ChartValuesCheck {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.33.4-vendor.1, 20", "1.34.0-vendor.1, "})
-    @DisplayName("minReadySeconds delays the readiness probe where Kubernetes ignores it:")
+    @CsvSource({"1.33.4-vendor.1, 55", "1.34.0-vendor.1, 35"})
+    @DisplayName("readinessDelaySeconds delays the readiness probe, as does minReadySeconds where Kubernetes ignores it:")
     void pause(String version, Integer seconds) throws Exception {
         var pod = Chart.render(helm, "orders", "--kube-version", version).the(StatefulSet.class).getSpec().getTemplate();
 

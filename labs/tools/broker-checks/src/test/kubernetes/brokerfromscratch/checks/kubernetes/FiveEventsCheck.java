@@ -67,6 +67,8 @@ class FiveEventsCheck {
         release.helm("test", release.name());
 
         event("a deleted pod", true, () -> release.kubectl("delete", "pod", release.name() + "-0", TIMEOUT));
+        event("the next pod, as soon as that one is ready", true,
+                () -> release.kubectl("delete", "pod", release.name() + "-1", TIMEOUT));
         event("a rollout", true, () -> release.kubectl("rollout", "restart", "statefulset/" + release.name()));
         event("a machine without power", POWER_OFF != null, () -> cutPower(machines(1).get(0)));
         if (!release.zooKeepers().isEmpty()) {
