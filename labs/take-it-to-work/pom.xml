@@ -36,28 +36,16 @@
 
     <!-- tag::streams[] -->
     <dependency>
+      <!-- brings RocksDB, 73 MB, which you can exclude if all your stores are in memory -->
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-streams</artifactId>
       <version>${kafka.version}</version>
-      <exclusions>
-        <exclusion>
-          <!-- 73 MB. Remove this exclusion, and dsl.store.suppliers.class in Settings, when your tables outgrow the memory -->
-          <groupId>org.rocksdb</groupId>
-          <artifactId>rocksdbjni</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-streams-test-utils</artifactId>
       <version>${kafka.version}</version>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>org.rocksdb</groupId>
-          <artifactId>rocksdbjni</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <!-- end::streams[] -->
 

@@ -2,45 +2,88 @@ package shipping;
 
 import static org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
 
+import java.io.IOException;
 import java.sql.DriverManager;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.streams.KafkaStreams;
 
 /** Starts one of the programs. Those that do not end by themselves stop cleanly at Ctrl-C or SIGTERM. */
 public final class Main {
     private static final String USAGE = """
-        Usage: java -jar target/shipping.jar HOST:PORT COMMAND
-          topics                    creates the topics
+        Usage: java -jar target/shipping.jar [HOST:PORT] COMMAND
+          topics [PARTITIONS]       creates the topics that are missing, by default with two partitions
           send CONTAINER CELSIUS    sends a reading
           save CONTAINER CELSIUS    saves a reading in the database target/ship, and sends all that are in its outbox
           monitor                   prints the readings, until Ctrl-C
-          alarms                    writes alarms with Kafka Streams, until Ctrl-C""";
+          alarms                    writes alarms with Kafka Streams, until Ctrl-C
+          serve                     counts the readings with Kafka Streams, and answers queries over HTTP, until Ctrl-C
+          witness CONTAINERS        sends readings, and checks the results of "serve", until Ctrl-C
+        Without HOST:PORT, the address is in KAFKA_BOOTSTRAP_SERVERS.
+        topics, send, serve and witness also read other settings from variables, such as KAFKA_SECURITY_PROTOCOL.""";
+    private static final List<String> COMMANDS = List.of("topics", "send", "save", "monitor", "alarms", "serve", "witness");
+    private static final Environment ENVIRONMENT = new Environment(System.getenv());
 
     private Main() {}
 
     public static void main(String[] arguments) throws Exception {
-        var command = arguments.length < 2 ? "" : arguments[1];
-        if (arguments.length != (List.of("send", "save").contains(command) ? 4 : 2)) {
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);    // Kafka Streams writes numbers into names, which must be ASCII
+        var words = new ArrayList<>(List.of(arguments));
+        if (!words.isEmpty() && COMMANDS.contains(words.get(0))) {
+            words.add(0, orExit(() -> ENVIRONMENT.required("KAFKA_BOOTSTRAP_SERVERS", "the HOST:PORT of a broker")));
+        }
+        if (words.size() < 2) {
             exitWithUsage();
         }
-        switch (command) {
-            case "topics" -> topics(arguments[0]);
-            case "send" -> send(arguments[0], arguments[2], arguments[3]);
-            case "save" -> save(arguments[0], arguments[2], arguments[3]);
-            case "monitor" -> monitor(arguments[0]);
-            case "alarms" -> alarms(arguments[0]);
+        run(words.get(0), words.get(1), words.subList(2, words.size()));
+    }
+
+    private static void run(String bootstrapServers, String command, List<String> arguments) throws Exception {
+        switch (command + " with " + arguments.size()) {
+            case "topics with 0" -> topics(bootstrapServers, 2);
+            case "topics with 1" -> topics(bootstrapServers, positive(arguments.get(0)));
+            case "send with 2" -> send(bootstrapServers, arguments.get(0), arguments.get(1));
+            case "save with 2" -> save(bootstrapServers, arguments.get(0), arguments.get(1));
+            case "monitor with 0" -> monitor(bootstrapServers);
+            case "alarms with 0" -> alarms(bootstrapServers);
+            case "serve with 0" -> serve(bootstrapServers);
+            case "witness with 1" -> witness(bootstrapServers, positive(arguments.get(0)));
             default -> exitWithUsage();
+        }
+    }
+
+    private static int positive(String number) {
+        if (!number.matches("[1-9]\\d{0,7}")) {
+            exitWithUsage();
+        }
+        return Integer.parseInt(number);
+    }
+
+    /** Runs a step of the start. If the surroundings are wrong, it prints the reason without a stack trace, and exits. */
+    private static <T> T orExit(Callable<T> step) throws Exception {
+        try {
+            return step.call();
+        } catch (KafkaException | IOException e) {
+            for (Throwable reason = e; reason != null; reason = reason.getCause()) {
+                System.err.println(reason.getMessage());
+            }
+            System.exit(2);
+            throw e;
         }
     }
 
@@ -49,10 +92,10 @@ public final class Main {
         System.exit(2);
     }
 
-    private static void topics(String bootstrapServers) throws ExecutionException, InterruptedException {
-        var topics = Stream.of(Settings.READINGS, Settings.DEAD_LETTERS, Settings.ALARMS)
-            .map(name -> new NewTopic(name, Optional.of(2), Optional.empty())).toList();
-        try (var admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers))) {
+    private static void topics(String bootstrapServers, int partitions) throws ExecutionException, InterruptedException {
+        var topics = Stream.of(Settings.READINGS, Settings.DEAD_LETTERS, Settings.ALARMS, Settings.COUNTS)
+            .map(name -> new NewTopic(name, Optional.of(partitions), Optional.empty())).toList();
+        try (var admin = Admin.create(ENVIRONMENT.over(Map.of("bootstrap.servers", bootstrapServers)))) {
             for (var created : admin.createTopics(topics).values().values()) {
                 try {
                     created.get();
@@ -67,7 +110,7 @@ public final class Main {
 
     // tag::send[]
     private static void send(String bootstrapServers, String container, String celsius) throws Exception {
-        try (var producer = new KafkaProducer<String, String>(Settings.producer(bootstrapServers))) {
+        try (var producer = new KafkaProducer<String, String>(ENVIRONMENT.over(Settings.producer(bootstrapServers)))) {
             var stored = producer.send(new ProducerRecord<>(Settings.READINGS, container, celsius)).get();
             System.out.println("stored at " + stored);
         }
@@ -119,4 +162,26 @@ public final class Main {
         System.exit(1);                                  // so that whatever has started this program notices it
     }
     // end::alarms[]
+
+    private static void serve(String bootstrapServers) throws Exception {
+        var service = orExit(() -> new Service(bootstrapServers, ENVIRONMENT));
+        Runtime.getRuntime().addShutdownHook(new Thread(service::close));
+        service.start();
+        service.awaitFailure().printStackTrace();
+        System.exit(1);
+    }
+
+    private static void witness(String bootstrapServers, int containers) throws Exception {
+        var stopped = new AtomicBoolean();
+        var isRight = new CompletableFuture<Boolean>();
+        try (var witness = orExit(() -> new Witness(Settings.witness(bootstrapServers, ENVIRONMENT), containers))) {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                stopped.set(true);
+                Runtime.getRuntime().halt(isRight.join() ? 0 : 1);     // in a hook, only halt can set the exit code
+            }));
+            isRight.complete(witness.run(stopped::get));
+        } finally {
+            isRight.complete(false);
+        }
+    }
 }

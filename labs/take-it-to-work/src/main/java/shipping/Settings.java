@@ -1,5 +1,6 @@
 package shipping;
 
+import java.util.Map;
 import java.util.Properties;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.common.serialization.Serdes;
@@ -13,6 +14,7 @@ final class Settings {
     static final String READINGS = "readings";
     static final String DEAD_LETTERS = "readings-dlt";
     static final String ALARMS = "alarms";
+    static final String COUNTS = "counts";
 
     private Settings() {}
 
@@ -59,4 +61,24 @@ final class Settings {
         return settings;
     }
     // end::streams[]
+
+    /** Returns what the code of the service relies on. What depends on the deployment is in kubernetes/counts.yaml. */
+    static Properties service(String bootstrapServers, Environment environment) {
+        environment.required("KAFKA_STATE_DIR", "a folder for the stores of this instance alone");
+        environment.required("KAFKA_APPLICATION_SERVER", "the HOST:PORT at which the other instances reach this one");
+        var settings = new Properties();
+        settings.put("bootstrap.servers", bootstrapServers);
+        settings.put("application.id", "counts");
+        settings.put("processing.guarantee", "exactly_once_v2");
+        settings.put("commit.interval.ms", 500);         // results become visible twice a second
+        settings.put("ensure.explicit.internal.resource.naming", true);
+        settings.put("rocksdb.config.setter", BoundedRocksDb.class);
+        settings.put(BoundedRocksDb.BYTES, environment.rocksDbBytes());
+        return environment.over(settings);
+    }
+
+    static Properties witness(String bootstrapServers, Environment environment) {
+        return environment.over(Map.of("bootstrap.servers", bootstrapServers, "isolation.level", "read_committed",
+            "batch.size", 200_000));
+    }
 }

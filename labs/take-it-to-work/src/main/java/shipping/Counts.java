@@ -1,0 +1,30 @@
+package shipping;
+
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.utils.Bytes;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.kstream.Consumed;
+import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.kstream.Produced;
+import org.apache.kafka.streams.state.KeyValueStore;
+
+/** Counts the readings of each container. There is one result for each reading, so a gap or a repeat is easy to see. */
+final class Counts {
+    static final String STORE = "readings-per-container";
+
+    private Counts() {}
+
+    // tag::topology[]
+    static Topology topology() {
+        var builder = new StreamsBuilder();
+        builder.stream(Settings.READINGS, Consumed.with(Serdes.String(), Serdes.String()))
+            .groupByKey()
+            .count(Materialized.<String, Long, KeyValueStore<Bytes, byte[]>>as(STORE).withCachingDisabled())
+            .toStream()
+            .mapValues(count -> count.toString())
+            .to(Settings.COUNTS, Produced.with(Serdes.String(), Serdes.String()));
+        return builder.build();
+    }
+    // end::topology[]
+}

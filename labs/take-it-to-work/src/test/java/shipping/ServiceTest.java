@@ -1,0 +1,167 @@
+package shipping;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static shipping.Topics.eventually;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import minibroker.testing.TestCluster;
+import minibroker.testing.WithCluster;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@WithCluster(topics = {Settings.READINGS, Settings.COUNTS}, partitions = 2)
+@DisplayName("The service")
+class ServiceTest {
+    private final HttpClient client = HttpClient.newHttpClient();
+    private final String application = "counts-" + UUID.randomUUID();
+    private final List<Service> started = new ArrayList<>();
+    TestCluster cluster;
+    @TempDir Path folder;
+
+    private record Instance(Service service, String address) {}
+
+    @AfterEach
+    void closeAll() {
+        started.forEach(Service::close);
+    }
+
+    @Test
+    @DisplayName("answers at each instance, and continues the counts of one that leaves")
+    void takeover() throws Exception {
+        var first = start("first");
+        var second = start("second");
+        send(Settings.READINGS, "c1", "c7", "c7", "a/b é?+%");
+        for (var instance : List.of(first, second)) {
+            eventually().until(() -> get(instance, "/tasks").matches("200 RUNNING, active \\[0_.], standby \\[0_.].*"));
+            awaitAnswer(instance, "/counts/c1", "200 1");
+            awaitAnswer(instance, "/counts/c7", "200 2");
+            awaitAnswer(instance, "/counts/a%2Fb%20%C3%A9%3F+%25", "200 1");
+            awaitAnswer(instance, "/counts/unknown", "404 no readings");
+        }
+        assertThat(List.of(get(first, "/local/counts/c7"), get(second, "/local/counts/c7")))
+            .map(answer -> answer.substring(0, 3)).containsExactlyInAnyOrder("200", "503");
+
+        first.service().close();
+        assertThat(members()).isEqualTo(1);
+        send(Settings.READINGS, "c1", "c7");
+        awaitAnswer(second, "/counts/c1", "200 2");
+        awaitAnswer(second, "/counts/c7", "200 3");
+    }
+
+    @Test
+    @DisplayName("is alive, but not ready, until it has restored its stores")
+    void restoring() throws Exception {
+        var first = start("first");
+        send(Settings.READINGS, "c9");
+        awaitAnswer(first, "/counts/c9", "200 1");
+        first.service().close();
+
+        var fault = cluster.next(1_000_000, "Fetch").forTopic(application + "-" + Counts.STORE + "-changelog")
+            .failWith("NOT_LEADER_OR_FOLLOWER");
+        var empty = start("empty");
+        eventually().until(() -> fault.hits() > 0);
+        assertThat(get(empty, "/alive")).startsWith("200");
+        assertThat(get(empty, "/ready")).startsWith("503");
+        assertThat(get(empty, "/counts/c9")).startsWith("503");
+
+        fault.cancel();
+        awaitAnswer(empty, "/ready", "200 ready");
+        awaitAnswer(empty, "/counts/c9", "200 1");
+    }
+
+    @Test
+    @DisplayName("passes the witness, unless a result is wrong")
+    void witness() throws Exception {
+        start("only");
+        var settings = Settings.witness(cluster.bootstrapServers(), new Environment(Map.of()));
+        try (var witness = new Witness(settings, 10)) {
+            assertThat(witness.run(() -> true)).isTrue();
+        }
+        try (var witness = new Witness(settings, 10)) {
+            send(Settings.COUNTS, witness.container(0));
+            assertThat(witness.run(() -> true)).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"KAFKA_STATE_DIR, '', KAFKA_STATE_DIR", "KAFKA_APPLICATION_SERVER, '', KAFKA_APPLICATION_SERVER",
+        "KAFKA_APPLICATION_SERVER, no-port, host:port", "LEAVE_GROUP, yes, LEAVE_GROUP", "ROCKSDB_MB, 1g, ROCKSDB_MB"})
+    @DisplayName("explains a missing or wrong setting:")
+    void wrongSetting(String name, String value, String explanation) throws IOException {
+        var variables = variables("only");
+        variables.put(name, value);
+
+        assertThatThrownBy(() -> new Service(cluster.bootstrapServers(), new Environment(variables)))
+            .hasMessageContaining(explanation);
+    }
+
+    @Test
+    @DisplayName("names a missing topic")
+    void missingTopic() {
+        assertThatThrownBy(() -> RequiredTopics.check(Settings.producer(cluster.bootstrapServers()), Settings.READINGS, "absent"))
+            .hasMessageContaining("absent").hasMessageNotContaining(Settings.READINGS);
+    }
+
+    private Instance start(String name) throws Exception {
+        var variables = variables(name);
+        var service = new Service(cluster.bootstrapServers(), new Environment(variables));
+        started.add(service);
+        service.start();
+        return new Instance(service, variables.get("KAFKA_APPLICATION_SERVER"));
+    }
+
+    /** Returns variables like those of kubernetes/counts.yaml. */
+    private Map<String, String> variables(String name) throws IOException {
+        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return new HashMap<>(Map.of("KAFKA_APPLICATION_ID", application, "KAFKA_GROUP_INSTANCE_ID", name,
+                "KAFKA_STATE_DIR", folder.resolve(name).toString(), "KAFKA_APPLICATION_SERVER", "127.0.0.1:" + free.getLocalPort(),
+                "KAFKA_NUM_STANDBY_REPLICAS", "1", "KAFKA_HEARTBEAT_INTERVAL_MS", "200",
+                "KAFKA_ENABLE_TRANSACTIONAL_STATESTORES", "true",
+                "KAFKA_DEFAULT_INTERACTIVE_QUERY_ISOLATION_LEVEL", "READ_COMMITTED"));
+        }
+    }
+
+    private void send(String topic, String... containers) throws Exception {
+        try (var producer = new KafkaProducer<String, String>(Settings.producer(cluster.bootstrapServers()))) {
+            for (var container : containers) {
+                producer.send(new ProducerRecord<>(topic, container, "-18")).get();
+            }
+        }
+    }
+
+    private String get(Instance instance, String path) throws Exception {
+        var request = HttpRequest.newBuilder(URI.create("http://" + instance.address() + path)).build();
+        var response = client.send(request, BodyHandlers.ofString());
+        return response.statusCode() + " " + response.body().strip();
+    }
+
+    private void awaitAnswer(Instance instance, String path, String expected) {
+        eventually().untilAsserted(() -> assertThat(get(instance, path)).isEqualTo(expected));
+    }
+
+    private int members() throws Exception {
+        try (var admin = Admin.create(cluster.adminSettings())) {
+            return admin.describeConsumerGroups(List.of(application)).all().get().get(application).members().size();
+        }
+    }
+}
