@@ -37,11 +37,15 @@ record Release(String context, String name) implements AutoCloseable {
         return Stream.concat(Stream.of(contextOption, context, "--namespace", name), Stream.of(words)).toArray(String[]::new);
     }
 
+    void apply(String manifest) throws IOException {
+        new Tool("kubectl").callWith(manifest, with("--context", "apply", "--filename", "-"));
+    }
+
     /** Starts the client pod that readers use, too. */
     void startWitness(String image) throws IOException {
         var pod = Files.readString(Tool.ROOT.resolve("mini-broker/deploy/kind/witness.yaml"))
                 .replace("mini-broker:9092", name + ":9092").replace("mini-broker:latest", image);
-        new Tool("kubectl").callWith(pod, with("--context", "apply", "--filename", "-"));
+        apply(pod);
         kubectl("wait", "pod/witness", "--for=condition=Ready", TIMEOUT);
     }
 
