@@ -32,7 +32,7 @@ record Environment(Map<String, String> variables) {
     }
 
     boolean leavesGroup() {
-        return (Boolean) ConfigDef.parseType("LEAVE_GROUP", variables.getOrDefault("LEAVE_GROUP", "true"), ConfigDef.Type.BOOLEAN);
+        return (Boolean) parse("LEAVE_GROUP", "true", ConfigDef.Type.BOOLEAN);
     }
 
     String httpInterface() {
@@ -40,8 +40,12 @@ record Environment(Map<String, String> variables) {
     }
 
     long rocksDbBytes() {
-        var megabytes = (Integer) ConfigDef.parseType("ROCKSDB_MB", variables.getOrDefault("ROCKSDB_MB", "128"), ConfigDef.Type.INT);
+        var megabytes = (Integer) parse("ROCKSDB_MB", "128", ConfigDef.Type.INT);
         ConfigDef.Range.atLeast(16).ensureValid("ROCKSDB_MB", megabytes);
         return megabytes * 1024L * 1024;
+    }
+
+    private Object parse(String name, String defaultValue, ConfigDef.Type type) {
+        return ConfigDef.parseType(name, variables.getOrDefault(name, defaultValue), type);
     }
 }

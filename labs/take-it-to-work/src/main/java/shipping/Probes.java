@@ -50,6 +50,7 @@ final class Probes {
     }
 
     private List<TaskId> ids(Function<ThreadMetadata, Set<TaskMetadata>> kind) {
-        return streams.metadataForLocalThreads().stream().map(kind).flatMap(Set::stream).map(TaskMetadata::taskId).sorted().toList();
+        return streams.metadataForLocalThreads().stream().map(kind).flatMap(Set::stream)
+            .map(TaskMetadata::taskId).sorted().toList();
     }
 }

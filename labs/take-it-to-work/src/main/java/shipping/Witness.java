@@ -59,6 +59,7 @@ final class Witness implements AutoCloseable {
         for (int container = 0; container < sent.length; container++) {
             send(container);
         }
+        System.out.println("waiting for their results, unless none comes for " + PATIENCE_MS / 1000 + " s");
         var lastResultMs = System.currentTimeMillis();
         while (results < readings && System.currentTimeMillis() - lastResultMs < PATIENCE_MS) {
             if (receive()) {

@@ -134,7 +134,8 @@ class ServiceTest {
     private Map<String, String> variables(String name) throws IOException {
         try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return new HashMap<>(Map.of("KAFKA_APPLICATION_ID", application, "KAFKA_GROUP_INSTANCE_ID", name,
-                "KAFKA_STATE_DIR", folder.resolve(name).toString(), "KAFKA_APPLICATION_SERVER", "127.0.0.1:" + free.getLocalPort(),
+                "KAFKA_STATE_DIR", folder.resolve(name).toString(),
+                "KAFKA_APPLICATION_SERVER", "127.0.0.1:" + free.getLocalPort(),
                 "KAFKA_NUM_STANDBY_REPLICAS", "1", "KAFKA_HEARTBEAT_INTERVAL_MS", "200",
                 "KAFKA_ENABLE_TRANSACTIONAL_STATESTORES", "true",
                 "KAFKA_DEFAULT_INTERACTIVE_QUERY_ISOLATION_LEVEL", "READ_COMMITTED"));

@@ -66,7 +66,8 @@ public final class Experiments {
 
     /** The session timeout is Kafka's default, which the shell would shorten. */
     private static KafkaStreams instance() {
-        return streams(WordCountTopology.create(), "application.id=" + GROUP, "num.standby.replicas=1", "session.timeout.ms=45000");
+        return streams(WordCountTopology.create(), "application.id=" + GROUP,
+            "num.standby.replicas=1", "session.timeout.ms=45000");
     }
 
     private static void awaitTasks(KafkaStreams instance, int tasks) {
@@ -75,7 +76,7 @@ public final class Experiments {
                 && instance.metadataForLocalThreads().stream().mapToInt(thread -> thread.activeTasks().size()).sum() == tasks);
     }
 
-    /** Stores the line "storm" for each minute of three days, in the order of time. With a null key, the partitions take turns. */
+    /** Stores the line "storm" for each minute of three days, oldest first. With a null key, the partitions take turns. */
     public static void threeDays(String topic, String key) {
         var producer = producer();
         var partitions = producer.partitionsFor(topic).size();

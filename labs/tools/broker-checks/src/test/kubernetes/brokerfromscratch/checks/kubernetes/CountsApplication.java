@@ -44,7 +44,8 @@ record CountsApplication(Release release, String image, String javaOptions, bool
     /** Returns the body of a pod's response, or the error. */
     String get(String pod, String path) {
         try {
-            return release.kubectl("get", "--raw", "/api/v1/namespaces/" + release.name() + "/pods/" + pod + ":8080/proxy" + path);
+            return release.kubectl("get", "--raw",
+                    "/api/v1/namespaces/" + release.name() + "/pods/" + pod + ":8080/proxy" + path);
         } catch (IOException e) {
             return e.getMessage();
         }

@@ -63,11 +63,13 @@ class StreamsEventsCheck {
         release.awaitBrokers();
         counts.install();
         counts.awaitTasks(replicas);
+        release.kubectl("exec", counts.busyPod(), "--", "java", "-jar", "shipping.jar", "send", "c7", "-18");
         counts.startWitness(CONTAINERS);
         awaitResults();
         measure("nothing");
         for (var event : EVENTS) {
             measure(event);
+            awaitAnswers("c7", "1");
         }
 
         release.kubectl("exec", "witness", "--", "sh", "-c", "kill 1");
