@@ -35,6 +35,9 @@ spec:
             - {name: KAFKA_HEARTBEAT_INTERVAL_MS, value: "1000"}
             - {name: KAFKA_NUM_STANDBY_REPLICAS, value: "2"}
             - {name: KAFKA_PROBING_REBALANCE_INTERVAL_MS, value: "60000"}
+            # a broker that falls silent
+            - {name: KAFKA_REQUEST_TIMEOUT_MS, value: "10000"}
+            - {name: KAFKA_ADMIN_METADATA_MAX_AGE_MS, value: "10000"}
             # state
             - {name: KAFKA_STATE_DIR, value: /state/streams}
             - {name: KAFKA_ENABLE_TRANSACTIONAL_STATESTORES, value: "true"}
