@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -18,6 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GlossaryTest {
     private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
     private static final Pattern LINK = Pattern.compile("xref:\\.\\./glossary\\.adoc#([^\\[]+)\\[");
+    private static final Pattern STEP = Pattern.compile("(?ms)^\\[#step-[^]]+]\\R=+ .*?(?=^== )");
+    private static final Pattern ANSWER = Pattern.compile("(?ms)^====$.*?^====$");
 
     private Glossary glossary;
 
@@ -28,11 +33,12 @@ class GlossaryTest {
     }
 
     @Test
-    @DisplayName("is linked from each written chapter that the glossary names for it")
+    @DisplayName("is linked from each written chapter that the glossary names for it, even if the steps are folded")
     void explained() throws IOException {
         for (var chapter : chapters()) {
             var number = chapter.getFileName().toString().substring(0, 2);
-            assertThat(links(chapter)).as("chapter " + number).containsAll(glossary.terms().entrySet().stream()
+            var folded = withFoldedSteps(Files.readString(chapter));
+            assertThat(links(folded)).as("chapter " + number).containsAll(glossary.terms().entrySet().stream()
                 .filter(term -> term.getValue().chapters().contains(number)).map(term -> term.getKey()).toList());
         }
     }
@@ -41,7 +47,8 @@ class GlossaryTest {
     @DisplayName("is linked once in a chapter, where it is used first, and each link finds its word")
     void once() throws IOException {
         for (var chapter : chapters()) {
-            assertThat(links(chapter)).as(chapter.toString()).doesNotHaveDuplicates().isSubsetOf(glossary.terms().keySet());
+            assertThat(links(Files.readString(chapter))).as(chapter.toString())
+                .doesNotHaveDuplicates().isSubsetOf(glossary.terms().keySet());
         }
     }
 
@@ -66,8 +73,14 @@ class GlossaryTest {
             .isEqualTo("one turn of <a href=\"../answers.html\">it</a>");
     }
 
-    private static List<String> links(Path chapter) throws IOException {
-        return LINK.matcher(Files.readString(chapter)).results().map(link -> link.group(1)).toList();
+    /** Of a folded step, only the answers to its questions are left. */
+    private static String withFoldedSteps(String text) {
+        return STEP.matcher(text).replaceAll(step -> Matcher.quoteReplacement(
+            ANSWER.matcher(step.group()).results().map(MatchResult::group).collect(Collectors.joining("\n"))));
+    }
+
+    private static List<String> links(String text) {
+        return LINK.matcher(text).results().map(link -> link.group(1)).toList();
     }
 
     private static List<Path> chapters() throws IOException {
