@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
@@ -61,6 +62,20 @@ class ReadingTest {
 
         browser.run("location.hash = 'must-index-time'");
         eventually(() -> assertThat(visibleRequirements()).contains("must-index-time").doesNotContain("must-cut-crc"));
+    }
+
+    @Test
+    @DisplayName("shows the questions of folded steps, and opens their answers")
+    void questions() {
+        browser.open(CHAPTER_38, ".fold-steps").get(0).click();
+        var questions = browser.open(SITE.resolve("chapters/12-word-count.html"), ".folded details");
+        assertThat(questions).hasSizeGreaterThan(3).allMatch(WebElement::isDisplayed);
+
+        var last = questions.get(questions.size() - 1);
+        last.findElement(By.tagName("summary")).sendKeys(Keys.ENTER);
+
+        assertThat(last.findElement(By.className("content")).isDisplayed()).isTrue();
+        assertThat(visibleRequirements()).isEmpty();
     }
 
     @Test
