@@ -1,4 +1,4 @@
-seen: "the new tally shares its map with the old one, which Kafka Streams may still save with the old count"
+seen: "the new tally shares its map with the old one, which then has the new number and the old count"
 step: 3
 file: Tally.java
 replace: "var numbers = new TreeMap<>(lastNumbers);"

@@ -41,7 +41,7 @@ class TallyCheck {
         var old = new Tally(7, new HashMap<>(Map.of("ship-1", 3L)));
         old.plus(new Occurrences(1, "ship-1", 4));
         expect("the old tally", old.toString()).toBe("7 ship-1:3",
-            "Kafka Streams may still hold the old one, in its cache for example. If it is saved with the new number and the "
+            "The caller may use the old tally again, as it does with Tally.NONE for each new word. With the new number and the "
                 + "old count, the line is never counted.");
     }
 
