@@ -14,7 +14,7 @@ final class PaperBlocks extends Treeprocessor {
     private static final int LONGEST_LINE = 135;
     /** The longest listing that is not divided. */
     private static final int MOST_LINES = 16;
-    /** The EPUB's font lacks these signs, and a reader takes them from a wider one. So they become the letters below them. */
+    /** In the fonts of the PDF and the EPUB, these signs are wider than a letter. So they become the letters below them. */
     private static final String DRAWN = "─│┌┐└┘├┤┬┴┼▶◀▲▼";
     private static final String TYPED = "-|+++++++++><^v";
 
@@ -35,7 +35,7 @@ final class PaperBlocks extends Treeprocessor {
         if ("console".equals(node.getAttribute("language"))) {
             node.setAttribute("language", "text", true);
         }
-        if (node instanceof Block block && block.getContext().equals("listing") && isEpub(node)) {
+        if (node instanceof Block block && block.getContext().equals("listing")) {
             block.setLines(block.getLines().stream().map(PaperBlocks::typed).toList());
         }
         // a diagram comes with an absolute path, and an EPUB finds only relative ones
@@ -43,10 +43,6 @@ final class PaperBlocks extends Treeprocessor {
             node.setAttribute("target", node.getAttribute("target").toString().replaceFirst(".*[/\\\\]", ""), true);
         }
         node.getBlocks().forEach(PaperBlocks::adapt);
-    }
-
-    private static boolean isEpub(StructuralNode node) {
-        return "epub3".equals(node.getDocument().getAttribute("backend"));
     }
 
     private static String typed(String line) {
