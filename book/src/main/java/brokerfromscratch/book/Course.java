@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The parts and chapters of the course, in order. Read from {@code outline.adoc}, the only list of them. */
+/** The parts and chapters of the course, in order. Read from {@code outline.adoc}. */
 record Course(List<Part> parts) {
     private static final Pattern CHAPTER = Pattern.compile("\\[\\[chapter-(\\d\\d)]](\\d\\d) ([a-z0-9-]+):: (.+)");
 

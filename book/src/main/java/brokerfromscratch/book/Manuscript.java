@@ -12,8 +12,9 @@ import java.util.stream.Stream;
  * All pages of the book as one document, for the PDF and the EPUB. It does not contain the README files of labs.
  *
  * <pre>
- *   Before you start        the front page, the playground, the outline, the pages before the start
+ *   Before you start        the preface, the front page, the playground, the outline, the pages before the start
  *   a part of the course    its opening page, its chapters, its questions
+ *   Into production         a project of your own, and how to run it
  *   At the back             glossary, ... and the index
  * </pre>
  */
@@ -39,12 +40,13 @@ final class Manuscript {
     }
 
     private String wholeBook() throws IOException {
-        var front = Stream.of("index.adoc", "playground.adoc", "outline.adoc").map(Path.of("book")::resolve);
+        var front = Stream.of("preface.adoc", "index.adoc", "playground.adoc", "outline.adoc").map(Path.of("book")::resolve);
         var whole = new StringBuilder("= Broker from Scratch: Build a broker that Kafka's own clients can use\n\n");
         whole.append(part("front", "Before you start", Stream.concat(front, sources.beforeYouStart().stream()).toList()));
         for (var part : sources.course().parts()) {
             whole.append(part(part.key(), part.title(), pagesOf(part)));
         }
+        whole.append(part("ending", Sources.ENDING, sources.ending()));
         whole.append(part("back", "At the back", sources.appendices()));
         return whole.toString();
     }

@@ -28,19 +28,24 @@ final class Navigation {
         var front = inOrder.stream().filter(this::isAtTheFront).toList();
         html.append(list(front, here));
         sources.course().parts().forEach(part -> html.append(part(part, here)));
-        var appendices = inOrder.stream().filter(this::isAppendix).toList();
-        return html.append(appendices.isEmpty() ? "" : "<h2>At the back</h2>\n" + list(appendices, here)).toString();
+        var ending = sources.ending().stream().map(pages::get).toList();
+        var appendices = inOrder.stream().filter(page -> isAfterTheParts(page) && !ending.contains(page)).toList();
+        return html + titled(Sources.ENDING, ending, here) + titled("At the back", appendices, here);
+    }
+
+    private String titled(String title, List<Page> some, Page here) {
+        return some.isEmpty() ? "" : "<h2>" + title + "</h2>\n" + list(some, here);
     }
 
     private boolean isAtTheFront(Page page) {
-        return !belongsToAPart(page) && !isAppendix(page);
+        return !belongsToAPart(page) && !isAfterTheParts(page);
     }
 
     private boolean belongsToAPart(Page page) {
         return sources.course().parts().stream().flatMap(Sources::pagesOf).anyMatch(page.source()::equals);
     }
 
-    private boolean isAppendix(Page page) {
+    private boolean isAfterTheParts(Page page) {
         return inOrder.indexOf(page) > inOrder.indexOf(pages.get(Path.of("book", "outline.adoc"))) && !belongsToAPart(page);
     }
 

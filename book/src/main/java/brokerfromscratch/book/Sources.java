@@ -7,13 +7,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The source files of the pages, in reading order. */
 record Sources(Path root, Course course) {
-    /** These files are no pages, or have a fixed position. */
-    private static final Set<String> NO_PAGES = Set.of("README.adoc", "index.adoc", "playground.adoc", "outline.adoc");
+    /** The title of the pages with which the course ends. They have no lab, so they belong to none of its parts. */
+    static final String ENDING = "Into production";
+
+    private static final List<String> FIRST_PAGES = List.of("index.adoc", "preface.adoc", "playground.adoc");
+    private static final List<String> LAST_PAGES = List.of("take-it-to-work.adoc", "streams-in-production.adoc");
 
     static Sources of(Path root) throws IOException {
         return new Sources(root, Course.read(root.resolve("book/outline.adoc")));
@@ -21,13 +23,12 @@ record Sources(Path root, Course course) {
 
     /** Returns all pages, relative to the repository. */
     List<Path> pages() throws IOException {
-        var pages = new ArrayList<Path>();
-        pages.add(Path.of("book", "index.adoc"));
-        pages.addAll(adocs("book").stream().filter(page -> page.endsWith("playground.adoc")).toList());
+        var pages = new ArrayList<>(existing(FIRST_PAGES));
         pages.addAll(beforeYouStart());
         pages.add(Path.of("book", "outline.adoc"));
         course.parts().stream().flatMap(Sources::pagesOf)
             .filter(page -> Files.exists(root.resolve(page)) && pageFor(page).equals(page)).forEach(pages::add);
+        pages.addAll(ending());
         pages.addAll(appendices());
         return pages;
     }
@@ -68,8 +69,19 @@ record Sources(Path root, Course course) {
         return adocs("book/before-you-start");
     }
 
+    List<Path> ending() {
+        return existing(LAST_PAGES);
+    }
+
+    /** Returns the pages that have no fixed position. */
     List<Path> appendices() throws IOException {
-        return adocs("book").stream().filter(page -> !NO_PAGES.contains(page.getFileName().toString())).toList();
+        var pages = new ArrayList<>(adocs("book"));
+        Stream.of(FIRST_PAGES, LAST_PAGES, List.of("README.adoc", "outline.adoc")).map(this::existing).forEach(pages::removeAll);
+        return pages;
+    }
+
+    private List<Path> existing(List<String> names) {
+        return names.stream().map(Path.of("book")::resolve).filter(page -> Files.exists(root.resolve(page))).toList();
     }
 
     private List<Path> adocs(String folder) throws IOException {

@@ -31,6 +31,13 @@ class CourseTest {
     }
 
     @Test
+    @DisplayName("is followed by the pages on production, and only then by the appendices")
+    void endsInProduction() throws IOException {
+        assertThat(Sources.of(ROOT).pages()).map(Sources::slashes).doesNotHaveDuplicates()
+            .containsSequence("book/parts/ix-questions.adoc", "book/take-it-to-work.adoc", "book/streams-in-production.adoc");
+    }
+
+    @Test
     @DisplayName("leads to chapters whose requirements have at most 30 words each")
     void shortRequirements() throws IOException {
         var requirements = new ArrayList<String>();
