@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * <pre>
  *   Before you start        the preface, the front page, the playground, the outline, the pages before the start
  *   a part of the course    its opening page, its chapters, its questions
- *   Into production         a project of your own, and how to run it
+ *   the ending              a project of your own, and how to run it
  *   At the back             glossary, ... and the index
  * </pre>
  */

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** The source files of the pages, in reading order. */
 record Sources(Path root, Course course) {
     /** The title of the pages with which the course ends. They have no lab, so they belong to none of its parts. */
-    static final String ENDING = "Into production";
+    static final String ENDING = "Your application in production";
 
     private static final List<String> FIRST_PAGES = List.of("index.adoc", "preface.adoc", "playground.adoc");
     private static final List<String> LAST_PAGES = List.of("take-it-to-work.adoc", "streams-in-production.adoc");
