@@ -58,9 +58,6 @@ final class PartitionScenarios {
                 readers.await(all.size());
             }));
         }
-        try (var readers = new Readers(run, 30, all)) {
-            run.measure("30 consumers of all of them wait for five seconds", () -> Thread.sleep(4000));
-        }
         run.measure("look up a time in each, and delete their records", () -> {
             run.admin().listOffsets(each(all, partition -> OffsetSpec.forTimestamp(1))).all().get();
             run.admin().deleteRecords(each(all, partition -> RecordsToDelete.beforeOffset(1))).all().get();
