@@ -10,7 +10,6 @@ import minibroker.record.Record;
 import minibroker.runtime.Storage;
 import minibroker.segment.SegmentNames;
 import minibroker.segment.SoundBatches;
-import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,7 +67,7 @@ public final class TransactionHistory {
                     readLog(storage, folder);
                 }
             }
-        } catch (IOException | KafkaException e) {
+        } catch (IOException | RuntimeException e) {                           // the second for a record that cannot be parsed
             LOG.warn("Cannot read all past transactions in {}: {}", storage.location(), e.toString());
         }
     }
