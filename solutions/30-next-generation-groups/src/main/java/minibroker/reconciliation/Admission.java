@@ -57,7 +57,7 @@ final class Admission {
         var common = new TreeSet<>(joining.protocols().keySet());
         group.members().values().stream().filter(Member::isClassic)
                 .forEach(member -> common.retainAll(member.classic().protocols().keySet()));
-        if (common.isEmpty() || !joining.protocolType().equals(ClassicTerms.PROTOCOL_TYPE)) {
+        if (common.isEmpty() || !joining.protocolType().equals(ClassicMemberMetadata.PROTOCOL_TYPE)) {
             return Errors.INCONSISTENT_GROUP_PROTOCOL;
         }
         return instanceId == null || joining.memberId().isEmpty() ? Errors.NONE
@@ -84,7 +84,7 @@ final class Admission {
             return error;
         }
         var protocols = group.members().get(memberId).classic().protocols();
-        if (typeOrNull != null && !typeOrNull.equals(ClassicTerms.PROTOCOL_TYPE)
+        if (typeOrNull != null && !typeOrNull.equals(ClassicMemberMetadata.PROTOCOL_TYPE)
                 || protocolOrNull != null && !protocols.containsKey(protocolOrNull)) {
             return Errors.INCONSISTENT_GROUP_PROTOCOL;
         }

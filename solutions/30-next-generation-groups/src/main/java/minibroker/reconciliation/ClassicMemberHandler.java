@@ -86,7 +86,7 @@ public record ClassicMemberHandler(ConsumerGroupCoordinator groups, RandomGenera
     /** Returns nothing if the subscription cannot be read. */
     private Optional<Heartbeat> asHeartbeat(String memberId, GroupMember joining) {
         try {
-            var member = ClassicTerms.memberOf(joining);
+            var member = ClassicMemberMetadata.memberOf(joining);
             return Optional.of(new Heartbeat(memberId, joining.memberId().isEmpty() ? Heartbeat.JOIN : Heartbeat.JOIN_AGAIN,
                     member, Optional.of(member.classic().owned(groups.image()))));
         } catch (IllegalArgumentException e) {

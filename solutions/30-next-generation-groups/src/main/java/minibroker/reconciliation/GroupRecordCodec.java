@@ -154,7 +154,7 @@ final class GroupRecordCodec {
         return struct(TARGET_EPOCH, record.value());
     }
 
-    private static Struct fields(ClassicTerms classic) {
+    private static Struct fields(ClassicMemberMetadata classic) {
         return struct(CLASSIC, true, classic.sessionTimeoutMs(), classic.protocols().entrySet().stream()
                 .map(protocol -> struct(PROTOCOL, protocol.getKey(), protocol.getValue().duplicate())).toArray());
     }
@@ -233,11 +233,11 @@ final class GroupRecordCodec {
     }
 
     /** Copies the subscriptions, because the buffer of the log is used again. */
-    private static ClassicTerms classic(Struct fields) {
+    private static ClassicMemberMetadata classic(Struct fields) {
         var protocols = new LinkedHashMap<String, ByteBuffer>();
         Stream.of(fields.getArray("protocols")).map(Struct.class::cast).forEach(each ->
                 protocols.put(each.getString("name"), ByteBuffer.wrap(Utils.toArray((ByteBuffer) each.get("subscription")))));
-        return new ClassicTerms(fields.getInt("sessionTimeoutMs"), protocols);
+        return new ClassicMemberMetadata(fields.getInt("sessionTimeoutMs"), protocols);
     }
 
     private static List<String> topicNames(Struct fields) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param classic            null for a member with {@code group.protocol=consumer}
  */
 record Member(String instanceId, String rackId, String clientId, String clientHost, List<String> topics, String regex,
-        int rebalanceTimeoutMs, String assignor, ClassicTerms classic) {
+        int rebalanceTimeoutMs, String assignor, ClassicMemberMetadata classic) {
 
     static final int UNCHANGED = -1;
     static final Member NEW = new Member(null, null, "", "", List.of(), "", UNCHANGED, null, null);

@@ -67,7 +67,7 @@ record Migration(Settings settings) {
      */
     GroupChange upgrade(GroupMetadata now, GroupMetadata saved, MetadataImage image) {
         require(policyIs("bidirectional", "upgrade"), ConsumerGroupSettings.MIGRATION_POLICY.name() + " does not allow it");
-        require(now.protocolType().equals(ClassicTerms.PROTOCOL_TYPE), "its members are not consumers");
+        require(now.protocolType().equals(ClassicMemberMetadata.PROTOCOL_TYPE), "its members are not consumers");
         require(now.members().size() <= settings.get(ConsumerGroupSettings.MAX_SIZE),
                 "it is larger than " + ConsumerGroupSettings.MAX_SIZE.name());
         try {
@@ -85,7 +85,7 @@ record Migration(Settings settings) {
 
         var change = new GroupChange(ConsumerGroup.NONE, image);
         now.members().forEach((id, classic) -> {
-            var member = ClassicTerms.memberOf(classic);
+            var member = ClassicMemberMetadata.memberOf(classic);
             // A cooperative assignor gives a moving partition to nobody while its owner is giving it up.
             var revoking = new TreeSet<>(member.classic().owned(image));
             revoking.removeAll(taken);
@@ -103,7 +103,7 @@ record Migration(Settings settings) {
                 .or(() -> saved.members().values().stream()
                         .filter(each -> instanceId != null && instanceId.equals(each.groupInstanceId())).findFirst())
                 .map(GroupMember::assignment).filter(ByteBuffer::hasRemaining)
-                .map(bytes -> ClassicTerms.assigned(bytes, image)).orElse(Set.of());
+                .map(bytes -> ClassicMemberMetadata.assigned(bytes, image)).orElse(Set.of());
     }
 
     private static void require(boolean condition, String otherwise) {
@@ -124,7 +124,7 @@ record Migration(Settings settings) {
         var members = new ArrayList<GroupMember>();
         group.members().forEach((id, member) -> members.add(new GroupMember(id, member.instanceId(), member.clientId(),
                 member.clientHost(), member.rebalanceTimeoutMs(), member.classic().sessionTimeoutMs(),
-                ClassicTerms.PROTOCOL_TYPE, member.classic().protocols(),
+                ClassicMemberMetadata.PROTOCOL_TYPE, member.classic().protocols(),
                 member.classic().assignment(group.current(id).assignment().assigned(), image))));
         var leader = members.get(0);
         var protocol = ProtocolVote.winner(new GroupMetadata(leader.protocolType(), generation, null, null, members));

@@ -32,7 +32,7 @@ class GroupRecordCodecTest {
             new Sample(new MemberOf("m", new Member("i", null, "c", "/h", List.of("t"), "r.*", 300_000, "range", null)),
                     "0005 000167 00016d", "0000 0269 00 0263 032f68 02 0274 04722e2a 000493e0 0672616e6765 00"),
             new Sample(new MemberOf("m", new Member(null, null, "c", "/h", List.of("t"), "", 300_000, null,
-                    new ClassicTerms(45_000, Map.of("range", bytes("0102"))))), "0005 000167 00016d",
+                    new ClassicMemberMetadata(45_000, Map.of("range", bytes("0102"))))), "0005 000167 00016d",
                     "0000 00 00 0263 032f68 02 0274 01 000493e0 00 01 00 11 01 0000afc8 02 0672616e6765 030102 00 00"),
             new Sample(new TargetEpoch(6), "0006 000167", "0000 00000006 00"),
             new Sample(new TargetOf("m", Set.of(FIRST)), "0007 000167 00016d", "0000 02" + TOPIC + "02 00000000 00 00"),

@@ -40,7 +40,7 @@ class LayersCheck {
             "StripedReplicaPlacer", "TopicCreation", "CompactedReplicas", "ClassicGroupAdapter",
             "FetchSession", "FetchSessions", "FollowerSession",
             "Leaders", "MarkerSender", "MarkerWriter", "ReadCommitted", "TransactionalProduce", "TransactionRecordCodec",
-            "Verification", "LeaderThrottle", "GroupRecordCodec", "ClassicTerms",
+            "Verification", "LeaderThrottle", "GroupRecordCodec", "ClassicMemberMetadata",
             "OtherBrokers", "PendingShareFetch", "ShareRecordCodec", "SplitHistory");
 
     @Test

@@ -20,12 +20,12 @@ import org.apache.kafka.common.protocol.types.SchemaException;
  *
  * @param protocols its subscription for each of its assignors, the preferred one first; needed when the group is classic again
  */
-record ClassicTerms(int sessionTimeoutMs, Map<String, ByteBuffer> protocols) {
+record ClassicMemberMetadata(int sessionTimeoutMs, Map<String, ByteBuffer> protocols) {
     static final String PROTOCOL_TYPE = "consumer";
 
     /** Returns a classic member as a member of a group of this layer. */
     static Member memberOf(GroupMember classic) {
-        var terms = new ClassicTerms(classic.sessionTimeoutMs(), classic.protocols());
+        var terms = new ClassicMemberMetadata(classic.sessionTimeoutMs(), classic.protocols());
         var subscription = terms.subscription();
         return new Member(classic.groupInstanceId(), subscription.rackId().orElse(null), classic.clientId(), classic.clientHost(),
                 Member.sorted(subscription.topics().stream()), "", classic.rebalanceTimeoutMs(), null, terms);
