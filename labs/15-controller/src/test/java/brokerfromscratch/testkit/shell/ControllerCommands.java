@@ -46,7 +46,7 @@ public final class ControllerCommands {
 
     /** Sends a reading with {@code acks=all}. */
     public static void send(String reading) {
-        if (!MOVES.model().send(reading)) {
+        if (!MOVES.call(brokers -> brokers.send(reading))) {
             System.out.println("not acknowledged: there is no leader, or an in-sync replica is silent");
         }
         show("`send(\"" + reading + "\")`:");
@@ -54,7 +54,7 @@ public final class ControllerCommands {
 
     /** Lets a broker copy the leader's log. */
     public static void copy(int broker) {
-        if (!MOVES.model().copy(broker)) {
+        if (!MOVES.call(brokers -> brokers.copy(broker))) {
             System.out.println("nothing is copied: this broker and a leader must be running");
         }
         show("`copy(" + broker + ")`:");
@@ -62,25 +62,25 @@ public final class ControllerCommands {
 
     /** Lets a broker be silent. */
     public static void pause(int broker) {
-        MOVES.model().pause(broker);
+        MOVES.run(brokers -> brokers.pause(broker));
         show("`pause(" + broker + ")`:");
     }
 
     /** Lets a silent broker continue. */
     public static void resume(int broker) {
-        MOVES.model().resume(broker);
+        MOVES.run(brokers -> brokers.resume(broker));
         show("`resume(" + broker + ")`:");
     }
 
     /** Cuts the power of a broker for a moment. */
     public static void reboot(int broker) {
-        MOVES.model().reboot(broker);
+        MOVES.run(brokers -> brokers.reboot(broker));
         show("`reboot(" + broker + ")`:");
     }
 
     /** Lets time pass. */
     public static void seconds(int seconds) {
-        MOVES.model().seconds(seconds);
+        MOVES.run(brokers -> brokers.seconds(seconds));
         show("`seconds(" + seconds + ")`:");
     }
 

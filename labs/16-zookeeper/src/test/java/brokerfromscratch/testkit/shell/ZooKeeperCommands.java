@@ -67,10 +67,10 @@ public final class ZooKeeperCommands {
 
     private static ControllersByHand with(int... ids) {
         if (brokers == null) {
-            throw new IllegalStateException("there are no brokers yet. Start them: naive() or mine()");
+            throw Slips.shorten(new IllegalStateException("there are no brokers yet. Start them: naive() or mine()"));
         }
         if (IntStream.of(ids).anyMatch(id -> id < 1 || id > 3)) {
-            throw new IllegalArgumentException("the brokers are 1, 2 and 3");
+            throw Slips.shorten(new IllegalArgumentException("the brokers are 1, 2 and 3"));
         }
         return brokers;
     }

@@ -80,7 +80,7 @@ public final class ElectionCommands {
     private static void act(int one, int other, Predicate<VotersByHand> action, String nothing) {
         var voters = MOVES.model();
         if (Math.min(one, other) < 1 || Math.max(one, other) > VotersByHand.BROKERS) {
-            throw new IllegalArgumentException("the brokers are 1, 2 and 3");
+            throw Slips.shorten(new IllegalArgumentException("the brokers are 1, 2 and 3"));
         }
         if (!action.test(voters)) {
             System.out.println(nothing);

@@ -47,17 +47,17 @@ public final class QuorumCommands {
 
     /** Lets a node ask for votes. */
     public static void elect(int node) {
-        show(MOVES.model().elect(node));
+        show(MOVES.call(nodes -> nodes.elect(node)));
     }
 
     /** Lets the leader append a record. */
     public static void write(String value) {
-        show(MOVES.model().write(value));
+        show(MOVES.call(nodes -> nodes.write(value)));
     }
 
     /** Lets a follower fetch once. */
     public static void fetch(int node) {
-        show(MOVES.model().fetch(node));
+        show(MOVES.call(nodes -> nodes.fetch(node)));
     }
 
     /** Lets the leader take a snapshot. */

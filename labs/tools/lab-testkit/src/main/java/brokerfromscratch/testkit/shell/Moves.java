@@ -2,6 +2,8 @@ package brokerfromscratch.testkit.shell;
 
 import brokerfromscratch.recording.Film;
 import brokerfromscratch.testkit.story.ShellPage;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The model that a lab's JShell commands direct by hand, and the film of the moves so far.
@@ -36,6 +38,23 @@ public final class Moves<T> {
             throw Slips.shorten(new IllegalStateException(howToStart));
         }
         return model;
+    }
+
+    /** Makes a move, and returns its result. A slip, such as a wrong number, shows only the line that was typed. */
+    public <R> R call(Function<T, R> move) {
+        try {
+            return move.apply(model());
+        } catch (RuntimeException e) {
+            throw Slips.shorten(e);
+        }
+    }
+
+    /** Does the same for a move without a result. */
+    public void run(Consumer<T> move) {
+        call(current -> {
+            move.accept(current);
+            return null;
+        });
     }
 
     /** @throws IllegalStateException before the start */

@@ -11,7 +11,7 @@ import org.apache.kafka.common.config.ConfigException;
  * Shortens the stack trace of a slip, such as a wrong name, to the lines that were typed. An exception from the broker's classes
  * keeps its frames, because the learner may have written them.
  */
-final class Slips {
+public final class Slips {
     private static final String SNIPPETS = "REPL.";
     private static final List<String> TOOLS =
         List.of("brokerfromscratch.", "minibroker.testing.", "org.apache.kafka.", "java.", "jdk.", "sun.", SNIPPETS);
@@ -21,7 +21,7 @@ final class Slips {
     private Slips() {}
 
     /** Returns the same exception. Outside JShell, it keeps its frames. */
-    static <E extends Throwable> E shorten(E thrown) {
+    public static <E extends Throwable> E shorten(E thrown) {
         var typed = Stream.of(new Throwable().getStackTrace()).filter(frame -> frame.getClassName().startsWith(SNIPPETS))
             .toArray(StackTraceElement[]::new);
         var chain = Stream.<Throwable>iterate(thrown, Objects::nonNull, Throwable::getCause).toList();
