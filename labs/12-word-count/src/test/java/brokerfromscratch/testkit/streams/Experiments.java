@@ -45,6 +45,7 @@ public final class Experiments {
 
     /** Lets two instances of the word count share the work, stops one, and measures when the other one has all tasks. */
     public static void takeover(Consumer<KafkaStreams> stop) throws ExecutionException, InterruptedException {
+        var admin = admin();
         var survivor = instance();
         var other = instance();
         try {
@@ -55,7 +56,7 @@ public final class Experiments {
 
             var began = Instant.now();
             stop.accept(other);
-            var members = admin().describeConsumerGroups(List.of(GROUP)).all().get().get(GROUP).members().size();
+            var members = admin.describeConsumerGroups(List.of(GROUP)).all().get().get(GROUP).members().size();
             System.out.println("one is " + other.state() + (members > 1 ? ", but is still in" : ", and has left") + " the group");
             awaitTasks(survivor, 2 * half);
             System.out.println("the other runs all tasks after " + Duration.between(began, Instant.now()).toSeconds() + " s");
