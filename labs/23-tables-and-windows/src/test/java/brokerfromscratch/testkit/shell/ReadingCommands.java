@@ -80,7 +80,7 @@ public final class ReadingCommands {
 
     private static StreamDriver driver() {
         if (driver == null) {
-            throw Slips.shorten(new IllegalStateException("the program is not running yet. Start it: graceMinutes(10)"));
+            throw new IllegalStateException("the program is not running yet. Start it: graceMinutes(10)");
         }
         return driver;
     }
