@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -132,7 +132,7 @@ public final class TopicCreation {
                         + "' only in upper and lower case, which the disk of this broker does not distinguish.");
     }
 
-    private static String cases(int character) {
+    private static String cases(char character) {
         var text = Character.toString(character);
         return Character.isLetter(character) ? text.toUpperCase(Locale.ROOT) + text.toLowerCase(Locale.ROOT) : text;
     }
@@ -143,7 +143,7 @@ public final class TopicCreation {
      *
      * @param variants returns the characters that count as equal to one, including itself
      */
-    private static List<String> spellings(MetadataImage image, String name, IntFunction<String> variants) {
+    private static List<String> spellings(MetadataImage image, String name, Function<Character, String> variants) {
         var prefixes = List.of("");
         for (var character : name.toCharArray()) {
             var longer = new ArrayList<String>();
