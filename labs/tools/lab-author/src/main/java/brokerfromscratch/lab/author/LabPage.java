@@ -30,7 +30,8 @@ record LabPage(String name, int minutes, List<Step> steps, List<Must> musts, Lis
 
     static LabPage of(String name, String text) {
         var lines = text.lines().toList();
-        var minutes = lines.stream().map(TOTAL::matcher).filter(Matcher::matches)
+        var beforeSteps = lines.stream().takeWhile(HEADING.asMatchPredicate().negate());
+        var minutes = beforeSteps.map(TOTAL::matcher).filter(Matcher::matches)
             .mapToInt(total -> Integer.parseInt(total.group(1))).reduce(0, (before, last) -> last);
         var page = new LabPage(name, minutes, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         var step = 0;
