@@ -57,8 +57,8 @@ final class ClassicRequests {
         if (member.instanceId() != null) {
             then.run();
         } else {
-            member.client.ask(ApiKeys.LEAVE_GROUP, (short) 5, new LeaveGroupRequestData().setGroupId(SimulatedMember.GROUP)
-                    .setMembers(List.of(new MemberIdentity().setMemberId(memberId))), ignored -> then.run());
+            member.sendLeave(ApiKeys.LEAVE_GROUP, (short) 5, new LeaveGroupRequestData().setGroupId(SimulatedMember.GROUP)
+                    .setMembers(List.of(new MemberIdentity().setMemberId(memberId))), then);
         }
     }
 

@@ -3,6 +3,7 @@ package brokerfromscratch.checks.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.testkit.SimClient;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,7 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ConsumerGroupHeartbeatResponse;
 
@@ -36,6 +38,8 @@ final class SimulatedMember {
     private static final int LONGEST_PAUSE_MS = 70_000;
     /** A replaced coordinator can still answer for as long as one fault lasts, and a request takes time. */
     private static final int MAY_BE_REMOVED_MS = SESSION_MS - 12_000 - 5_000;
+    private static final List<Errors> MOVED =
+            List.of(Errors.NOT_COORDINATOR, Errors.COORDINATOR_NOT_AVAILABLE, Errors.COORDINATOR_LOAD_IN_PROGRESS);
 
     final SortedSet<Integer> reading = new TreeSet<>();
     final String topic;
@@ -210,8 +214,21 @@ final class SimulatedMember {
         if (classic != null) {
             classic.leave(stopped);
         } else {
-            client.ask(ApiKeys.CONSUMER_GROUP_HEARTBEAT, HEARTBEAT_VERSION, request(isStatic ? -2 : -1), any -> stopped.run());
+            sendLeave(ApiKeys.CONSUMER_GROUP_HEARTBEAT, HEARTBEAT_VERSION, request(isStatic ? -2 : -1), stopped);
         }
+    }
+
+    /** A reliable member tries again until the coordinator answers. Otherwise its partitions would wait for its session. */
+    void sendLeave(ApiKeys api, short version, ApiMessage request, Runnable then) {
+        client.ask(api, version, request, response -> {
+            var hasArrived = response.filter(each -> Collections.disjoint(each.errorCounts().keySet(), MOVED)).isPresent();
+            if (!hasArrived && !isUnreliable) {
+                client.disconnect("wrong broker");
+                after(100, () -> sendLeave(api, version, request, then));
+            } else {
+                then.run();
+            }
+        });
     }
 
     void dropEverything(String why) {
