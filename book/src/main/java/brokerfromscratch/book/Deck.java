@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
  * @param file relative to the repository
  */
 record Deck(Path root, Path file, String text) {
-    /** The slides that belong to workshops, and to no chapter. */
-    static final Path COMMON = Path.of("slides", "workshops", "common.adoc");
+    /** Has the slides that belong to workshops, and to no chapter. */
+    private static final Path WORKSHOPS = Path.of("slides", "workshops");
 
     private static final Pattern NEXT_SLIDE = Pattern.compile("(?<=\\n\\n)(?=(?:\\[.*]\\n)?== |step::)");
     private static final Pattern ID = Pattern.compile("\\A\\[[^#\\n]*#([\\w-]+)");
@@ -31,15 +31,20 @@ record Deck(Path root, Path file, String text) {
         return new Deck(root, file, Files.readString(root.resolve(file)).replace("\r\n", "\n"));
     }
 
-    /** Returns the decks of the chapters, and then the common slides. */
+    /** Returns the decks of the chapters, and then those from which only workshops take slides. */
     static List<Deck> all(Path root) throws IOException {
+        var decks = in(root, WORKSHOPS.getParent(), "\\d\\d-.*\\.adoc");
+        decks.addAll(in(root, WORKSHOPS, "[a-z]+\\.adoc"));
+        return decks;
+    }
+
+    private static List<Deck> in(Path root, Path folder, String names) throws IOException {
         var decks = new ArrayList<Deck>();
-        try (var files = Files.list(root.resolve("slides"))) {
-            for (var file : files.filter(each -> each.getFileName().toString().matches("\\d\\d-.*\\.adoc")).sorted().toList()) {
+        try (var files = Files.list(root.resolve(folder))) {
+            for (var file : files.filter(each -> each.getFileName().toString().matches(names)).sorted().toList()) {
                 decks.add(read(root, root.relativize(file)));
             }
         }
-        decks.add(read(root, COMMON));
         return decks;
     }
 
@@ -47,13 +52,13 @@ record Deck(Path root, Path file, String text) {
         return file.getFileName().toString().replaceFirst("\\.adoc$", "");
     }
 
-    /** Returns {@code 02}, or {@code common}. */
+    /** Returns {@code 02}, or a name such as {@code common}. */
     String number() {
         return name().split("-")[0];
     }
 
     boolean isOfChapter() {
-        return !file.equals(COMMON);
+        return !file.startsWith(WORKSHOPS);
     }
 
     String title() {
