@@ -8,15 +8,18 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.StringJoiner;
 
 /**
  * Appends a line for each call that has ended to the file that the system property {@code lab.calls} names. Tabs separate its
  * fields: microseconds since 1970, class, method, arguments, result. Nothing is buffered, so the lines survive SIGKILL.
- * Without that property, nothing is recorded.
+ * Without that property, nothing is recorded. With {@code lab.calls.first=true}, only the first call of each method is.
  */
 public final class CallFile {
     private static final int LONGEST_VALUE = 100;
+    private static final Set<String> CALLED = new HashSet<>();       // guarded by the class
 
     private static OutputStream file;                   // guarded by the class
 
@@ -24,7 +27,7 @@ public final class CallFile {
 
     /** @param method the class and the method, with a tab between them */
     public static synchronized void add(String method, String arguments, String result) {
-        if (System.getProperty("lab.calls") == null) {
+        if (System.getProperty("lab.calls") == null || Boolean.getBoolean("lab.calls.first") && !CALLED.add(method)) {
             return;
         }
         var line = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()) + "\t" + method + "\t" + arguments + "\t" + result;
