@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.course;
 
+import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.check.CheckEngine;
@@ -51,6 +52,22 @@ public final class ChangedLabs {
             }
         }
         return worse;
+    }
+
+    /** Checks before a finale. Our code stands in for what is not written yet, but it must not hide a lab that broke. */
+    public void requireGreen(Route route, Consumer<String> say) {
+        var worse = check(say);
+        var red = route.labs().stream().map(Course.of(repository)::lab).filter(lab -> worse.contains(lab) || isDoneButRed(lab))
+            .map(CourseLab::lab).toList();
+        if (!red.isEmpty()) {
+            throw new LabException("the finale does not begin, because code of lab %s is no longer green. First: %s"
+                .formatted(String.join(", lab ", red), LearnerContext.type("check", red.get(0))));
+        }
+    }
+
+    private boolean isDoneButRed(CourseLab lab) {
+        var saved = progress.lab(lab.lab());
+        return saved.isFinished() && saved.isStarted() && !saved.isCoreGreen(lab.file());
     }
 
     private Optional<String> problem(LayerLab lab, CheckEngine engine) {

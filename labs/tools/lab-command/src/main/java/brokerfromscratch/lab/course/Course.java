@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -73,6 +74,11 @@ public final class Course {
 
     public static String howToBegin(String lab) {
         return "run %s start %s, and open the folder labs in your IDE".formatted(OperatingSystem.labCommand(), lab);
+    }
+
+    /** Returns {@code lab 13}, or {@code labs 13, 15 and 17}. */
+    public static String inWords(Collection<String> labs) {
+        return (labs.size() == 1 ? "lab " : "labs ") + String.join(", ", labs).replaceFirst(", (\\d+)$", " and $1");
     }
 
     public List<Route> routes() {
@@ -148,14 +154,15 @@ public final class Course {
 
     /**
      * Returns the next lab that is not finished: on the learner's route, or else in the order of the course. Part VIII is never
-     * interrupted. Empty if {@code done} has completed the route, whose end comes next.
+     * interrupted. Empty if the route's end comes next: {@code done} has completed the route, or only its finale is left.
      */
     public Optional<String> next(String done, Progress progress) {
         var own = numbers(ownBrokerLabs);
         var route = route(progress).map(Route::labs).orElse(List.of());
         var onRoute = firstOpen(own.contains(done) ? own.subList(own.indexOf(done), own.size()) : List.of(), done, progress)
             .or(() -> firstOpen(route, done, progress));
-        return route.contains(done) ? onRoute : onRoute.or(() -> firstOpen(numbers(labs()), done, progress));
+        var isFinaleLeft = route(progress).filter(chosen -> !progress.isFinalePassed(chosen)).isPresent();
+        return route.contains(done) || isFinaleLeft ? onRoute : onRoute.or(() -> firstOpen(numbers(labs()), done, progress));
     }
 
     /** Searches after {@code done}, and then among the labs that the learner has left out. */

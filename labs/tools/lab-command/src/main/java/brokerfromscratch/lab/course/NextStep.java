@@ -2,9 +2,20 @@ package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.steps.LabFile;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Tells the learner what to do next. */
 public record NextStep(LearnerContext context) {
+    private static final Pattern COMMAND = Pattern.compile("lab [a-z-]+( \\d+| --[a-z]+| night| \\.\\./\\S+)+");
+
+    /** Returns the next step in lines of 80 columns, of which none ends inside a command. */
+    public String asParagraph() {
+        var first = context.course().recommended(context.progress());
+        var sentence = context.progress().isNew() ? "To begin, " + Course.howToBegin(first) + "." : inOneLine();
+        var unbroken = COMMAND.matcher(sentence).replaceAll(command -> command.group().replace(' ', Paragraph.NO_BREAK));
+        return Paragraph.indented("", unbroken);
+    }
 
     public String inOneLine() {
         var current = context.progress().current().map(context.course()::lab).filter(CourseLab::exists);
@@ -31,16 +42,29 @@ public record NextStep(LearnerContext context) {
 
     /** Returns what follows a lab that is done, after a blank. Empty if all labs are done. */
     public String after(String lab) {
-        return context.course().next(lab, context.progress()).map(next -> " Next lab: " + LearnerContext.type("start", next))
-            .or(this::endOfRoute).orElse("");
+        return context.course().next(lab, context.progress()).map(this::before).or(this::endOfRoute).orElse("");
+    }
+
+    private String before(String next) {
+        var start = LearnerContext.type("start", next);
+        return context.course().route(context.progress()).flatMap(route -> route.chapterDueBefore(next, context.progress()))
+            .map(chapter -> " Next is chapter %s, which has exercises but no lab: %s. After that: %s"
+                .formatted(chapter, LearnerContext.type("book", chapter), start))
+            .orElse(" Next lab: " + start);
     }
 
     private Optional<String> endOfRoute() {
         return context.course().route(context.progress()).filter(route -> route.isFinished(context.progress()))
-            .map(route -> context.progress().isFinalePassed(route)
-                ? " You have finished %s. To show your work: %s".formatted(route.title(),
-                    LearnerContext.type("hand-in --publish ../my-broker"))
+            .map(route -> context.progress().isFinalePassed(route) ? afterFinale(route)
                 : " That completes %s. Now its finale: %s".formatted(route.title(), LearnerContext.type(route.end())));
+    }
+
+    /** The folder's name comes last, so that no full stop seems to belong to it. */
+    private static String afterFinale(Route route) {
+        var offers = route.then().stream()
+            .map(offer -> " Try %s: %s.".formatted(offer.purpose(), LearnerContext.type(offer.command())));
+        return " You have finished %s.%s To show your work: %s"
+            .formatted(route.title(), offers.collect(Collectors.joining()), LearnerContext.type(RouteEnd.PUBLISH));
     }
 
     /** Returns {@code , but step 3 is red now} for a finished lab. Empty if its core steps and its moment are still green. */

@@ -1,17 +1,48 @@
 package brokerfromscratch.lab.course;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A few labs that lead to an end, in the order in which to do them.
  *
- * @param name  as in {@code lab --route short}
- * @param title as in the middle of a sentence
- * @param end   the words of the command that follows the last lab
- * @param shows what that command does
+ * @param name     as in {@code lab --route short}
+ * @param title    as in the middle of a sentence
+ * @param chapters the chapters without a lab, by the lab that each comes before. Nothing checks them, so none can be open
+ * @param end      the words of the command that follows the last lab
+ * @param shows    what that command does
+ * @param then     what only this route offers after its end
  */
-public record Route(String name, String title, List<String> labs, String end, String shows) {
+public record Route(String name, String title, List<String> labs, Map<String, String> chapters, String end, String shows,
+        List<Offer> then) {
+    /** Something to do next: the words of a command, and what it is for. */
+    public record Offer(String command, String purpose) {}
+
+    public Route {
+        chapters = Objects.requireNonNullElse(chapters, Map.of());
+        then = Objects.requireNonNullElse(then, List.of());
+    }
+
+    /** Returns the numbers of its labs and chapters, in their order. */
+    public List<String> stops() {
+        return labs.stream().flatMap(lab -> Stream.of(chapters.get(lab), lab)).filter(Objects::nonNull).toList();
+    }
+
     public boolean isFinished(Progress progress) {
-        return labs.stream().allMatch(lab -> progress.lab(lab).isFinished());
+        return open(progress).isEmpty();
+    }
+
+    /** Returns the labs that are not finished. */
+    public List<String> open(Progress progress) {
+        return labs.stream().filter(lab -> !progress.lab(lab).isFinished()).toList();
+    }
+
+    /** Returns the chapter that comes before a lab, for as long as the learner has neither started nor finished that lab. */
+    public Optional<String> chapterDueBefore(String lab, Progress progress) {
+        var saved = progress.lab(lab);
+        return Optional.ofNullable(chapters.get(lab)).filter(chapter -> !saved.isStarted() && !saved.isFinished());
     }
 }

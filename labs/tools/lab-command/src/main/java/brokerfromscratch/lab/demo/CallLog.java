@@ -52,6 +52,10 @@ final class CallLog {
         }
     }
 
+    boolean has(WrittenMethods.Method method) {
+        return countByName.containsKey(method.name());
+    }
+
     /** Returns the calls of a method, the earliest first. Arguments and result are regular expressions. */
     Stream<RecordedCall> of(String name, String arguments, String result) {
         var hasArguments = Pattern.compile(arguments).asMatchPredicate();
@@ -73,7 +77,7 @@ final class CallLog {
     }
 
     private String counts(List<WrittenMethods.Method> methods) {
-        var byType = methods.stream().filter(method -> countByName.containsKey(method.name())).collect(Collectors
+        var byType = methods.stream().filter(this::has).collect(Collectors
             .groupingBy(WrittenMethods.Method::type, LinkedHashMap::new, Collectors.summingLong(m -> countByName.get(m.name()))));
         var called = byType.entrySet().stream()
             .map(type -> String.format(Locale.ROOT, "%s%c%,d", type.getKey(), Paragraph.NO_BREAK, type.getValue()))

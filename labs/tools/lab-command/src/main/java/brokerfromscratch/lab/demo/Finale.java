@@ -1,19 +1,17 @@
 package brokerfromscratch.lab.demo;
 
+import static brokerfromscratch.lab.demo.RecordedCode.CALLS;
+
 import brokerfromscratch.brokers.BrokerCleanup;
 import brokerfromscratch.brokers.BrokerCluster;
-import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.ClusterPlan;
-import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.Folders;
-import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.NotJudged;
-import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.course.ChangedLabs;
-import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerCode;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Paragraph;
+import brokerfromscratch.lab.course.RouteEnd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +19,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -38,58 +34,36 @@ import java.util.stream.Stream;
  * <p>The story of the last run is kept in {@code .lab/finale.txt}.
  */
 public final class Finale {
-    private static final String RECORDER = "brokerfromscratch.testkit.calls.RecordedMethods";
-    private static final String CALLS = "calls.tsv";        // in the folder of each broker, and in the demo's for applications
-
     private final LearnerContext context;
     private final LearnerCode mine;
-    private final WrittenMethods written;
+    private final Path folder;
+    private final RecordedCode recorded;
     private final FinaleEnding ending;
     private final WorstCrash crash;
-    private final Path folder;
-    private final SortedMap<String, String> sources = new TreeMap<>();
     private final List<StoryPart> story = new ArrayList<>();
 
-    private Finale(LearnerContext context, LearnerCode mine) throws IOException {
+    private Finale(LearnerContext context, LearnerCode mine) throws IOException, InterruptedException {
         this.context = context;
         this.mine = mine;
-        this.written = WrittenMethods.of(mine);
-        this.ending = new FinaleEnding(context, written);
-        this.crash = new WorstCrash(context.terminal());
         this.folder = DemoFolder.fresh(context.repository().demos(), ProcessHandle.current().pid());
-        mine.lessons().keySet().forEach(lab -> sources.put(lab.lab(), Fingerprint.of(lab.sourceRoot())));
+        this.recorded = new RecordedCode(mine, folder.resolve("classes"));
+        this.ending = new FinaleEnding(context, recorded.written());
+        this.crash = new WorstCrash(context.terminal());
     }
 
     /** Returns the exit code. */
     public static int run(LearnerContext context, int count, boolean keep) throws IOException, InterruptedException {
-        requireStillGreen(context);
+        new ChangedLabs(context.repository()).requireGreen(FinaleEnding.route(context), context.terminal()::say);
         var mine = LearnerCode.checked(context.repository());
         mine.requireAny();
         return new Finale(context, mine).run(count, keep);
     }
 
-    /** Our code stands in for what the learner has not written yet, but it must not hide a lab of the route that broke. */
-    private static void requireStillGreen(LearnerContext context) {
-        var worse = new ChangedLabs(context.repository()).check(line -> context.terminal().say("%s", line));
-        var red = FinaleEnding.route(context).labs().stream().map(context.course()::lab)
-            .filter(lab -> worse.contains(lab) || isDoneButRed(lab, context)).map(CourseLab::lab).toList();
-        if (!red.isEmpty()) {
-            throw new LabException("the finale does not begin, because code of lab %s is no longer green. First: %s"
-                .formatted(String.join(", lab ", red), LearnerContext.type("check", red.get(0))));
-        }
-    }
-
-    private static boolean isDoneButRed(CourseLab lab, LearnerContext context) {
-        var progress = context.progress().lab(lab.lab());
-        return progress.isFinished() && progress.isStarted() && !progress.isCoreGreen(lab.file());
-    }
-
     private int run(int count, boolean keep) throws IOException, InterruptedException {
         Files.deleteIfExists(keptStory());
-        Files.deleteIfExists(PassedFinale.file(context.repository()));
         mine.problems().forEach(this::say);
         say("First, a simulation tests each lab of the short route that you have written.");
-        var simulated = FinaleTrials.simulate(sources.keySet(), mine.classPath(), folder);
+        var simulated = FinaleTrials.simulate(recorded.sources().keySet(), mine.classPath(), folder);
         story.add(simulated.story());
         if (simulated.exitCode() != 0) {
             tell(ending.failed(simulated.exitCode()));
@@ -97,10 +71,9 @@ public final class Finale {
         }
         say(("Now each of three real brokers runs your code, and records its calls. Kafka Streams counts the words in %d lines "
             + "of this repository's own texts. Halfway, we kill the broker that is controller and leader.").formatted(count));
-        var classPath = recording();
-        var cluster = cluster(classPath);
+        var cluster = cluster();
         try {
-            return demonstrate(cluster, classPath, count, keep);
+            return demonstrate(cluster, recorded.classPath(), count, keep);
         } catch (RuntimeException e) {
             addCalls(cluster, List.of());                   // they are the best evidence of why it did not get to the end
             tell(ending.failed(NotJudged.EXIT_CODE));
@@ -143,25 +116,16 @@ public final class Finale {
             return;
         }
         tell(ending.passed());
-        ending.advice().forEach(line -> context.terminal().say("%s", line));
-        new PassedFinale(LocalDate.now(ZoneOffset.UTC).toString(), sources, ending.summary(), story).write(context.repository());
+        new PassedFinale(LocalDate.now(ZoneOffset.UTC).toString(), recorded.sources(), ending.summary(), story)
+            .write(context.repository());
         context.progress().finalePassed(ending.route().end(), route -> route.equals(ending.route()) || ending.isComplete(route));
+        context.terminal().say("");
+        new RouteEnd(context, ending.route()).advice().forEach(context.terminal()::say);
     }
 
-    /** Returns the class path with copies of the learner's classes in front, which record their calls. */
-    private List<Path> recording() throws IOException, InterruptedException {
-        var copies = folder.resolve("classes");
-        var arguments = Stream.concat(Stream.of(copies.toString()), written.forRecorder().stream()).toList();
-        if (ChildProcess.run(ChildProcess.java(ChildProcess.joined(mine.classPath()), List.of(), RECORDER, arguments)) != 0) {
-            throw new LabException("your classes cannot be prepared for recording; the reason is above");
-        }
-        return Stream.concat(Stream.of(copies), mine.classPath().stream()).toList();
-    }
-
-    private BrokerCluster cluster(List<Path> classPath) throws IOException {
-        return ClusterPlan.processes(BrokerCluster.THREE, properties -> BrokerJar
-                .withOption("-Dlab.calls=" + properties.resolveSibling(CALLS), BrokerJar.of(classPath)).apply(properties))
-            .in(folder.resolve("data")).link(WorstCrash.LINKED, crash::tap).build();
+    private BrokerCluster cluster() throws IOException {
+        return ClusterPlan.processes(BrokerCluster.THREE, recorded.brokerWithAllCalls()).in(folder.resolve("data"))
+            .link(WorstCrash.LINKED, crash::tap).build();
     }
 
     private void addCalls(BrokerCluster cluster, List<StoredBatch> batches) throws IOException {
@@ -170,8 +134,8 @@ public final class Finale {
         for (var id : cluster.brokerIds()) {
             calls.read(id, cluster.broker(id).log().resolveSibling(CALLS));
         }
-        story.addAll(0, new FinaleStory(written, calls, crash.times()).parts(batches));
-        story.add(calls.counts(written));
+        story.addAll(0, new FinaleStory(recorded.written(), calls, crash.times()).parts(batches));
+        story.add(calls.counts(recorded.written()));
     }
 
     private void tell(List<String> verdict) throws IOException {

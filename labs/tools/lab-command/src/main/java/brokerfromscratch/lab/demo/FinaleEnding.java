@@ -7,7 +7,6 @@ import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.steps.LabFile;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,8 +32,7 @@ record FinaleEnding(LearnerContext context, WrittenMethods written) {
     List<String> passed() {
         var paragraphs = new ArrayList<>(summary());
         if (isComplete(route())) {
-            paragraphs.add("Each call above ran code that you wrote. When you began, all of these methods threw todo(...). "
-                + "This is the end of %s.".formatted(route().title()));
+            paragraphs.add("Each call above ran code that you wrote. When you began, all of these methods threw todo(...).");
         }
         return paragraphs;
     }
@@ -44,25 +42,6 @@ record FinaleEnding(LearnerContext context, WrittenMethods written) {
             ? List.of("The finale did not get to its end, so it proves nothing. If this computer was busy, try again.")
             : paragraphs("BROKEN: with your code, a guarantee was not kept; see BROKEN above. The labs' checks have missed "
                 + "this, so compare your code with ours: " + LearnerContext.type("solution NN STEP"), ours());
-    }
-
-    List<String> advice() {
-        if (!isComplete(route())) {
-            var open = labs(route()).filter(lab -> !missingSteps(lab).isEmpty()).findFirst().orElseThrow();
-            var isOnRoute = context.course().route(context.progress()).equals(Optional.of(route()));
-            return isOnRoute ? List.of("", "To go on: " + LearnerContext.type("start", open.lab())) : List.of();
-        }
-        var lines = new ArrayList<>(List.of("", "If you want more:",
-            option("hand-in --publish ../my-broker", "write a folder that shows your work")));
-        context.course().afterRoute(context.progress())
-            .ifPresent(lab -> lines.add(option("start " + lab, "write a whole broker, from an empty main")));
-        context.course().routes().stream().filter(route -> !route.equals(route()) && !route.isFinished(context.progress()))
-            .forEach(route -> lines.add(option("--route " + route.name(), "take " + route.title())));
-        return lines;
-    }
-
-    private static String option(String command, String purpose) {
-        return "  %-38s%s".formatted(LearnerContext.type(command), purpose);
     }
 
     Route route() {

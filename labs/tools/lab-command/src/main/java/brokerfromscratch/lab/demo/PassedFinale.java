@@ -11,12 +11,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The last finale, if it has passed: the file {@code .lab/finale.json}, which {@code lab hand-in --publish} reads.
+ * The last finale that has passed: the file {@code .lab/finale.json}, which {@code lab hand-in --publish} reads.
  *
  * @param sources the fingerprint of each lab whose code was the learner's, by its number
  * @param summary what the run has shown, and where the course's code stood in
  */
 public record PassedFinale(String date, SortedMap<String, String> sources, List<String> summary, List<StoryPart> story) {
+    public static final String FILE = "finale.json";
+
     private static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
         .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 
@@ -33,7 +35,7 @@ public record PassedFinale(String date, SortedMap<String, String> sources, List<
         Folders.write(file(repository), JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
     }
 
-    static Path file(Repository repository) {
-        return repository.learner().resolve("finale.json");
+    private static Path file(Repository repository) {
+        return repository.learner().resolve(FILE);
     }
 }

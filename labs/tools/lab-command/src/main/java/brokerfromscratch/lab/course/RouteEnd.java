@@ -1,0 +1,47 @@
+package brokerfromscratch.lab.course;
+
+import brokerfromscratch.lab.course.Route.Offer;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What follows the finale of a route. {@code lab} and all finales take it from here, so they give the same advice. */
+public record RouteEnd(LearnerContext context, Route route) {
+    static final String PUBLISH = "hand-in --publish ../my-broker";
+
+    /** Returns what the learner can do after this route, apart from showing their work. */
+    public List<Offer> offers() {
+        var offers = new ArrayList<>(route.then());
+        context.course().afterRoute(context.progress())
+            .ifPresent(lab -> offers.add(new Offer("start " + lab, "a broker of your own")));
+        return offers;
+    }
+
+    /** Returns the last lines of a finale that has passed. Call {@link Progress#finalePassed} first. */
+    public List<String> advice() {
+        var progress = context.progress();
+        var chosen = context.course().route(progress);
+        var lines = new ArrayList<String>();
+        if (progress.isFinalePassed(route)) {
+            lines.add("This is the end of %s.".formatted(route.title()));
+        } else if (chosen.filter(route::equals).isPresent()) {
+            lines.add(Paragraph.indented("", "This run does not end %s, because you have not finished %s."
+                .formatted(route.title(), Course.inWords(route.open(progress)))));
+        }
+        if (progress.isFinalePassed(chosen.orElse(route))) {
+            lines.add("If you want more:");
+            new RouteEnd(context, chosen.orElse(route)).allOffers().forEach(offer ->
+                lines.add("  %-38s%s".formatted(LearnerContext.type(offer.command()), offer.purpose())));
+        } else {
+            lines.add(new NextStep(context).asParagraph());
+        }
+        return lines;
+    }
+
+    private List<Offer> allOffers() {
+        var offers = new ArrayList<>(List.of(new Offer(PUBLISH, "a folder that shows your work")));
+        offers.addAll(offers());
+        context.course().routes().stream().filter(other -> !context.progress().isFinalePassed(other))
+            .forEach(other -> offers.add(new Offer("--route " + other.name(), other.title())));
+        return offers;
+    }
+}
