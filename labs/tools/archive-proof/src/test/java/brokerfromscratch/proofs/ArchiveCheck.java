@@ -93,11 +93,21 @@ class ArchiveCheck {
     }
 
     @Test
-    @DisplayName("runs an incident, which Kafka's tools can examine")
-    void incident() throws IOException {
-        var brokers = laptop.start("incident rotterdam", "console --bootstrap ").split(" ")[0];
+    @DisplayName("runs a night on call with the learner's code, is repaired with Kafka's tools, and goes on to the next incident")
+    void night() throws IOException {
+        var answer = "27-security/src/main/java/minibroker/security/Authorizer.java";
+        Files.copy(laptop.course().resolve("solutions/" + answer), laptop.course().resolve("labs/" + answer), REPLACE_EXISTING);
+        laptop.lab(0, "check 27 1");
+        var brokers = laptop.start("incident night", "console --bootstrap ").split(" ")[0];
+        assertThat(laptop.lab(1, "incident next")).contains("after a green verdict");
 
-        assertThat(laptop.lab(0, "kafka topics --describe --bootstrap-server " + brokers)).contains("Leader:");
+        laptop.lab(0, "kafka acls --add --allow-principal User:alarms --operation Read --group * --bootstrap-server " + brokers
+            + " --command-config target/incident/admin.properties");
+
+        assertThat(laptop.labUntilGreen("incident check")).contains("Authorizer (lab 27)", "That is 1 of 3");
+        assertThat(laptop.lab(0, "incident")).containsPattern("busan +easy +repaired");
+        laptop.lab(0, "incident next");
+        assertThat(laptop.awaitLine("Call 2 of ")).isEqualTo("3.");
     }
 
     @Test

@@ -13,6 +13,8 @@ import java.util.zip.ZipInputStream;
 
 /** A participant's machine: an empty home, a JDK, and the unpacked archive. The script finds only a Maven that fails. */
 final class Laptop {
+    private static final int MOST_VERDICTS = 5;
+
     private final Path home;
     private final List<Process> servers = new ArrayList<>();
 
@@ -40,10 +42,26 @@ final class Laptop {
         return outputOf(script(arguments), exitCode);
     }
 
+    /** Repeats a verdict, which waits by itself, because a repair takes its time on a busy machine. */
+    String labUntilGreen(String arguments) throws IOException {
+        for (int asked = 1; asked < MOST_VERDICTS; asked++) {
+            var ended = Processes.run(script(arguments));
+            if (ended.exitCode() == 0) {
+                return ended.output();
+            }
+        }
+        return lab(0, arguments);
+    }
+
     /** Starts a command of {@code lab} that keeps running. Waits until it prints this text, and returns the rest of that line. */
     String start(String arguments, String text) throws IOException {
-        var server = script(arguments).redirectErrorStream(true).start();
-        servers.add(server);
+        servers.add(script(arguments).redirectErrorStream(true).start());
+        return awaitLine(text);
+    }
+
+    /** Waits until the command that was started last prints this text, and returns the rest of that line. */
+    String awaitLine(String text) throws IOException {
+        var server = servers.get(servers.size() - 1);
         var printed = new StringBuilder();
         for (var line = server.inputReader().readLine(); line != null; line = server.inputReader().readLine()) {
             if (line.contains(text)) {
@@ -51,7 +69,7 @@ final class Laptop {
             }
             printed.append(line).append('\n');
         }
-        throw new AssertionError("lab " + arguments + " has ended:\n" + printed);
+        throw new AssertionError("the command has ended without `" + text + "`:\n" + printed);
     }
 
     void stopServers() {

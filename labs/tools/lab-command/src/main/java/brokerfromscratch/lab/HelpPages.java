@@ -5,7 +5,9 @@ import static java.util.function.Predicate.not;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,8 +22,8 @@ public final class HelpPages {
         var text = List.<String>of();
         if (asksForHelp(arguments)) {
             text = helpOf(Files.readAllLines(root.resolve("labs/tools/lab-command/COMMANDS.md")), arguments);
-        } else if (asksForIncidents(arguments)) {
-            text = incidentsOf(Files.readAllLines(root.resolve("labs/tools/incidents/README.md")));
+        } else if (asksForIncidents(arguments) && !Files.exists(new Repository(root).progressFile())) {
+            text = incidents(root, Set.of());               // only the built command can read what is repaired
         }
         text.forEach(System.out::println);
         return !text.isEmpty();
@@ -49,11 +51,19 @@ public final class HelpPages {
     }
 
     /** Returns the list of the incidents, from the table of their page. */
-    static List<String> incidentsOf(List<String> page) {
-        var rows = page.stream().map(INCIDENT::matcher).filter(row -> row.matches())
-            .map(row -> "  %-12s %-8s %s".formatted(row.group(1), row.group(2), row.group(3)));
-        var above = "Each incident is a running cluster with a problem. Find the cause, and repair it in any way that works.";
-        var below = Stream.of("", "Begin with: ./lab incident rotterdam", "For a surprise: ./lab incident random");
-        return Stream.concat(Stream.concat(Stream.of(above, ""), rows), below).toList();
+    public static List<String> incidents(Path root, Set<String> repaired) throws IOException {
+        var rows = Files.readAllLines(root.resolve("labs/tools/incidents/README.md")).stream().map(INCIDENT::matcher)
+            .filter(row -> row.matches()).toList();
+        var lines = new ArrayList<>(List.of(
+            "Each incident is a running cluster with a problem. Find the cause, and repair it in any way that works.", ""));
+        rows.forEach(row -> lines.add("  %-12s %-8s %s%s".formatted(row.group(1), row.group(2),
+            repaired.isEmpty() ? "" : "%-10s".formatted(repaired.contains(row.group(1)) ? "repaired" : ""), row.group(3))));
+        lines.add("");
+        lines.add(rows.stream().map(row -> row.group(1)).filter(not(repaired::contains)).findFirst()
+            .map(name -> (repaired.isEmpty() ? "Begin with" : "Next") + ": ./lab incident " + name)
+            .orElse("You have repaired all of them."));
+        lines.add("For a surprise: ./lab incident random");
+        lines.add("Three in a row, with your own code: ./lab incident night");
+        return lines;
     }
 }

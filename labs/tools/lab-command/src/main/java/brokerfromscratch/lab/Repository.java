@@ -55,6 +55,10 @@ public record Repository(Path root) {
         return root.resolve(".lab");
     }
 
+    public Path progressFile() {
+        return learner().resolve("progress.json");
+    }
+
     public Path consoleJar() {
         return root.resolve("labs/tools/web-console/target/lab-console.jar");
     }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -72,8 +73,11 @@ class BuildTest {
         assertThat(HelpPages.asksForIncidents("incident")).isTrue();
         assertThat(HelpPages.asksForIncidents("incident", "--seed", "7", "list")).isTrue();
         assertThat(HelpPages.asksForIncidents("incident", "random")).isFalse();
-        assertThat(HelpPages.incidentsOf(Files.readAllLines(Path.of("../incidents/README.md"))))
+        assertThat(HelpPages.incidents(Path.of("../../.."), Set.of()))
             .contains("  rotterdam    easy     One machine is busy, and two are bored");
+        assertThat(HelpPages.incidents(Path.of("../../.."), Set.of("rotterdam"))).contains("Next: ./lab incident santos",
+            "  rotterdam    easy     repaired  One machine is busy, and two are bored",
+            "  santos       easy               No alarms and no invoices");
     }
 
     @ParameterizedTest(name = "lab {0}")

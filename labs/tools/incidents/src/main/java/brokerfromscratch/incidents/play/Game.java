@@ -1,30 +1,22 @@
 package brokerfromscratch.incidents.play;
 
-import brokerfromscratch.incidents.cases.Incident;
 import brokerfromscratch.incidents.scene.Measurements;
 import brokerfromscratch.incidents.scene.Scene;
 import brokerfromscratch.incidents.scene.Service;
-import brokerfromscratch.incidents.verdict.Finding;
-import brokerfromscratch.incidents.verdict.Verdict;
-import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
-import brokerfromscratch.lab.course.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /** An incident while it is played: it answers the commands of the reader's second terminal. */
 final class Game implements CommandFiles.Commands {
     static final List<String> COMMANDS =
-        List.of("status", "metrics", "logs", "timeline", "stop", "start", "restart", "hint", "check", "debrief");
+        List.of("status", "metrics", "logs", "timeline", "stop", "start", "restart", "hint", "check", "debrief", "next");
     private static final int LOG_LINES = 20;
     private static final String TOOLS = """
         {lab} incident status          the brokers and applications, and where their settings are
@@ -41,18 +33,15 @@ final class Game implements CommandFiles.Commands {
         {lab} incident check           is it repaired, and what has that cost?
         """;
 
-    private final Incident incident;
     private final Scene scene;
     private final StoryPrinter story;
+    private final Attempt attempt;
     private final Repository repository;
-    private final long beganNanos = System.nanoTime();
-    private final AtomicInteger hintsSeen = new AtomicInteger();
-    private final AtomicLong repairedAfterMinutes = new AtomicLong();            // 0 while the verdict is red
 
-    Game(Incident incident, Scene scene, StoryPrinter story, Repository repository) {
-        this.incident = incident;
+    Game(Scene scene, StoryPrinter story, Attempt attempt, Repository repository) {
         this.scene = scene;
         this.story = story;
+        this.attempt = attempt;
         this.repository = repository;
     }
 
@@ -72,24 +61,21 @@ final class Game implements CommandFiles.Commands {
         }
     }
 
-    Duration age() {
-        return Duration.ofNanos(System.nanoTime() - beganNanos);
-    }
-
     @Override
     public int run(List<String> words, Terminal terminal) throws Exception {
         var command = words.get(0);
         var rest = words.subList(1, words.size());
         switch (command) {
             case "check" -> {
-                return check(terminal);
+                return attempt.check(terminal);
             }
             case "status" -> status(terminal);
             case "metrics" -> metrics(rest, terminal);
             case "logs" -> logs(services(command, rest), terminal);
             case "timeline" -> timeline(rest, terminal);
-            case "hint" -> hint(rest, terminal);
-            case "debrief" -> story.debrief(terminal);
+            case "hint" -> attempt.hint(rest, terminal);
+            case "debrief" -> attempt.debrief(terminal);
+            case "next" -> attempt.leave(terminal);
             default -> control(command, services(command, rest), terminal);
         }
         return 0;
@@ -163,55 +149,5 @@ final class Game implements CommandFiles.Commands {
             throw new WrongUse(command + " needs one or more of these names: " + String.join(", ", known));
         }
         return names.stream().map(name -> scene.services().get(known.indexOf(name))).toList();
-    }
-
-    private void hint(List<String> words, Terminal terminal) {
-        if (!words.isEmpty() && !String.join(" ", words).matches("[123]")) {
-            throw new WrongUse("there are the hints 1, 2 and 3. Without a number, you get the next one");
-        }
-        var number = words.isEmpty() ? Math.min(3, hintsSeen.get() + 1) : Integer.parseInt(words.get(0));
-        hintsSeen.accumulateAndGet(number, Math::max);
-        story.hint(number, terminal);
-    }
-
-    /** Returns the exit code. */
-    private int check(Terminal terminal) throws InterruptedException {
-        terminal.say("Watching the cluster for up to %d seconds ...", Verdict.LONGEST_WATCH.toSeconds());
-        var verdict = Verdict.of(scene, incident);
-        terminal.say("");
-        verdict.findings().forEach(finding -> terminal.say("  %-6s %s", label(finding), finding.text()));
-        terminal.say("");
-        if (!verdict.isJudged()) {
-            terminal.say("Not judged: the cluster answers too slowly, perhaps because the computer is busy. Ask again.");
-            return NotJudged.EXIT_CODE;
-        }
-        if (!verdict.isRepaired()) {
-            repairedAfterMinutes.set(0);
-            terminal.say(story.filled("Not repaired yet. After a change, wait a moment and ask again. Or: {lab} incident hint"));
-            return 1;
-        }
-        Progress.of(repository).finalePassed("incident " + story.texts().name());
-        repairedAfterMinutes.compareAndSet(0, Math.max(1, age().toMinutes()));
-        terminal.say("Repaired after %d min, with %s. %s", repairedAfterMinutes.get(),
-            List.of("no hint", "one hint", "two hints", "all hints").get(hintsSeen.get()),
-            verdict.costs().isEmpty() ? "Nothing was lost." : "But it had a price:");
-        verdict.costs().forEach(cost -> terminal.say("  - " + cost));
-        if (!verdict.stillWrong().isEmpty()) {
-            terminal.say("This is still wrong:");
-            verdict.stillWrong().forEach(wrong -> terminal.say("  - " + wrong));
-        }
-        terminal.say("");
-        if (!verdict.costs().isEmpty() || !verdict.stillWrong().isEmpty()) {
-            terminal.say("You can go on and ask again, or start anew with --seed %d, and try for less.", scene.names().seed());
-        }
-        terminal.say(story.filled("When you want to read what has happened: {lab} incident debrief"));
-        return 0;
-    }
-
-    private static String label(Finding finding) {
-        if (finding.holds()) {
-            return "ok";
-        }
-        return finding.isJudged() ? "NOT OK" : "?";
     }
 }

@@ -1,39 +1,37 @@
 package brokerfromscratch.incidents.play;
 
 import brokerfromscratch.brokers.BrokerCleanup;
-import brokerfromscratch.brokers.BrokerCluster;
-import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.incidents.cases.Catalogue;
 import brokerfromscratch.incidents.cases.Incident;
 import brokerfromscratch.incidents.cases.Texts;
 import brokerfromscratch.incidents.scene.BrokerService;
 import brokerfromscratch.incidents.scene.Logs;
 import brokerfromscratch.incidents.scene.Names;
-import brokerfromscratch.incidents.scene.Scene;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.course.ChangedLabs;
+import brokerfromscratch.lab.course.LearnerCode;
+import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.explore.IncidentFolder;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The process that {@code lab incident} starts. Its arguments are the words of that command; the seed is a system property. */
+/** The process that {@code lab incident} starts. It gets the words of that command, and its options as system properties. */
 public final class IncidentMain {
-    private static final int USUAL_PORT = 19_092;
-    private static final Duration LONGEST_GAME = Duration.ofHours(4);       // readings and logs grow for as long as it runs
-    private static final Duration CALM = Duration.ofSeconds(20);
     private static final String LAB = OperatingSystem.labCommand();
 
     private final Repository repository = Repository.ofThisCommand();
     private final IncidentFolder folder = IncidentFolder.of(repository);
-    private final CommandFiles commandFiles = new CommandFiles(folder.path().resolve(".commands"));
-    private final long seed = Long.getLong("incident.seed", ThreadLocalRandom.current().nextLong(1, 10_000));
+    private final CommandFiles commandFiles = new CommandFiles(folder.commands());
+    private final Optional<Long> typedSeed = Optional.ofNullable(Long.getLong("incident.seed"));
+    private final long seed = typedSeed.orElse(ThreadLocalRandom.current().nextLong(1, 10_000));
 
     private IncidentMain() {}
 
@@ -49,7 +47,12 @@ public final class IncidentMain {
         if (first.equals("list")) {
             throw new WrongUse("the script prints the list, because it needs no build: " + LAB + " incident");
         } else if (first.equals("prove")) {
+            if (Boolean.getBoolean("incident.mine")) {
+                throw new WrongUse("the proofs run only the finished code, so leave out --mine");
+            }
             prove(rest.isEmpty() ? Catalogue.all() : rest.stream().map(IncidentMain::named).toList(), terminal);
+        } else if (words.equals(List.of("night")) || words.equals(List.of("start", "night"))) {
+            playNight(terminal);
         } else if (first.equals("random")) {
             play(surprise(rest), true, terminal);
         } else if (first.equals("debrief") && !rest.isEmpty() && rest.get(0).equals("random")) {
@@ -81,6 +84,10 @@ public final class IncidentMain {
     }
 
     private StoryPrinter story(Incident incident, boolean isSurprise) {
+        return story(incident, seed, isSurprise);
+    }
+
+    private StoryPrinter story(Incident incident, long seed, boolean isSurprise) {
         return new StoryPrinter(Texts.of(incident), Names.of(seed), repository.show(folder.path()), isSurprise);
     }
 
@@ -104,18 +111,26 @@ public final class IncidentMain {
 
     private void play(Incident incident, boolean isSurprise, Terminal terminal) throws Exception {
         try (var lock = takeFolder()) {
-            terminal.say("Starting three brokers and their applications in %s ...", repository.show(folder.path()));
-            terminal.say("That takes a minute or two, because the graphs begin before the problem.");
-            var scene = new Scene(folder.path(), Names.of(seed), usualPortIfFree(), repository.brokerJar(), CALM);
-            incident.stage(scene);
-            var game = new Game(incident, scene, story(incident, isSurprise), repository);
-            folder.announce(scene.bootstrapServers());
+            var code = Boolean.getBoolean("incident.mine")
+                ? BrokerCode.of(repository, LearnerCode.announced(repository, terminal::say)) : BrokerCode.finished(repository);
+            new GameHost(folder, commandFiles, code, terminal).play(incident, story(incident, isSurprise), Shift.SINGLE);
+        }
+    }
+
+    private void playNight(Terminal terminal) throws Exception {
+        try (var lock = takeFolder()) {
+            var night = new NightOnCall(LearnerContext.at(repository, terminal), typedSeed, seed);
+            new ChangedLabs(repository).requireGreen(night.route(), terminal::say);
+            night.welcome(terminal);
             terminal.say("");
-            game.welcome(terminal);
-            while (game.age().compareTo(LONGEST_GAME) < 0) {
-                commandFiles.serve(game);
+            var mine = LearnerCode.checked(repository);
+            mine.inWords().forEach(terminal::say);
+            var host = new GameHost(folder, commandFiles, BrokerCode.of(repository, mine), terminal);
+            for (var goesOn = true; goesOn && !night.isComplete();) {
+                var incident = night.ring(terminal);
+                goesOn = host.play(incident, story(incident, night.seed(), false), night);
             }
-            terminal.say("The incident has ended after %d hours.", LONGEST_GAME.toHours());
+            terminal.say(night.isComplete() ? "The night is over." : "To continue the night: " + LAB + " incident night");
         }
     }
 
@@ -136,12 +151,8 @@ public final class IncidentMain {
         var lock = folder.lock();
         BrokerService.killLeftOvers(folder.path());
         Folders.empty(folder.path());
+        Folders.empty(folder.commands());
         Logs.install(folder.path().resolve(".other.log"));
         return lock;
-    }
-
-    /** The same addresses each time are kinder to the history of the reader's shell. */
-    private static int usualPortIfFree() {
-        return BrokerCluster.ports(USUAL_PORT).stream().allMatch(Ports::isFree) ? USUAL_PORT : 0;
     }
 }

@@ -1,5 +1,6 @@
 package brokerfromscratch.incidents.play;
 
+import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.metrics.Samples.Sample;
 import brokerfromscratch.incidents.cases.Incident;
 import brokerfromscratch.incidents.cases.Repair;
@@ -48,7 +49,7 @@ record Proof(Path folder, Path brokerJar, Terminal terminal) {
     void of(Incident incident, Repair repair, long seed) throws Exception {
         terminal.say("%s, seed %d: %s", Texts.of(incident).name(), seed, repair.name());
         Folders.empty(folder);
-        try (var scene = new Scene(folder, Names.of(seed), 0, brokerJar, Duration.ZERO)) {
+        try (var scene = new Scene(folder, Names.of(seed), 0, brokerJar, BrokerJar.of(brokerJar), Duration.ZERO)) {
             incident.stage(scene);
             var before = verdict(scene, incident, Verdict::isJudged);
             require(!before.isRepaired(), "it is green without a repair", before);

@@ -1,7 +1,6 @@
 package brokerfromscratch.incidents.scene;
 
 import brokerfromscratch.brokers.BrokerCluster;
-import brokerfromscratch.brokers.BrokerJar;
 import brokerfromscratch.brokers.metrics.Exporter;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.monitoring.Alerts;
@@ -53,16 +52,18 @@ public final class Scene implements AutoCloseable {
     private int replicationFactor;
 
     /**
-     * @param port that of the first broker; 0 chooses free ports
-     * @param calm for how long the graphs show the cluster before its problem
+     * @param port    that of the first broker; 0 chooses free ports
+     * @param command the command line of a broker, for its server.properties
+     * @param calm    for how long the graphs show the cluster before its problem
      */
-    public Scene(Path folder, Names names, int port, Path brokerJar, Duration calm) throws IOException {
+    public Scene(Path folder, Names names, int port, Path brokerJar, Function<Path, List<String>> command, Duration calm)
+            throws IOException {
         this.calm = calm;
         this.alertRules = Alerts.of(brokerJar);
         this.folder = folder;
         this.names = names;
         this.exporter = Exporter.onFreePorts(brokerJar);
-        this.brokerCommand = exporter.addedTo(BrokerJar.of(brokerJar));
+        this.brokerCommand = exporter.addedTo(command);
         Runtime.getRuntime().addShutdownHook(new Thread(this::endBrokers, "ending"));
         var cluster = BrokerCluster.ofThree(folder, port, brokerCommand, BROKER_SETTINGS);
         for (var broker : cluster.brokers()) {

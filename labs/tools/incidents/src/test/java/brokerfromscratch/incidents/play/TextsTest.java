@@ -38,7 +38,8 @@ class TextsTest {
     @Test
     @DisplayName("no two incidents have the same name, and none has that of a command")
     void names() {
-        assertThat(all).map(Texts::name).doesNotHaveDuplicates().doesNotContainAnyElementsOf(Game.COMMANDS);
+        assertThat(all).map(Texts::name).doesNotHaveDuplicates().doesNotContainAnyElementsOf(Game.COMMANDS)
+            .doesNotContain("night");
     }
 
     @Test

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,12 +51,15 @@ public final class Progress {
         public String route;
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         public Set<String> finales = new TreeSet<>();       // the routes whose finale is passed
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @JsonDeserialize(as = TreeSet.class)
+        public Set<String> incidents = new TreeSet<>();     // those that were repaired
         public Map<String, LabProgress> labs = new TreeMap<>();
     }
 
     private Progress(Repository repository, boolean readOnly) {
         this.repository = repository;
-        this.file = repository.learner().resolve("progress.json");
+        this.file = repository.progressFile();
         this.readOnly = readOnly;
     }
 
@@ -104,6 +108,14 @@ public final class Progress {
 
     public boolean isFinalePassed(Route route) {
         return route.isFinished(this) && read().finales.contains(route.name());
+    }
+
+    public void incidentRepaired(String name) {
+        change(place -> place.incidents.add(name));
+    }
+
+    public Set<String> repairedIncidents() {
+        return read().incidents;
     }
 
     public LabProgress lab(String lab) {

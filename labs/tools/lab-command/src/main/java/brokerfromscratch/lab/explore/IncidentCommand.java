@@ -3,6 +3,7 @@ package brokerfromscratch.lab.explore;
 import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.HelpPages;
 import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.course.Progress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +16,10 @@ import picocli.CommandLine.Parameters;
 @Command(name = "incident", description = {
     "Starts a cluster that has a problem, and checks that you have repaired it.",
     "",
-    "  ./lab incident                  lists the incidents",
+    "  ./lab incident                  lists the incidents, and marks those that you have repaired",
     "  ./lab incident NAME             starts one, and runs until Ctrl-C; it deletes the files of the last one",
     "  ./lab incident random [LEVEL]   starts one without saying which; the same --seed gives the same one",
+    "  ./lab incident night            begins or continues a night on call: three incidents, always with --mine",
     "",
     "In another terminal, while it runs:",
     "  ./lab incident status           repeats the report, and lists the brokers and applications with their settings",
@@ -28,6 +30,7 @@ import picocli.CommandLine.Parameters;
     "  ./lab incident hint [N]         prints the next of three hints",
     "  ./lab incident check            tells whether it is repaired (exit code 0), and what that has cost",
     "  ./lab incident debrief          explains the incident, even if you give up",
+    "  ./lab incident next             in a night, leaves the repaired incident, and starts the next one",
     "",
     "For instructors and authors:",
     "  ./lab incident debrief NAME     prints all texts of an incident, and starts nothing",
@@ -37,6 +40,9 @@ public final class IncidentCommand implements Callable<Integer> {
     @Option(names = "--seed", paramLabel = "N", description = "Chooses the names and the place of the problem (default: random).")
     private Long seed;
 
+    @Option(names = "--mine", description = "In the brokers, use your code of all steps that are green.")
+    private boolean mine;
+
     @Parameters(arity = "0..*", paramLabel = "WORD", description = "The name of an incident, or one of the commands above.")
     private List<String> words = List.of();
 
@@ -44,7 +50,7 @@ public final class IncidentCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         var repository = Repository.ofThisCommand();
         if (words.isEmpty() || words.equals(List.of("list"))) {
-            HelpPages.answer(repository.root(), "incident");
+            HelpPages.incidents(repository.root(), Progress.of(repository).repairedIncidents()).forEach(System.out::println);
             return 0;
         }
         repository.requireBrokerJar();
@@ -52,6 +58,7 @@ public final class IncidentCommand implements Callable<Integer> {
         if (seed != null) {
             options.add("-Dincident.seed=" + seed);
         }
+        options.add("-Dincident.mine=" + mine);
         // the broker's jar has the codecs, which the reader may choose for a producer; the next two have graphs and Avro
         var classPath = List.of(repository.incidentsJar(), repository.commandJar(), repository.brokerJar(),
             repository.consoleJar(), repository.registryJar());

@@ -27,7 +27,7 @@ public record IncidentFolder(Path path) {
             channel.close();
             throw new LabException("another incident is running. Stop it with Ctrl-C in its terminal");
         }
-        Files.deleteIfExists(addressFile());
+        withdraw();
         return channel;
     }
 
@@ -43,6 +43,16 @@ public record IncidentFolder(Path path) {
     /** Tells other processes that the incident is ready. */
     public void announce(String bootstrapServers) throws IOException {
         Files.move(Files.writeString(path.resolve(".new"), bootstrapServers), addressFile());
+    }
+
+    /** Tells them that it takes no more commands. */
+    public void withdraw() throws IOException {
+        Files.deleteIfExists(addressFile());
+    }
+
+    /** The folder through which commands reach the incident. It is beside the incident's, so it outlasts each one of a night. */
+    public Path commands() {
+        return path.resolveSibling("incident.commands");
     }
 
     /** Returns the addresses of the brokers, if an incident is running and ready. */
