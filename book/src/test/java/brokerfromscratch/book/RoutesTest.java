@@ -27,7 +27,7 @@ class RoutesTest {
         var routes = List.of(entries).stream().filter(entry -> entry.contains("::\n")).toList();
 
         assertThat(routes).zipSatisfy(COURSE.routes(), (entry, route) -> {
-            assertThat(found("xref:chapters/(\\d\\d)", entry)).isEqualTo(route.labs());
+            assertThat(found("xref:chapters/(\\d\\d)", entry)).isEqualTo(route.stops());
             assertThat(entry).contains(route.name(), "`./lab " + route.end() + "`");
         });
     }

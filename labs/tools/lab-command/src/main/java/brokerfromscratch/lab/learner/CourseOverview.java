@@ -5,16 +5,16 @@ import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LabProgress;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.NextStep;
+import brokerfromscratch.lab.course.Night;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.Route;
+import brokerfromscratch.lab.course.RouteEnd;
 import brokerfromscratch.lab.steps.LabFile;
 import java.util.Objects;
-import java.util.regex.Pattern;
+import java.util.Optional;
 
 /** The learner's place in the course: on one screen for {@code lab} alone, or with all labs. */
 public final class CourseOverview {
-    private static final Pattern COMMAND = Pattern.compile("lab [a-z-]+( \\d+| --[a-z]+| \\.\\./\\S+)+");
-
     private CourseOverview() {}
 
     public static void showBriefly() {
@@ -47,14 +47,32 @@ public final class CourseOverview {
         context.terminal().say("You are on %s: %d of %d evenings done.", route.title(), done, route.labs().size());
         var here = progress.current().filter(lab -> !progress.lab(lab).isFinished())
             .or(() -> context.course().next(progress.current().orElse(""), progress)).filter(lab -> !route.isFinished(progress));
-        route.labs().stream().map(context.course()::lab).filter(CourseLab::exists).forEach(lab -> context.terminal()
-            .say("%s %s %-18s %3d min   %s", here.filter(lab.lab()::equals).isPresent() ? "->" : "  ", lab.lab(), lab.name(),
-                lab.file().minutes(), state(lab.file(), progress.lab(lab.lab()))));
+        route.labs().stream().map(context.course()::lab).filter(CourseLab::exists)
+            .forEach(lab -> show(lab, here.filter(lab.lab()::equals).isPresent(), route, context));
         var isPassed = progress.isFinalePassed(route);
-        context.terminal().say("%s %-21s %s", route.isFinished(progress) && !isPassed ? "->" : "  ", "the finale",
-            (isPassed ? "done; to repeat it: " : "") + LearnerContext.type(route.end()));
-        context.terminal().say("   %-21s a broker of your own: %s", "and after it",
-            LearnerContext.type("start", context.course().ownBrokerLabs().get(0).lab()));
+        context.terminal().say("%s %-21s %s%s", route.isFinished(progress) && !isPassed ? "->" : "  ", "the finale",
+            isPassed ? "done; to repeat it: " : begun(route, context), LearnerContext.type(route.end()));
+        var label = "and after it";
+        for (var offer : new RouteEnd(context, route).offers()) {
+            context.terminal().say("   %-21s %s: %s", label, offer.purpose(), LearnerContext.type(offer.command()));
+            label = "";
+        }
+    }
+
+    /** Prints a lab of a route, and the chapter that comes before it. */
+    private static void show(CourseLab lab, boolean isNext, Route route, LearnerContext context) {
+        var isChapterNext = isNext && route.chapterDueBefore(lab.lab(), context.progress()).isPresent();
+        Optional.ofNullable(route.chapters().get(lab.lab())).map(context.course()::lab).ifPresent(chapter -> context.terminal()
+            .say("%s %s %-18s a chapter with exercises: %s", isChapterNext ? "->" : "  ", chapter.lab(), chapter.name(),
+                LearnerContext.type("book", chapter.lab())));
+        context.terminal().say("%s %s %-18s %3d min   %s", isNext && !isChapterNext ? "->" : "  ", lab.lab(), lab.name(),
+            lab.file().minutes(), state(lab.file(), context.progress().lab(lab.lab())));
+    }
+
+    private static String begun(Route route, LearnerContext context) {
+        return Night.open(context.repository()).filter(night -> route.end().equals(Night.COMMAND))
+            .map(night -> "%d of %d repaired; to continue: ".formatted(night.repairs().size(), Night.INCIDENTS.size()))
+            .orElse("");
     }
 
     private static void inOneLine(Course.Part part, LearnerContext context) {
@@ -71,11 +89,7 @@ public final class CourseOverview {
     }
 
     private static void sayNextStep(LearnerContext context) {
-        var first = context.course().recommended(context.progress());
-        var sentence = context.progress().isNew() ? "To begin, " + Course.howToBegin(first) + "."
-            : new NextStep(context).inOneLine();
-        var unbroken = COMMAND.matcher(sentence).replaceAll(command -> command.group().replace(' ', Paragraph.NO_BREAK));
-        context.terminal().say("%s", Paragraph.indented("", unbroken));
+        context.terminal().say(new NextStep(context).asParagraph());
     }
 
     /** Prints each lab, and each chapter without one. */

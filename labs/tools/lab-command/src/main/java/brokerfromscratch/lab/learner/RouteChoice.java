@@ -27,7 +27,7 @@ public record RouteChoice(LearnerContext context) {
     private void list() {
         var chosen = context.course().route(context.progress()).map(Route::name).orElse(Course.NO_ROUTE);
         for (var route : context.course().routes()) {
-            var labs = route.labs().stream().map(lab -> lab + Paragraph.NO_BREAK + context.course().lab(lab).name());
+            var labs = route.stops().stream().map(lab -> lab + Paragraph.NO_BREAK + context.course().lab(lab).name());
             entry(route.name(), chosen, labs.collect(Collectors.joining(", ")) + ". At the end, " + route.shows() + ".");
         }
         entry(Course.NO_ROUTE, chosen, "Each lab, in the order of the book.");

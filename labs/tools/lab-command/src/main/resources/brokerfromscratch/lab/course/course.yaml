@@ -1,5 +1,6 @@
 # The routes through the course; the first one is the default. Tests compare the book and the timetables with them.
-# `end` is the command that follows the last lab, and `shows` says what it does.
+# `end` is the command that follows the last lab, and `shows` says what it does. `chapters` puts a chapter without a lab
+# before a lab, and `then` lists what the route offers after its end.
 routes:
 - name: short
   title: the short route
@@ -14,8 +15,10 @@ routes:
 - name: operations
   title: the route for operations
   labs: ["13", "15", "17", "26", "27", "28"]
-  end: incident rotterdam
-  shows: a cluster has a problem, and you are on call
+  chapters: {"26": "19"}
+  end: incident night
+  shows: you are on call for three incidents, on brokers that run your code
+  then: [{command: incident, purpose: the other incidents}]
 
 # The whole course, in teaching order. A lab that exists says more of itself in labs/NN-name/lab.yaml.
 # Each one under `labs` is a LayerLab, and each one under `ownBroker` is an OwnBrokerLab.

@@ -2,9 +2,14 @@ package brokerfromscratch.lab.learner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Night;
+import brokerfromscratch.lab.course.RouteEnd;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +28,7 @@ class RouteTest {
     void open() throws IOException {
         learner = new SmallCourse(root);
         course = Course.of(learner.repository());
-        for (var lab : "00 03 06 07 08 10 13 14 15 17 20".split(" ")) {
+        for (var lab : "00 03 06 07 08 10 13 14 15 17 20 26 27 28 31".split(" ")) {
             learner.addLab(lab, course.lab(lab).name());
         }
     }
@@ -47,7 +52,7 @@ class RouteTest {
     void finale() {
         learner.progress().finalePassed("demo --mine --brokers 3");
         finish("02", "06", "07", "13", "17", "20");
-        learner.progress().finalePassed("incident rotterdam");
+        learner.progress().finalePassed("incident night");
         assertThat(learner.firstScreen()).contains("-> the finale");
 
         learner.progress().finalePassed("demo --mine --brokers 3");
@@ -118,6 +123,67 @@ class RouteTest {
 
         finish("13", "15", "14");
         assertThat(course.next("14", learner.progress())).contains("17");
+    }
+
+    @Test
+    @DisplayName("leads through a chapter without a lab, until the next lab is started")
+    void chapter() {
+        learner.progress().routeChosen("operations");
+        assertThat(learner.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
+        finish("13", "15", "17");
+        assertThat(learner.firstScreen()).containsSubsequence("-> 19 high-availability", "   26", "lab book 19", "lab start 26");
+
+        learner.progress().started("26");
+
+        assertThat(learner.firstScreen()).containsSubsequence("   19 high-availability", "-> 26");
+    }
+
+    @Test
+    @DisplayName("for operations shows how far its night is, and offers the other incidents afterwards")
+    void night() throws IOException {
+        learner.progress().routeChosen("operations");
+        finish("13", "15", "17", "26", "27", "28");
+        new Night(7, 1, List.of()).save(learner.repository());
+        assertThat(learner.firstScreen()).contains("-> the finale", "0 of 3 repaired; to continue", "lab incident night");
+
+        learner.progress().finalePassed("incident night");
+
+        assertThat(learner.firstScreen()).contains("done; to repeat it", "Try the other incidents").doesNotContain("->");
+        assertThat(learner.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
+    }
+
+    @Test
+    @DisplayName("for operations stays finished for somebody who passed the finale of release 6")
+    void finishedEarlier() throws IOException {
+        learner.write(".lab/progress.json", """
+            {"route": "operations", "finales": ["operations"]}""");
+        finish("13", "15", "17", "26", "27", "28");
+
+        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("You have finished the route for operations")
+            .doesNotContain("->");
+    }
+
+    @Test
+    @DisplayName("names its finale as the next step, even after a lab beside it")
+    void finaleAfterDetour() {
+        learner.progress().routeChosen("short");
+        finish("02", "06", "07", "13", "17", "20", "14");
+
+        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("-> the finale", "Now its finale")
+            .doesNotContain("Next lab");
+    }
+
+    @Test
+    @DisplayName("is not ended by a finale while a lab is open; that finale names the same next step as the first screen")
+    void finaleTooEarly() {
+        finish("02", "06", "07", "17", "20");
+        learner.progress().finalePassed("demo --mine --brokers 3");
+        var context = LearnerContext.at(learner.repository(), Terminal.into(System.out));
+
+        var advice = new RouteEnd(context, course.routes().get(0)).advice();
+
+        assertThat(advice).hasSize(2).first().asString().contains("does not end the short route", "lab 13");
+        assertThat(learner.firstScreen()).contains(advice.get(1), "lab start 13");
     }
 
     @Test
