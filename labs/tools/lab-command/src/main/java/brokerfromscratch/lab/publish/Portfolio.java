@@ -15,7 +15,6 @@ import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LayerLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
-import brokerfromscratch.lab.demo.PassedFinale;
 import brokerfromscratch.lab.publish.Readme.Section;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -135,9 +134,9 @@ public final class Portfolio {
 
     private void write(List<Section> sections, String name) throws IOException {
         var repository = context.repository();
-        var finale = PassedFinale.read(repository);
+        var finales = new Finales(context, privacy);
         var address = CloneAddress.of(repository.root());
-        var readme = new Readme(context.course(), privacy).of(sections, name, address, finale);
+        var readme = new Readme(context.course(), privacy).of(sections, name, address, finales);
         var offered = new TreeMap<>(Map.of(Readme.LICENCE, Files.readAllBytes(repository.root().resolve("LICENSE"))));
         for (var section : sections) {
             var lab = section.work().lab();
@@ -154,9 +153,9 @@ public final class Portfolio {
         folder.finish(Readme.TITLE, readme, sections.stream().map(section -> section.report().lab().lab()).toList());
         sections.forEach(section -> warnOfNames(section.work()));
         address.ifPresent(known -> context.terminal().say("The page links to the course where you cloned it: %s", known));
-        if (finale.isEmpty() && !sections.stream().allMatch(section -> section.work().isOwnBroker())) {
-            context.terminal().say("To begin the page with the finale, run %s, and publish again.",
-                LearnerContext.type(context.course().routes().get(0).end()));
+        if (!sections.stream().allMatch(section -> section.work().isOwnBroker())) {
+            finales.missing().ifPresent(end -> context.terminal()
+                .say("To begin the page with the finale, run %s, and publish again.", LearnerContext.type(end)));
         }
         context.terminal().say("%nReady to publish; nothing was sent anywhere. Begin with %s",
             repository.show(root.resolve(PublishedFolder.README)));

@@ -1,18 +1,18 @@
 package brokerfromscratch.lab.publish;
 
+import static brokerfromscratch.lab.publish.Markdown.escaped;
+import static brokerfromscratch.lab.publish.Markdown.mine;
+
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.course.Course;
-import brokerfromscratch.lab.demo.PassedFinale;
-import brokerfromscratch.lab.demo.StoryPart;
 import brokerfromscratch.lab.publish.ScriptRecorder.Picture;
 import brokerfromscratch.lab.steps.LabFile;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -28,7 +28,7 @@ final class Readme {
     private static final int MOST_LINES = 60;
     private static final Pattern LONG_LINE = Pattern.compile("(?m)^(?=.{96})(.{60,95}) ");
 
-    private final StringBuilder text = new StringBuilder();
+    private final Markdown page = new Markdown();
     private final Course course;
     private final Privacy privacy;
 
@@ -45,26 +45,28 @@ final class Readme {
      * @param name    empty for none
      * @param address from which the course was cloned
      */
-    String of(List<Section> sections, String name, Optional<String> address, Optional<PassedFinale> finale) {
-        paragraph("%s in %s, a course in which you build a message broker in Java for unmodified Apache Kafka clients.",
+    String of(List<Section> sections, String name, Optional<String> address, Finales finales) {
+        page.paragraph("%s in %s, a course in which you build a message broker in Java for unmodified Apache Kafka clients.",
             name.isBlank() ? "My work" : "The work of " + escaped(name), courseAt(address));
-        finale.ifPresent(passed -> finale(passed, sections));
+        finales.writeTo(page,
+            sections.stream().collect(Collectors.toMap(each -> each.work().lab().lab(), each -> each.report().sources())));
         if (sections.size() > 1) {
-            paragraph("## The labs");
+            page.paragraph("## The labs");
             overview(sections);
         }
         sections.forEach(this::section);
-        paragraph("## About these results");
-        paragraph("`lab hand-in` ran the course's checks on exactly these sources on %s, with version %s of the course "
+        page.paragraph("## About these results");
+        page.paragraph("`lab hand-in` ran the course's checks on exactly these sources on %s, with version %s of the course "
             + "and Java %d. To repeat that, copy a lab's sources into the course, and run `./lab check` with its number.",
             LocalDate.now(ZoneOffset.UTC), Repository.version(), Runtime.version().feature());
         if (!sections.stream().allMatch(section -> section.work().isOwnBroker())) {
-            paragraph("The files in `labs` began as the course's starters, and need the course to compile. Its finished code is "
-                + "the rest of the broker, and can stand in for an unfinished step while another one is checked.");
+            page.paragraph("The files in `labs` began as the course's starters, and need the course to compile. Its finished "
+                + "code is the rest of the broker, and can stand in for an unfinished step while another one is checked.");
         }
-        paragraph("What comes from the course (starters, solutions, build files, and the texts and drawings of this page) is "
-            + "under the [Apache License 2.0](%s). Apache Kafka is a trademark of the Apache Software Foundation.", LICENCE);
-        return text.toString().stripTrailing() + "\n";
+        page.paragraph("What comes from the course (starters, solutions, build files, and the texts and drawings of this "
+            + "page) is under the [Apache License 2.0](%s). Apache Kafka is a trademark of the Apache Software Foundation.",
+            LICENCE);
+        return page.toString();
     }
 
     /** A browser cannot open an address for SSH, but the usual hosts have a page at the same path. */
@@ -73,41 +75,17 @@ final class Readme {
             .map(page -> "[%s](%s)".formatted(COURSE, page)).orElse(COURSE);
     }
 
-    private void finale(PassedFinale finale, List<Section> sections) {
-        paragraph("## The finale");
-        finale.summary().forEach(summary -> paragraph("%s", mine(summary)));
-        var here = sections.stream().collect(Collectors.toMap(each -> each.work().lab().lab(), each -> each.report().sources()));
-        var others = finale.sources().keySet().stream().filter(lab -> !finale.sources().get(lab).equals(here.get(lab))).toList();
-        paragraph("It ran on %s with my code of %s; the rest of the broker is the course's. %s Times count from the kill.",
-            finale.date(), labs(finale.sources().keySet()), others.isEmpty() ? "This folder has exactly those sources."
-                : "This folder does not have the sources of %s as they were then.".formatted(labs(others)));
-        for (var part : finale.story()) {
-            paragraph("### %s", mine(part.title()));
-            paragraph("%s", String.join("\n", privacy.publicLines(part.events().stream().map(Readme::item).toList())));
-        }
-    }
-
-    private static String labs(Collection<String> numbers) {
-        return (numbers.size() == 1 ? "lab " : "labs ") + String.join(", ", numbers).replaceFirst(", (\\d+)$", " and $1");
-    }
-
-    private static String item(StoryPart.Event event) {
-        var code = String.join(" ", event.code()).replaceAll("[\\s`]+", " ");
-        return "- " + (event.label().isEmpty() ? "" : "**" + escaped(event.label()) + ":** ") + escaped(event.text())
-            + (code.isEmpty() ? "" : "<br>`" + code + "`");
-    }
-
     private void overview(List<Section> sections) {
-        text.append("| Lab | Subject | Checks |\n|---|---|---|\n");
+        page.line("| Lab | Subject | Checks |\n|---|---|---|");
         for (var section : sections) {
             var hasRemark = section.work().isOwnBroker() && !section.origin().ofProject(course).isEmpty()
                 || section.report().lab().steps().stream().anyMatch(step -> !section.origin().ofStep(step.number()).isEmpty());
-            text.append("| [%s](%s) | %s | %s%s |\n".formatted(escaped(heading(section)),
+            page.line("| [%s](%s) | %s | %s%s |".formatted(escaped(heading(section)),
                 LabSnapshot.placeOf(section.work().lab()),
                 mine(section.report().lab().learn()), result(section.report()),
                 hasRemark ? "; see the remarks on the course's solution" : ""));
         }
-        text.append('\n');
+        page.line("");
     }
 
     private static String heading(Section section) {
@@ -117,19 +95,19 @@ final class Readme {
 
     private void section(Section section) {
         var lab = section.work().lab();
-        paragraph("## %s", escaped(heading(section)));
+        page.paragraph("## %s", escaped(heading(section)));
         if (section.work().isOwnBroker()) {
-            paragraph("A program of its own, on the JDK and kafka-clients. The checks start it, and judge it from outside. %s",
-                String.join(" ", section.origin().ofProject(course)));
+            page.paragraph("A program of its own, on the JDK and kafka-clients. The checks start it, and judge it from "
+                + "outside. %s", String.join(" ", section.origin().ofProject(course)));
         } else {
-            paragraph("The subject: %s. [The sources](%s/%s) are for edition %d of this lab.",
+            page.paragraph("The subject: %s. [The sources](%s/%s) are for edition %d of this lab.",
                 mine(section.report().lab().learn()), LabSnapshot.placeOf(lab), lab.folderOfPackage(),
                 section.report().lab().edition());
         }
         section.picture().ifPresent(picture -> picture(picture, LabSnapshot.recordingOf(lab)));
         section.exam().ifPresent(this::exam);
         if (section.report().problem() != null) {
-            paragraph("No check has run, because these sources do not compile with the course yet.");
+            page.paragraph("No check has run, because these sources do not compile with the course yet.");
         } else {
             steps(section);
             moment(section.report());
@@ -140,17 +118,18 @@ final class Readme {
     }
 
     private void picture(Picture picture, String file) {
-        paragraph("![%s](%s)", escaped(picture.title()), file);
+        page.paragraph("![%s](%s)", escaped(picture.title()), file);
         if (picture.methods().isEmpty()) {
-            paragraph("Three processes of my broker: a red one is killed, an orange one paused, and a violet one cut off.");
+            page.paragraph("Three processes of my broker: a red one is killed, an orange one paused, and a violet one cut off.");
         } else {
-            paragraph("This is a recording of a simulation. These methods of my sources ran while it was made, and the course's "
-                + "code did the rest: `%s`.", String.join("`, `", picture.methods()));
+            page.paragraph("This is a recording of a simulation. These methods of my sources ran while it was made, and the "
+                + "course's code did the rest: `%s`.", String.join("`, `", picture.methods()));
         }
     }
 
     private void exam(ExamResult exam) {
-        paragraph("**The examination** plays random failures on three nodes while clients write and read. %s", exam.verdict());
+        page.paragraph("**The examination** plays random failures on three nodes while clients write and read. %s",
+            exam.verdict());
         printed(exam.lines());
     }
 
@@ -171,24 +150,24 @@ final class Readme {
         }
         var columns = rows.stream().allMatch(row -> row.get(2).isEmpty()) ? 2 : 3;
         rows.addAll(0, List.of(List.of("Part", "Checks", "Remark"), List.of("---", "---", "---")));
-        rows.forEach(row -> text.append("| ").append(String.join(" | ", row.subList(0, columns))).append(" |\n"));
-        text.append('\n');
+        rows.forEach(row -> page.line("| " + String.join(" | ", row.subList(0, columns)) + " |"));
+        page.line("");
     }
 
     private void moment(LabReport report) {
         var checks = ownMoment(report);
         var lines = checks.stream().flatMap(check -> check.output().stream()).toList();
         if (!lines.isEmpty() && checks.stream().allMatch(Readme::hasPassed)) {
-            paragraph("**All together.** %s From the output of that run:", mine(report.lab().moment()));
+            page.paragraph("**All together.** %s From the output of that run:", mine(report.lab().moment()));
             printed(lines);
         }
     }
 
     private void howToRun(String lab) {
-        paragraph("### Build and run it");
-        paragraph("You need a JDK, 17 or newer, and Maven.");
-        paragraph("```\nmvn -q package\njava -jar target/my-broker.jar config/one.properties\n```");
-        paragraph("That file has the address for clients.%s", lab.compareTo("36") < 0 ? ""
+        page.paragraph("### Build and run it");
+        page.paragraph("You need a JDK, 17 or newer, and Maven.");
+        page.paragraph("```\nmvn -q package\njava -jar target/my-broker.jar config/one.properties\n```");
+        page.paragraph("That file has the address for clients.%s", lab.compareTo("36") < 0 ? ""
             : " For a cluster, start it three times, with `config/node-1.properties` and its two siblings.");
     }
 
@@ -197,13 +176,9 @@ final class Readme {
         if (!lines.isEmpty()) {
             var shown = String.join("\n", lines.subList(0, Math.min(MOST_LINES, lines.size())));
             var wrapped = LONG_LINE.matcher(shown).replaceAll("$1\n  ");
-            paragraph("````text\n%s%s\n````", wrapped.replaceAll("`{4,}", "```").stripTrailing(),
+            page.paragraph("````text\n%s%s\n````", wrapped.replaceAll("`{4,}", "```").stripTrailing(),
                 lines.size() > MOST_LINES ? "\n... and " + (lines.size() - MOST_LINES) + " more lines" : "");
         }
-    }
-
-    private void paragraph(String format, Object... values) {
-        text.append(format.formatted(values).strip()).append("\n\n");
     }
 
     private static List<CheckResult> ownMoment(LabReport report) {
@@ -233,14 +208,5 @@ final class Readme {
     /** A check that cannot run on this system blocks nobody, but it proves nothing. */
     private static boolean hasPassed(CheckResult check) {
         return check.passed() && !check.wasSkipped();
-    }
-
-    /** The course speaks to the learner, and here the learner speaks. */
-    private static String mine(String ofCourse) {
-        return escaped(ofCourse.replaceAll("\\byours\\b", "mine").replaceAll("\\byour\\b", "my").replaceAll("\\bYour\\b", "My"));
-    }
-
-    private static String escaped(String plain) {
-        return plain.strip().replaceAll("\\s+", " ").replaceAll("[\\\\`*_\\[\\]<>|&~$]", "\\\\$0");
     }
 }
