@@ -7,9 +7,11 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Night;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.course.StarterFiles;
+import brokerfromscratch.lab.demo.PassedFinale;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,8 +54,22 @@ public final class ImportCommand extends LearnerCommand {
                 context.progress().imported(lab.lab.file(), progress, false);
             }
         }
+        takeFinales(old, progress, context);
         context.terminal().say("%sYour progress: %s", imported ? "" : "There is no file to copy. ", OperatingSystem.labCommand());
         return 0;
+    }
+
+    /** Copies what the published page tells of the finales, unless this clone has played its own. */
+    private static void takeFinales(Repository old, Progress progress, LearnerContext context) throws IOException {
+        progress.repairedIncidents().forEach(context.progress()::incidentRepaired);
+        var here = context.repository().learner();
+        var names = Night.passed(context.repository()).isPresent() ? List.of(PassedFinale.FILE)
+            : List.of(PassedFinale.FILE, Night.PASSED_FILE, Night.OPEN_FILE);
+        for (var name : names) {
+            if (Files.exists(old.learner().resolve(name)) && !Files.exists(here.resolve(name))) {
+                Files.copy(old.learner().resolve(name), Files.createDirectories(here).resolve(name));
+            }
+        }
     }
 
     private Repository oldClone(Repository here) throws IOException {

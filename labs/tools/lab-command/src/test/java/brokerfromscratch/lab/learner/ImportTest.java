@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.course.Night;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,21 @@ class ImportTest {
         assertThat(importOld()).contains("There is no file to copy");
         assertThat(files(here)).isEqualTo(after);
         assertThat(files(old)).isEqualTo(before);
+    }
+
+    @Test
+    @DisplayName("keeps its finales and its repaired incidents, but a finale of the new clone stays")
+    void finales() throws Exception {
+        old.progress().incidentRepaired("santos");
+        old.write(".lab/night.json", Files.readString(Path.of("src/test/resources/nights/release-7.json")));
+        old.write(".lab/finale.json", "older");
+        var newer = here.write(".lab/finale.json", "newer");
+
+        importOld();
+
+        assertThat(here.progress().repairedIncidents()).containsExactly("santos");
+        assertThat(Night.passed(here.repository())).isPresent();
+        assertThat(newer).hasContent("newer");
     }
 
     @Test
