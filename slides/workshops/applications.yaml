@@ -15,12 +15,12 @@ parts:
     slides: [12 title..failure, 12 changelog..step-1, 12 solution-1]
   - lunch: 60
   - title: Kill the word count
-    slides: [12 jshell..jshell-topics, 12 counted-again..line-numbers, 12 moment..transaction]
+    slides: [12 jshell, 12 jshell-changelog, 12 counted-again..line-numbers, 12 moment..transaction]
   - title: Average by the hour
     slides: [23 title..failure, 23 event-time..jshell, 23 aggregate..step-1, 23 solution-1]
   - break: 15
   - title: Report, and join a table
-    slides: [23 final, 23 join, 23 moment]
+    slides: [23 final..grace, 23 join, 23 moment]
   - title: Run it in production
     slides: [streams failure..at-work, developers route]
 farewell: Thank you
