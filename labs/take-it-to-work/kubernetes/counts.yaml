@@ -10,12 +10,14 @@ spec:
   podManagementPolicy: Parallel          # updates still go one by one
   selector:
     matchLabels: {app: counts}
+  # tag::volume[]
   volumeClaimTemplates:
     - metadata: {name: state}
       spec:
         accessModes: [ReadWriteOnce]
         resources:
           requests: {storage: 5Gi}
+  # end::volume[]
   template:
     metadata:
       labels: {app: counts}
@@ -30,11 +32,13 @@ spec:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
             # taking over
+            # tag::taking-over[]
             - {name: LEAVE_GROUP, value: "true"}
             - {name: KAFKA_GROUP_INSTANCE_ID, value: $(POD_NAME)}
             - {name: KAFKA_HEARTBEAT_INTERVAL_MS, value: "1000"}
             - {name: KAFKA_NUM_STANDBY_REPLICAS, value: "2"}
             - {name: KAFKA_PROBING_REBALANCE_INTERVAL_MS, value: "60000"}
+            # end::taking-over[]
             # a broker that falls silent
             - {name: KAFKA_REQUEST_TIMEOUT_MS, value: "10000"}
             - {name: KAFKA_ADMIN_METADATA_MAX_AGE_MS, value: "10000"}
