@@ -8,10 +8,12 @@ metadata:
 spec:
   roles: [broker]
   replicas: 6
+  # tag::memory[]
   resources:
     requests: {cpu: "2", memory: 12Gi}
     limits: {memory: 12Gi}
   jvmOptions: {-Xms: 4g, -Xmx: 4g}
+  # end::memory[]
   storage:
     type: jbod                            # a list of volumes, so that you can add one
     volumes:

@@ -26,11 +26,13 @@ spec:
         port: 9093
         tls: true
         authentication: {type: scram-sha-512}
+      # tag::outside[]
       - name: ships
         type: loadbalancer
         port: 9094
         tls: true
         authentication: {type: tls}
+        # end::outside[]
         configuration:
           externalTrafficPolicy: Local    # straight to the broker's machine
           loadBalancerSourceRanges: [203.0.113.0/24]    # put in your clients' addresses
