@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.lab.LabException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The control port of two sites")
+@DisplayName("The control port of lab run")
 class ControlPortTest {
     @TempDir
     private Path folder;
@@ -29,6 +30,23 @@ class ControlPortTest {
             assertThatThrownBy(() -> ControlPort.send(folder, "x")).isInstanceOf(LabException.class)
                 .hasMessageContaining("\"x\"");
             assertThat(ControlPort.send(folder, "80")).contains("waits 80 µs");
+        } finally {
+            thread.shutdown();
+        }
+    }
+
+    @Test
+    @DisplayName("refuses the order of a sender who does not know its secret")
+    void secret() throws IOException {
+        var thread = Executors.newSingleThreadExecutor();
+        try (var port = new ControlPort(folder)) {
+            thread.submit(() -> {
+                port.serve(order -> "done");
+                return null;
+            });
+            Files.writeString(folder.resolve("control.secret"), "a guess");
+
+            assertThatThrownBy(() -> ControlPort.send(folder, "wipe 1")).hasMessageContaining("refused");
         } finally {
             thread.shutdown();
         }
