@@ -65,11 +65,23 @@ final class OverrideOption {
                 + "; " + SettingsPage.FILE + " lists the settings"));
     }
 
+    Map<String, String> settings() {
+        return settings;
+    }
+
     /** Returns a command that adds the settings to the broker's file before each start. They may contain passwords. */
     Function<Path, List<String>> addedTo(Function<Path, List<String>> command) {
-        return settings.isEmpty() ? command : file -> {
+        return adding(file -> settings, command);
+    }
+
+    /** The same with settings that depend on the broker's file, and are looked up at each start. */
+    static Function<Path, List<String>> adding(Function<Path, Map<String, String>> more, Function<Path, List<String>> command) {
+        return file -> {
+            if (more.apply(file).isEmpty()) {
+                return command.apply(file);
+            }
             try {
-                var all = NodeSettings.read(file).with(settings).toMap();
+                var all = NodeSettings.read(file).with(more.apply(file)).toMap();
                 return command.apply(OwnerOnly.write(file, all, NodeSettings.REWRITTEN));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

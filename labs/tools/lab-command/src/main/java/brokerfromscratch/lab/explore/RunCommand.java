@@ -12,6 +12,7 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.LearnerCode;
+import brokerfromscratch.lab.sites.ControlPort;
 import brokerfromscratch.lab.sites.SitesRun;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
@@ -33,7 +35,12 @@ import picocli.CommandLine.Spec;
  */
 @Command(name = "run", description = {
     "Starts a broker for any Kafka client. When it accepts connections, it prints \"ready: 127.0.0.1:PORT\".",
-    "Ctrl-C stops it cleanly. Its data is kept for the next start. With --brokers 3, it starts a cluster of three processes."})
+    "Ctrl-C stops it cleanly. Its data is kept for the next start. With --brokers 3, it starts a cluster of three processes.",
+    "In a second terminal, an ORDER acts on one broker of that cluster. Add the same --data, if you have chosen one:",
+    "  stop ID      stops it cleanly",
+    "  start ID     starts it again; with --override, it keeps those settings until the cluster ends",
+    "  restart ID   does both",
+    "  wipe ID      deletes all data of a stopped broker, as if its disk were replaced"})
 public final class RunCommand implements Callable<Integer> {
     /** Tells the script to replace itself with the command line that was printed. */
     static final int EXEC_OUTPUT = 100;
@@ -59,6 +66,9 @@ public final class RunCommand implements Callable<Integer> {
         description = "Use your code of all steps that are green, in each broker, and the finished code for everything else.")
     private boolean mine;
 
+    @Parameters(arity = "0..2", paramLabel = "ORDER", description = "For example: restart 2")
+    private List<String> order = List.of();
+
     @Mixin
     private ZooKeeperOptions coordination = new ZooKeeperOptions();
 
@@ -79,6 +89,9 @@ public final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (!order.isEmpty()) {
+            return sendOrder();
+        }
         if (port < 0 || port > 65_535) {
             throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, but was " + port);
         }
@@ -106,7 +119,8 @@ public final class RunCommand implements Callable<Integer> {
         var learnersClasses = classPath.stream().limit(1).toList();
         var command = mine ? BrokerJar.of(classPath) : BrokerJar.of(repository.brokerJar());
         command = metrics.addedTo(command, repository, sites.areTwo() ? 2 * brokers : brokers);
-        command = secure.addedTo(overrides.addedTo(command), repository);       // the overrides are written last
+        var orders = new BrokerOrders();
+        command = secure.addedTo(overrides.addedTo(orders.addedTo(command)), repository);       // the innermost is written last
         if (sites.areTwo()) {
             var run = new SitesRun(repository, directory(data != null ? data : SitesRun.usualFolder(repository)),
                 Terminal.ofThisProcess());
@@ -120,13 +134,29 @@ public final class RunCommand implements Callable<Integer> {
         if (brokers > 1) {
             var cluster = BrokerCluster.ofThree(directory, port, command);
             registry.start(repository, cluster.bootstrapServers(), learnersClasses);
-            return new ClusterRun(repository, cluster, Terminal.ofThisProcess()).run();
+            return new ClusterRun(repository, cluster, Terminal.ofThisProcess()).run(orders);
         }
         var properties = NodeSettings.alone(port).data(directory)
             .write(directory.resolve("lab-run.properties"), NodeSettings.REWRITTEN);
         registry.start(repository, "127.0.0.1:" + port, learnersClasses);
         System.err.println("The broker keeps its data in " + directory + ". Ctrl-C stops the broker.");
         return start(command.apply(properties));
+    }
+
+    private int sendOrder() throws IOException {
+        var repository = Repository.ofThisCommand();
+        overrides.check(repository, false);
+        var wanted = BrokerOrder.of(String.join(" ", order), overrides.settings());
+        for (var option : spec.commandLine().getParseResult().matchedOptions()) {
+            if (!List.of("--data", "--override").contains(option.longestName())) {
+                throw new WrongUse(option.longestName() + " is for the start of a cluster, and not for an order");
+            }
+        }
+        var folder = data != null ? data : repository.clusterData();
+        Terminal.ofThisProcess().say("%s", ControlPort.send(folder, wanted.text()).orElseThrow(() -> new LabException(
+            "no cluster is running in %s. Start one in another terminal with %s run --brokers 3, or name its folder with --data"
+                .formatted(repository.show(folder), OperatingSystem.labCommand()))));
+        return 0;
     }
 
     private List<Integer> ports() throws IOException {
