@@ -34,11 +34,15 @@ public final class Certificates {
 
     /** Returns the authority in this folder, and creates both if they do not exist. Only its owner can open the folder. */
     public static Certificates in(Path folder) throws IOException {
+        return in(folder, "Authority of " + System.currentTimeMillis());
+    }
+
+    /** The same, and an authority that is created gets this name. */
+    public static Certificates in(Path folder, String name) throws IOException {
         var certificates = new Certificates(OwnerOnly.folder(folder));
         if (!Files.exists(certificates.authority())) {
             Files.deleteIfExists(certificates.store());
-            certificates.keytool(AUTHORITY, "CN=Authority of " + System.currentTimeMillis(), "-ext", "bc:c", "-validity", "3650",
-                "-startdate", "-30d");
+            certificates.keytool(AUTHORITY, "CN=" + name, "-ext", "bc:c", "-validity", "3650", "-startdate", "-30d");
             OwnerOnly.write(certificates.authority(), certificates.pem(AUTHORITY, false));
         }
         return certificates;

@@ -20,7 +20,14 @@ import picocli.CommandLine.Option;
 
 /**
  * The option {@code --secure} of {@code lab run}: TLS, logins and ACLs on each listener. Keys and passwords are made once, and
- * kept in {@code target/secure}.
+ * kept in {@code target/secure}. Its folder {@code new} is for practising a change of the authority:
+ *
+ * <pre>
+ *   broker.pem            a key, with a certificate from a second authority
+ *   both.pem              the certificates of both authorities
+ *   admin.properties      the settings of an admin who trusts both
+ *   producer.properties   the same, with the retries that kafka-verifiable-producer would turn off
+ * </pre>
  */
 final class SecureOption {
     private static final String NODE = "node";
@@ -28,7 +35,8 @@ final class SecureOption {
 
     @Option(names = "--secure",
         description = "Use TLS, passwords and ACLs. Writes the settings of two clients to target/secure: admin may do "
-            + "everything, and alice nothing yet.")
+            + "everything, and alice nothing yet. target/secure/new has a certificate from a second authority, "
+            + "for chapter 27.")
     private boolean secure;
 
     boolean isOn() {
@@ -57,19 +65,38 @@ final class SecureOption {
     /** Makes what is missing in the folder, and writes the files of the clients. Returns what the brokers need. */
     static Security prepare(Path folder) throws IOException {
         var certificates = Certificates.in(folder);
-        var key = folder.resolve("broker.pem");
-        if (!Files.exists(key)) {
-            certificates.issue("broker", "ip:127.0.0.1", "dns:localhost");
-        }
+        var key = brokersKey(certificates, folder);
         var passwords = passwords(folder.resolve("passwords.properties"));
         var security = new Security("SASL_SSL").with(Security.key(certificates.authority(), key)).withPasswords(NODE, passwords)
             .with(Map.of("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512")).withAcls(NODE, "admin");
         for (var user : USERS) {
-            var client = Security.trust(certificates.authority());
-            client.putAll(security.login(user, passwords.get(user)));
-            OwnerOnly.write(folder.resolve(user + ".properties"), client, "for the clients of lab run --secure");
+            writeClient(folder.resolve(user + ".properties"), certificates.authority(),
+                security.login(user, passwords.get(user)));
         }
+        prepareChange(folder.resolve("new"), certificates.authority(), security.login("admin", passwords.get("admin")));
         return security;
+    }
+
+    private static void prepareChange(Path folder, Path oldAuthority, Map<String, String> login) throws IOException {
+        var certificates = Certificates.in(folder, "New authority");
+        brokersKey(certificates, folder);
+        var both = OwnerOnly.write(folder.resolve("both.pem"),
+            Files.readString(oldAuthority) + Files.readString(certificates.authority()));
+        writeClient(folder.resolve("admin.properties"), both, login);
+        var producer = new TreeMap<>(login);
+        producer.putAll(Map.of("retries", "" + Integer.MAX_VALUE, "enable.idempotence", "true"));
+        writeClient(folder.resolve("producer.properties"), both, producer);
+    }
+
+    private static Path brokersKey(Certificates certificates, Path folder) throws IOException {
+        var key = folder.resolve("broker.pem");
+        return Files.exists(key) ? key : certificates.issue("broker", "ip:127.0.0.1", "dns:localhost");
+    }
+
+    private static void writeClient(Path file, Path trusted, Map<String, String> settings) throws IOException {
+        var client = Security.trust(trusted);
+        client.putAll(settings);
+        OwnerOnly.write(file, client, "for the clients of lab run --secure");
     }
 
     private static Map<String, String> passwords(Path file) throws IOException {

@@ -36,4 +36,16 @@ class SecureOptionTest {
             }
         }
     }
+
+    @Test
+    @DisplayName("has a second authority with a certificate, and a client that trusts both authorities")
+    void secondAuthority(@TempDir Path folder) throws IOException {
+        SecureOption.prepare(folder);
+
+        var oldAuthority = Files.readString(folder.resolve("ca.pem"));
+        var newAuthority = Files.readString(folder.resolve("new/ca.pem"));
+        var trusted = NodeSettings.read(folder.resolve("new/admin.properties")).toMap().get("ssl.truststore.location");
+        assertThat(Path.of(trusted)).content().contains(oldAuthority, newAuthority);
+        assertThat(folder.resolve("new/broker.pem")).content().contains(newAuthority).doesNotContain(oldAuthority);
+    }
 }
