@@ -22,6 +22,7 @@ enum KafkaTool {
     DUMP_LOG("org.apache.kafka.tools.DumpLogSegments", Bootstrap.NONE, "prints a segment's batches and indexes, from its files"),
     BROKER_API_VERSIONS("org.apache.kafka.tools.BrokerApiVersionsCommand", Bootstrap.LAST, "the requests that a broker supports"),
     PRODUCER_PERF_TEST("org.apache.kafka.tools.ProducerPerformance", Bootstrap.LAST, "measures how fast records can be written"),
+    VERIFIABLE_PRODUCER("org.apache.kafka.tools.VerifiableProducer", Bootstrap.LAST, "prints each acknowledgement"),
     CONSUMER_PERF_TEST("org.apache.kafka.tools.ConsumerPerformance", Bootstrap.LAST, "measures how fast records can be read"),
     E2E_LATENCY("org.apache.kafka.tools.EndToEndLatency", Bootstrap.LAST, "measures the time from a producer to a consumer"),
     STREAMS_APPLICATION_RESET("org.apache.kafka.tools.StreamsResetter", Bootstrap.LAST, "resets a Kafka Streams application"),
