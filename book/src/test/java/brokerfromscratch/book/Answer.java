@@ -1,7 +1,9 @@
 package brokerfromscratch.book;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** What is printed, against what really came. */
@@ -22,6 +24,25 @@ final class Answer {
         var left = new ArrayList<>(tidy(came).stream().map(Answer::withoutClient).toList());
         return tidy(printed).stream().filter(line -> !line.equals(ANY_LINES)).map(Answer::withoutClient)
             .allMatch(line -> left.stream().filter(each -> isSame(line, each, true)).findFirst().map(left::remove).orElse(false));
+    }
+
+    /** Returns true if the last numbers after these labels all differ from the printed ones by the same amount. */
+    static boolean areTied(List<String> labels, List<String> printed, List<String> came) {
+        var differences = new HashSet<Long>();
+        for (var label : labels) {
+            var onPage = numberAfter(label, printed);
+            var real = numberAfter(label, came);
+            if (onPage.isEmpty() || real.isEmpty()) {
+                return false;
+            }
+            differences.add(real.get() - onPage.get());
+        }
+        return differences.size() <= 1;
+    }
+
+    private static Optional<Long> numberAfter(String label, List<String> lines) {
+        return Pattern.compile(Pattern.quote(label) + "\\W+(\\d+)").matcher(String.join("\n", lines)).results()
+            .map(found -> Long.valueOf(found.group(1))).reduce((earlier, later) -> later);
     }
 
     private static String withoutClient(String line) {

@@ -36,6 +36,16 @@ class AnswerTest {
     }
 
     @Test
+    @DisplayName("if tied numbers all differ from the page by the same amount")
+    void tied() {
+        var labels = List.of("acked", "log:0");
+        var printed = List.of("\"acked\":40", "log:0:1040");
+        assertThat(Answer.areTied(labels, printed, List.of("\"acked\":7", "log:0:1007"))).isTrue();
+        assertThat(Answer.areTied(labels, printed, List.of("\"acked\":7", "log:0:1006"))).isFalse();
+        assertThat(Answer.areTied(labels, printed, List.of("\"acked\":7"))).isFalse();
+    }
+
+    @Test
     @DisplayName("if an object is another one of its class")
     void identities() {
         assertThat(Answer.agrees(List.of("s ==> Segment@1b2c3d"), List.of("s ==> Segment@7fe0a1"), false)).isTrue();

@@ -13,10 +13,13 @@ import java.util.regex.Pattern;
  *
  * @param file   of the page, relative to the repository
  * @param line   of its first line, from 1
- * @param varies digits may differ
- * @param isExcerpt other lines may come, too, and the order may differ
+ * @param options the words after {@code %} in its head; book/README.adoc explains them
+ * @param tied    the labels of numbers that may differ from the page only by the same amount
  */
-record Block(Path file, int line, Kind kind, boolean varies, boolean isExcerpt, List<String> lines) {
+record Block(Path file, int line, Kind kind, List<String> options, List<String> tied, List<String> lines) {
+    /** A line of a session that stops the command that was left running last. */
+    static final String CTRL_C = "^C";
+
     enum Kind {
         transcript("jshell> ", "   ...> "), session("$ ", null);
 
@@ -29,7 +32,8 @@ record Block(Path file, int line, Kind kind, boolean varies, boolean isExcerpt, 
         }
 
         boolean isTyped(String line) {
-            return line.startsWith(prompt.stripTrailing()) && (line + " ").startsWith(prompt);
+            return this == session && line.equals(CTRL_C)
+                || line.startsWith(prompt.stripTrailing()) && (line + " ").startsWith(prompt);
         }
 
         boolean isContinued(String line) {
@@ -37,11 +41,15 @@ record Block(Path file, int line, Kind kind, boolean varies, boolean isExcerpt, 
         }
 
         String typed(String line) {
+            if (line.equals(CTRL_C)) {
+                return line;
+            }
             return line.length() <= prompt.length() ? "" : line.substring(prompt.length());
         }
     }
 
-    private static final Pattern HEAD = Pattern.compile("\\[source\\.(transcript|session)((?:%\\w+)*),(jshell|console)]");
+    private static final Pattern HEAD =
+        Pattern.compile("\\[source\\.(transcript|session)((?:%\\w+)*),(?:jshell|console)(?:,tied=\"(.+)\")?]");
     /** In Markdown, every block varies: it shows a reader's first call, with a process and a port of its own. */
     private static final Map<String, Kind> MARKDOWN = Map.of("```console", Kind.session, "```jshell", Kind.transcript);
     private static final Pattern CALLOUT = Pattern.compile("( <\\d+>)+$");
@@ -57,12 +65,13 @@ record Block(Path file, int line, Kind kind, boolean varies, boolean isExcerpt, 
             var head = HEAD.matcher(lines.get(i));
             if (head.matches()) {
                 var open = i + lines.subList(i, lines.size()).indexOf("----");
-                var block = new Block(page, open + 2, Kind.valueOf(head.group(1)), head.group(2).contains("%varies"),
-                    head.group(2).contains("%excerpt"), linesUpTo("----", lines, open + 1));
+                var block = new Block(page, open + 2, Kind.valueOf(head.group(1)), List.of(head.group(2).split("%")),
+                    head.group(3) == null ? List.of() : List.of(head.group(3).split(" ")), linesUpTo("----", lines, open + 1));
                 blocks.add(block);
                 i = open + 1 + block.lines().size();
             } else if (MARKDOWN.containsKey(lines.get(i))) {
-                var block = new Block(page, i + 2, MARKDOWN.get(lines.get(i)), true, false, linesUpTo("```", lines, i + 1));
+                var block = new Block(page, i + 2, MARKDOWN.get(lines.get(i)), List.of("varies"), List.of(),
+                    linesUpTo("```", lines, i + 1));
                 blocks.add(block);
                 i += 1 + block.lines().size();
             }
@@ -106,12 +115,16 @@ record Block(Path file, int line, Kind kind, boolean varies, boolean isExcerpt, 
         return all;
     }
 
+    boolean has(String option) {
+        return options.contains(option);
+    }
+
     boolean hasGaps() {
-        return isExcerpt || lines.stream().anyMatch(text -> text.endsWith("..."));
+        return has("excerpt") || lines.stream().anyMatch(text -> text.endsWith("..."));
     }
 
     boolean agrees(List<String> printed, List<String> came) {
-        return isExcerpt ? Answer.isExcerpt(printed, came) : Answer.agrees(printed, came, varies);
+        return has("excerpt") ? Answer.isExcerpt(printed, came) : Answer.agrees(printed, came, has("varies"));
     }
 
     String where(int atLine) {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * Most of the time goes into starting programs and waiting for brokers. So three threads run transcripts, explorations and lab
@@ -55,7 +56,8 @@ class PrintedTest {
             file -> new Shell(ROOT, WORK, labOf(file)).play(Files.readString(ROOT.resolve(file))));
         forLab = Executors.newSingleThreadExecutor();
         var sandbox = forLab.submit(() -> SandboxRepository.copyOf(ROOT, WORK.resolve("sandbox"), chosenLabs()));
-        sessions = submit(pagesWith(Block.Kind.session), forLab, page -> sandbox.get().answers(exchanges(page, Block.Kind.session)));
+        sessions = submit(pagesWith(Block.Kind.session), forLab,
+            page -> Terminals.answers(sandbox.get(), blocks(page, Block.Kind.session)));
     }
 
     private static List<String> chosenLabs() throws IOException {
@@ -139,6 +141,11 @@ class PrintedTest {
                         + Answer.difference(exchange.answer(), came.get(i)));
                 }
             }
+            var all = came.stream().flatMap(List::stream).toList();
+            if (!Answer.areTied(block.tied(), block.lines(), all)) {
+                differences.add(block.where(block.line()) + ": the numbers after " + block.tied() + " do not add up\n"
+                    + Answer.difference(block.lines(), all));
+            }
             if (differences.size() > before && UPDATE && !block.hasGaps()) {
                 differences.subList(before, differences.size()).clear();
                 wrong.add(block);
@@ -178,8 +185,10 @@ class PrintedTest {
         return pages.stream();
     }
 
+    /** On Windows, a test can only kill a command, so there a page ends before the first one that needs Ctrl-C. */
     private static List<Block> blocks(Path page, Block.Kind kind) throws IOException {
-        return Block.in(ROOT, page).stream().filter(block -> block.kind() == kind).toList();
+        return Block.in(ROOT, page).stream().filter(block -> block.kind() == kind)
+            .takeWhile(block -> !(block.has("running") && OS.WINDOWS.isCurrentOs())).toList();
     }
 
     /** What {@code lab jshell NN} imports, for a page or a file that belongs to lab NN. */

@@ -8,11 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -22,11 +19,13 @@ import java.util.stream.Stream;
 final class SandboxRepository {
     private static final Set<String> LEFT_OUT = Set.of(".git", ".lab", ".idea", "classes", "test-classes",
         "surefire-reports", "site", "generated-sources", "generated-test-sources", "maven-status", "maven-archiver");
-    private static final int SECONDS = 600;               // a busy computer is slow
 
+    private final Path original;
     private final Path root;
+    private boolean hasKafkasTools;
 
-    private SandboxRepository(Path root) {
+    private SandboxRepository(Path original, Path root) {
+        this.original = original;
         this.root = root;
     }
 
@@ -37,7 +36,7 @@ final class SandboxRepository {
             copy(repository.resolve(part), into.resolve(part));
         }
         Files.createDirectories(into.resolve("target/lab"));
-        var sandbox = new SandboxRepository(into);
+        var sandbox = new SandboxRepository(repository, into);
         var starters = sandbox.lab(Stream.concat(Stream.of("author", "starters"), labs.stream()).toList());
         if (starters.exitCode() != 0) {
             throw new IllegalStateException("lab author starters: " + String.join("\n", starters.output()));
@@ -83,39 +82,45 @@ final class SandboxRepository {
         Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);
     }
 
+    /** Adds Apache Kafka's jars. The repository downloads them if it lacks them, and keeps them for the next run. */
+    void addKafkasTools() throws IOException, InterruptedException {
+        if (hasKafkasTools) {
+            return;
+        }
+        var download = new SandboxRepository(original, original).lab(List.of("kafka", "--yes", "topics", "--version"));
+        if (download.exitCode() != 0) {
+            throw new IllegalStateException("lab kafka: " + String.join("\n", download.output()));
+        }
+        try (var folders = Files.newDirectoryStream(original.resolve("target/lab"), "kafka-*")) {
+            for (var folder : folders) {
+                copy(folder, root.resolve("target/lab").resolve(folder.getFileName()));
+            }
+        }
+        hasKafkasTools = true;
+    }
+
+    /** Deletes the topics that an earlier page has left in {@code lab run --brokers 3}. */
+    void deleteCluster() throws IOException {
+        Trees.delete(root.resolve("target/cluster"));
+    }
+
     record Ended(int exitCode, List<String> output) {}
 
-    /** Runs one {@code lab} command as the script does, and returns what it printed. */
-    Ended lab(List<String> arguments) throws IOException, InterruptedException {
+    private Ended lab(List<String> arguments) throws IOException, InterruptedException {
+        try (var command = startLab(arguments)) {
+            return new Ended(command.awaitEnd(), command.output());
+        }
+    }
+
+    /** Starts one {@code lab} command as the script does. */
+    RunningCommand startLab(List<String> arguments) throws IOException {
         var command = Processes.java("-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8",
             "-Dlab.root=" + root, "-jar", root.resolve("labs/tools/lab-command/target/lab-command.jar").toString());
         command.addAll(arguments);
-        var output = Files.createTempFile("lab", ".txt");
-        var builder = new ProcessBuilder(command).directory(root.toFile())
-            .redirectErrorStream(true).redirectOutput(output.toFile());
-        builder.environment().put("LC_ALL", "C.UTF-8");
-        var process = builder.start();
-        process.getOutputStream().close();
-        if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
-            Processes.kill(process);
-            throw new IllegalStateException("lab " + String.join(" ", arguments) + " has not ended after " + SECONDS + " s");
-        }
-        var ended = new Ended(process.exitValue(), Files.readAllLines(output));
-        Files.delete(output);
-        return ended;
+        return start(command);
     }
 
-    /** What each command prints. */
-    List<List<String>> answers(List<Block.Exchange> exchanges) throws IOException, InterruptedException {
-        var answers = new ArrayList<List<String>>();
-        for (var exchange : exchanges) {
-            var words = Arrays.asList(exchange.typed().get(0).strip().split("\\s+"));
-            if (!words.get(0).equals("lab") && !words.get(0).equals("./lab")) {
-                throw new IllegalStateException("a session in a page calls `lab` and nothing else, but this is typed: "
-                    + exchange.typed());
-            }
-            answers.add(Answer.tidy(lab(words.subList(1, words.size())).output()));
-        }
-        return answers;
+    RunningCommand start(List<String> command) throws IOException {
+        return new RunningCommand(command, root);
     }
 }
