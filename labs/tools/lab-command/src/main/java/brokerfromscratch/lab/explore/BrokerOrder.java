@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.explore;
 
+import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.WrongUse;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +24,8 @@ record BrokerOrder(Action action, int brokerId, Map<String, String> settings) {
     static BrokerOrder of(String typed, Map<String, String> settings) {
         var words = KNOWN.matcher(typed);
         if (!words.matches()) {
-            throw new WrongUse("'" + typed + "' is not a known order. Type stop, start, restart or wipe, and then 1, 2 or 3");
+            throw new WrongUse("'%s' is not an order for broker 1, 2 or 3, such as 'restart 2'. %s run --help lists them"
+                .formatted(typed, OperatingSystem.labCommand()));
         }
         var action = Action.valueOf(words.group(1).toUpperCase(Locale.ROOT));
         if (!settings.isEmpty() && (action == Action.STOP || action == Action.WIPE)) {
