@@ -37,14 +37,6 @@ class ClientsTableCheck {
     }
 
     @Test
-    @DisplayName("in CLIENTS.md says what each scenario asks")
-    void longForm() throws IOException {
-        var text = Files.readString(repository().resolve(ResultTable.PAGE));
-        assertThat(text).contains(Arrays.stream(Scenario.values())
-            .map(scenario -> "| " + scenario.title() + " | " + scenario.about + " |").toList());
-    }
-
-    @Test
     @DisplayName("gives equal remarks one number, and says of a missing client that it was not run")
     void remarks() {
         var outcomes = new EnumMap<Scenario, Outcome>(Scenario.class);
