@@ -241,7 +241,7 @@ public final class Clients implements AutoCloseable {
     /**
      * Makes the first replica of a partition its leader again, for example after a restart. That replica must be in sync.
      *
-     * @throws ExecutionException with an ElectionNotNeededException if it is the leader
+     * @throws java.util.concurrent.ExecutionException with an ElectionNotNeededException if it is the leader
      */
     public void electFirstReplica(String topic, int partition) throws Exception {
         ownAdmin().electLeaders(ElectionType.PREFERRED, Set.of(new TopicPartition(topic, partition))).all().get();

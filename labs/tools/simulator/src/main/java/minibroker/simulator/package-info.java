@@ -1,5 +1,5 @@
 /**
- * A simulated environment for brokers, with the interfaces of {@link minibroker.runtime}. One seed determines everything in
+ * A simulated environment for brokers, with the interfaces of {@code minibroker.runtime}. One seed determines everything in
  * it.
  *
  * <pre>
