@@ -54,8 +54,8 @@ public final class Stamp {
     public static Stamp ofPages(Path root, String name) throws IOException {
         var labs = children(root.resolve("labs").toFile()).flatMap(lab -> Character.isDigit(lab.getName().charAt(0))
             ? Stream.concat(children(lab).filter(File::isFile), filesOf(lab, "src/test")) : Stream.of(lab));
-        var others = filesOf(root.toFile(), "pom.xml", "README.md", "CONTRIBUTING.md", "CHANGELOG.md", "book", "slides",
-            "solutions", "mini-broker");
+        var others = filesOf(root.toFile(), "pom.xml", "README.md", "CONTRIBUTING.md", "CHANGELOG.md", "LICENSE", ".github",
+            "book", "slides", "solutions", "mini-broker");
         return new Stamp(root, name, Stream.concat(labs, others));
     }
 

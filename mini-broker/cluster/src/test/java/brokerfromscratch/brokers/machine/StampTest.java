@@ -38,6 +38,8 @@ class StampTest {
         labs/17-raft/src/test/java/brokerfromscratch/testkit/Voter.java | false | false
         mini-broker/target/mini-broker.jar                              | false | true
         solutions/02-segments/src/test/java/SegmentTest.java            | true  | false
+        labs/tools/README.md                                            | true  | false
+        .github/workflows/build.yml                                     | true  | false
         book/chapters/02-segments.adoc                                  | true  | false
         labs/02-segments/src/main/java/Segment.java                     | true  | true
         solutions/02-segments/src/main/java/.DS_Store                   | true  | true
