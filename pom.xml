@@ -888,6 +888,7 @@
       <properties>
         <maven.test.skip>true</maven.test.skip>
         <fixtures.folder>none</fixtures.folder>
+        <shared.sources>none</shared.sources>
       </properties>
       <build>
         <plugins>
@@ -915,6 +916,7 @@
                         <fileset dir="${fixtures.folder}" includes="*/src/test/java/brokerfromscratch/testkit/**" erroronmissingdir="false"/>
                         <cutdirsmapper dirs="4"/>
                       </mappedresources>
+                      <fileset dir="${shared.sources}" includes="minibroker/testing/*.java" erroronmissingdir="false"/>
                     </jar>
                     <attachartifact file="${sources}" classifier="sources"/>
                   </target>

@@ -16,6 +16,8 @@
     <!-- the tests of this module use an old client, whose classes the broker cannot work with -->
     <kafka.version>3.9.1</kafka.version>
     <spring.version>6.2.12</spring.version>
+    <!-- for the jar with the sources: those of the interfaces that this jar takes from ../cluster -->
+    <shared.sources>${project.basedir}/../cluster/src/main/java</shared.sources>
   </properties>
 
   <!-- All are provided, so a project that uses this jar gets no other one from us. -->
