@@ -189,4 +189,98 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The Javadoc, in target/reports/apidocs, with -Plong or -Djavadoc. This module has the class path for it. -->
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>javadoc</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <!-- Collects the sources of "What is promised" in CONTRIBUTING.md, whose packages are spread over modules and labs. -->
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>3.2.0</version>
+            <executions>
+              <execution>
+                <id>promised</id>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <delete dir="${project.build.directory}/promised"/>
+                    <delete dir="${project.build.directory}/reports/apidocs"/>
+                    <copy todir="${project.build.directory}/promised">
+                      <fileset dir="${project.basedir}/../../..">
+                        <include name="mini-broker/src/main/java/minibroker/EmbeddedBroker.java"/>
+                        <include name="mini-broker/src/main/java/minibroker/BrokerConfig.java"/>
+                        <include name="mini-broker/*/src/main/java/minibroker/testing/*"/>
+                        <include name="mini-broker/*/src/main/java/minibroker/wire/testkit/*"/>
+                        <include name="labs/tools/*/src/main/java/minibroker/simulator/*"/>
+                        <include name="mini-broker/*/src/main/java/brokerfromscratch/testkit/"/>
+                        <include name="labs/tools/*/src/main/java/brokerfromscratch/testkit/"/>
+                        <include name="labs/*/src/test/java/brokerfromscratch/testkit/"/>
+                        <!-- the last names of the promised packages -->
+                        <filename regex="\W(minibroker|testing|simulator|testkit|shell|check|random|forced|story|streams|outside|puzzle|replication|controller|zookeeper|election|quorum|security|operations|twosites)\W[\w-]+\.java$"/>
+                        <!-- only Spring and Quarkus call these, and their libraries are not on this class path -->
+                        <exclude name="**/testing/Spring*"/>
+                        <exclude name="**/testing/Quarkus*"/>
+                        <exclude name="**/testing/ProductionProperties.java"/>
+                      </fileset>
+                      <regexpmapper from=".*/java/(.*)" to="\1" handledirsep="true"/>
+                    </copy>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <executions>
+              <execution>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>javadoc-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <sourcepath>${project.build.directory}/promised</sourcepath>
+              <groups>
+                <group>
+                  <title>A broker in your tests and programs</title>
+                  <packages>minibroker.testing:minibroker</packages>
+                </group>
+                <group>
+                  <title>JShell</title>
+                  <packages>brokerfromscratch.testkit.shell</packages>
+                </group>
+                <group>
+                  <title>The kit for authors</title>
+                  <packages>brokerfromscratch.testkit*:minibroker.simulator:minibroker.wire.testkit</packages>
+                </group>
+              </groups>
+              <doctitle>Broker from Scratch ${project.version}</doctitle>
+              <windowtitle>Broker from Scratch</windowtitle>
+              <bottom><![CDATA[<a href="{@docRoot}/../manuals.html">The manuals of Broker from Scratch</a>]]></bottom>
+              <doclint>none</doclint>
+              <!-- as for the compiler: only with tests, and on the JDKs that we test -->
+              <failOnWarnings>${maven.compiler.failOnWarning}</failOnWarnings>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <use>false</use>
+              <notimestamp>true</notimestamp>
+              <quiet>true</quiet>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
