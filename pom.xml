@@ -110,6 +110,7 @@
     <asciidoctorj.revealjs.version>5.1.0</asciidoctorj.revealjs.version>
     <asciidoctorj.pdf.version>2.3.23</asciidoctorj.pdf.version>
     <asciidoctorj.epub3.version>2.2.0</asciidoctorj.epub3.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <jackson.version>2.22.1</jackson.version>
   </properties>
 

@@ -15,6 +15,8 @@
   <properties>
     <!-- any other value: the pages are rewritten -->
     <book.update>no</book.update>
+    <!-- true in the profiles in which `testkit` has made the Javadoc before -->
+    <book.javadoc>false</book.javadoc>
   </properties>
 
   <dependencies>
@@ -33,6 +35,22 @@
     <dependency>
       <groupId>org.asciidoctor</groupId>
       <artifactId>asciidoctorj-diagram-batik</artifactId>
+    </dependency>
+    <dependency>
+      <!-- renders the manuals -->
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-heading-anchor</artifactId>
+      <version>${commonmark.version}</version>
     </dependency>
     <dependency>
       <!-- reads the wrong answers of the labs -->
@@ -170,6 +188,7 @@
                 <argument>-Dsun.misc.unsafe.memory.access=allow</argument>
                 <argument>-Djava.awt.headless=true</argument>
                 <argument>-Dfile.encoding=UTF-8</argument>
+                <argument>-Dbook.javadoc=${book.javadoc}</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>brokerfromscratch.book.Site</argument>
@@ -289,6 +308,34 @@
         </dependency>
       </dependencies>
     </profile>
+    <!-- -Djavadoc: the Javadoc of the promised classes; the profile `long` has it, too -->
+    <profile>
+      <id>javadoc</id>
+      <activation>
+        <property>
+          <name>javadoc</name>
+        </property>
+      </activation>
+      <properties>
+        <book.javadoc>true</book.javadoc>
+      </properties>
+      <dependencies>
+        <dependency>
+          <!-- only so that it is built before -->
+          <groupId>brokerfromscratch</groupId>
+          <artifactId>testkit</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- what the pages run; `lab book` needs none of it -->
     <profile>
       <id>printed</id>
@@ -372,6 +419,7 @@
         </dependency>
       </dependencies>
       <properties>
+        <book.javadoc>true</book.javadoc>
         <player.scripts>labs/tools/stories/src/main/resources/brokerfromscratch/recording/player.js
           labs/tools/web-console/src/main/resources/page/queues.js
           labs/tools/web-console/src/main/resources/page/graphs.js

@@ -26,8 +26,8 @@ final class FileNames extends Treeprocessor {
     }
 
     private void name(StructuralNode listing) {
-        var file = listing.getSourceLocation().getFile();
-        if (listing.getTitle() == null && !file.endsWith(".adoc")) {
+        var file = listing.getSourceLocation().getFile();                   // null for the listing of a manual
+        if (listing.getTitle() == null && file != null && !file.endsWith(".adoc")) {
             listing.setTitle(title(root.relativize(Path.of(file).toAbsolutePath().normalize())));
         }
     }

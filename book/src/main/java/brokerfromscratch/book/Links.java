@@ -1,34 +1,37 @@
 package brokerfromscratch.book;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Converts links between sources into links between pages. A link to a chapter that is not written yet leads to its sentence in
- * the outline, and a link to any other file of the repository to a copy of that file. A link without a target is reported as a
- * problem.
+ * the outline, a link to a folder to its README or to a list of its files, and a link to any other file of the repository to a
+ * copy of that file. A link without a target is reported as a problem.
  */
 final class Links {
-    private static final Pattern HREF = Pattern.compile("(<a\\b[^<>]*?\\shref=\")([^\"]*)(\")");
-    private static final Pattern IMAGE = Pattern.compile("<img\\b[^<>]*?\\ssrc=\"([^\"]*)\"");
-    /** This page has no source: {@link DeckIndex} writes it. */
-    private static final Path DECKS = Path.of("book", "slides", "index.html");
+    private static final Pattern HREF = Pattern.compile("(<a\\b[^<>]*?)\\shref=\"([^\"]*)\"");
+    private static final Pattern IMAGE = Pattern.compile("(<img\\b[^<>]*?)\\ssrc=\"([^\"]*)\"");
+    /** These pages have no source: {@link Site} adds them last. */
+    private static final Set<Path> ADDED =
+        Set.of(Path.of("book", "slides", "index.html"), Path.of("book", "javadoc", "index.html"));
 
     private final Sources sources;
+    private final LinkedFiles files;
     private final Problems problems;
     private final Map<Path, Page> pages = new LinkedHashMap<>();
     private final Map<Path, Set<String>> anchors = new LinkedHashMap<>();
-    private final Set<Path> files = new LinkedHashSet<>();
 
-    Links(Sources sources, Iterable<Page> pages, Problems problems) {
+    Links(Sources sources, Iterable<Page> pages, LinkedFiles files, Problems problems) {
         this.sources = sources;
+        this.files = files;
         this.problems = problems;
         for (var page : pages) {
             this.pages.put(page.source(), page);
@@ -38,34 +41,57 @@ final class Links {
 
     /** Returns the page with links for the site. */
     Page resolved(Page page) {
-        IMAGE.matcher(page.html()).results().map(image -> image.group(1).substring(image.group(1).lastIndexOf('/') + 1))
-            .forEach(name -> problem(page, name, "this picture stays outside of the page; make it an SVG and add opts=inline"));
-        return page.withHtml(HREF.matcher(page.html()).replaceAll(link ->
-            Matcher.quoteReplacement(link.group(1) + resolved(page, link.group(2)) + link.group(3))));
+        var html = IMAGE.matcher(page.html()).replaceAll(image -> with(image, "src", picture(page, image.group(2))));
+        return page.withHtml(HREF.matcher(html).replaceAll(link -> with(link, "href", resolved(page, link.group(2)))));
+    }
+
+    /** Without an address, a link is plain text. */
+    private static String with(MatchResult tag, String attribute, String address) {
+        return Matcher.quoteReplacement(tag.group(1) + (address.isEmpty() ? "" : " " + attribute + "=\"" + address + "\""));
+    }
+
+    private String picture(Page page, String src) {
+        if (!Manuals.isMarkdown(page.source())) {
+            problem(page, src, src.substring(src.lastIndexOf('/') + 1),
+                "this picture stays outside of the page; make it an SVG and add opts=inline");
+            return src;
+        }
+        if (src.contains(":") || !exists(page.source().resolveSibling(src).normalize())) {
+            problem(page, src, src, "the picture '" + src + "' is not in the repository");
+            return src;
+        }
+        return page.toRoot() + files.picture(page.source().resolveSibling(src).normalize());
     }
 
     private String resolved(Page page, String href) {
         if (href.matches("(https?|mailto):.*")) {
             return href;
         }
-        var hash = href.indexOf('#');
-        var path = hash < 0 ? href : href.substring(0, hash);
-        var anchor = hash < 0 ? "" : href.substring(hash + 1);
+        var path = href.replaceFirst("#.*", "");
         var file = path.isEmpty() ? page.source() : page.source().resolveSibling(path).normalize();
-        if (file.equals(DECKS)) {
-            return href;
+        if (LinkedFiles.isOfTheLearner(file)) {
+            return "";
         }
-        var source = sources.pageFor(Path.of(Sources.slashes(file).replaceFirst("\\.html$", ".adoc")));
-        if (pages.containsKey(source)) {
-            return toPage(page, source, anchor);
+        if (Manuals.isMarkdown(page.source()) && !exists(file)) {          // a manual's link must work in the repository, too
+            return nowhere(page, href);
         }
-        var unwritten = unwritten(source);
+        if (ADDED.contains(file)) {
+            return page.toRoot() + Sources.target(file);
+        }
+        var named = Path.of(Sources.slashes(file).replaceFirst("\\.html$", ".adoc"));
+        var source = Stream.of(named, file.resolve("README.md"), file.resolve("README.adoc"))
+            .map(sources::pageFor).filter(pages::containsKey).findFirst();
+        if (source.isPresent()) {
+            return toPage(page, href, source.get());
+        }
+        var unwritten = unwritten(named);
         return unwritten != null ? page.toRoot() + "outline.html#" + unwritten.anchor() : toFile(page, href, file);
     }
 
-    private String toPage(Page page, Path source, String anchor) {
+    private String toPage(Page page, String href, Path source) {
+        var anchor = href.replaceFirst("[^#]*#?", "");
         if (!anchor.isEmpty() && !anchors.get(source).contains(anchor)) {
-            problem(page, anchor, "there is no anchor '" + anchor + "' in " + Sources.slashes(source));
+            problem(page, href, anchor, "there is no anchor '" + anchor + "' in " + Sources.slashes(source));
         }
         var own = source.equals(page.source()) && !anchor.isEmpty();
         return (own ? "" : page.toRoot() + pages.get(source).target()) + (anchor.isEmpty() ? "" : "#" + anchor);
@@ -79,28 +105,29 @@ final class Links {
     }
 
     private String toFile(Page page, String href, Path file) {
-        if (file.startsWith("..") || !Files.isRegularFile(sources.root().resolve(file))) {
-            problem(page, href.replaceFirst("\\.html(#.*)?$", ""), "the link '" + href + "' leads nowhere");
-            return href;
+        if (!exists(file)) {
+            return nowhere(page, href);
         }
-        files.add(file);
-        return page.toRoot() + copyOf(file);
-    }
-
-    /** Browsers show a {@code .txt} file, but download a {@code .java} file. */
-    private static String copyOf(Path file) {
-        return "files/" + Sources.slashes(file) + ".txt";
-    }
-
-    void copyFilesTo(Path site) throws IOException {
-        for (var file : files) {
-            var copy = site.resolve(copyOf(file));
-            Files.createDirectories(copy.getParent());
-            Files.copy(sources.root().resolve(file), copy);
+        if (Manuals.isMarkdown(file)) {
+            problem(page, href, href, Sources.slashes(file) + " is missing in " + Sources.slashes(Manuals.CONTENTS));
+        } else if (!href.matches("[^#]*(#L\\d+(-L\\d+)?)?")) {              // a code host has an anchor for each line
+            problem(page, href, href, "the link '" + href + "' has an anchor, but does not lead to a page");
         }
+        return page.toRoot() + (Files.isDirectory(sources.root().resolve(file)) ? files.folder(file) : files.file(file));
     }
 
-    private void problem(Page page, String mentioned, String what) {
+    private boolean exists(Path file) {
+        return file.getRoot() == null && !file.startsWith("..") && Files.exists(sources.root().resolve(file));
+    }
+
+    private String nowhere(Page page, String href) {
+        problem(page, href, href.replaceFirst("\\.html(#.*)?$", ""), "the link '" + href + "' leads nowhere");
+        return href;
+    }
+
+    /** Markdown has the whole address in its source. Asciidoctor changes it, so there we look for the part that stays. */
+    private void problem(Page page, String address, String part, String what) {
+        var mentioned = Manuals.isMarkdown(page.source()) ? List.of("(" + address + ")", address) : List.of(part);
         problems.add(Sources.where(sources.root(), page.source(), mentioned), what);
     }
 }

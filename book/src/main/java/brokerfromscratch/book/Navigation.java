@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Creates the navigation of each page: the course in the sidebar, with the page's sections below its own entry, and links to the
@@ -15,9 +16,12 @@ import java.util.stream.Collectors;
 final class Navigation {
     private final Sources sources;
     private final List<Page> inOrder;
+    private final Page manuals;
     private final Map<Path, Page> pages = new LinkedHashMap<>();
 
-    Navigation(Sources sources, List<Page> inOrder) {
+    /** @param manuals their page of contents */
+    Navigation(Sources sources, List<Page> inOrder, Page manuals) {
+        this.manuals = manuals;
         this.sources = sources;
         this.inOrder = inOrder;
         inOrder.forEach(page -> pages.put(page.source(), page));
@@ -26,7 +30,7 @@ final class Navigation {
     String course(Page here) {
         var html = new StringBuilder();
         var front = inOrder.stream().filter(this::isAtTheFront).toList();
-        html.append(list(front, here));
+        html.append(list(Stream.concat(front.stream(), Stream.of(manuals)).toList(), here));
         sources.course().parts().forEach(part -> html.append(part(part, here)));
         var ending = sources.ending().stream().map(pages::get).toList();
         var appendices = inOrder.stream().filter(page -> isAfterTheParts(page) && !ending.contains(page)).toList();
@@ -97,7 +101,7 @@ final class Navigation {
             chapter.anchor(), Html.escaped(chapter.sentence()), chapter.name().replace('-', ' '));
     }
 
-    private static String link(Page to, String text, Page here) {
+    static String link(Page to, String text, Page here) {
         var current = to.source().equals(here.source()) ? " aria-current=\"page\"" : "";
         return "<a href=\"%s\"%s>%s</a>".formatted(here.toRoot() + to.target(), current, Html.escaped(text));
     }
@@ -120,7 +124,7 @@ final class Navigation {
     }
 
     /** Returns the list of sections if {@code page}, which may be null, is the current one. */
-    private static String sections(Page page, Page here) {
+    static String sections(Page page, Page here) {
         if (page == null || !page.source().equals(here.source())) {
             return "";
         }

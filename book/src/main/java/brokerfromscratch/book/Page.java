@@ -7,15 +7,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A page of the book.
+ * A page of the site.
  *
- * @param source the AsciiDoc file, relative to the repository
+ * @param source the file or folder that it shows, relative to the repository
  * @param target the HTML file, relative to the site, with forward slashes
  * @param title  the line at its top
  * @param html   its text; links still lead to where the sources are
  */
 record Page(Path source, String target, String title, String html) {
-    private static final Pattern ID = Pattern.compile("<[a-z][a-z0-9]*\\b[^<>]*?\\sid=\"([^\"]+)\"");
+    /** The rows of a manual's tables do not count, because only the site has anchors for them. */
+    private static final Pattern ID = Pattern.compile("<(?!tr )[a-z][a-z0-9]*\\b[^<>]*?\\sid=\"([^\"]+)\"");
     private static final Pattern HEADING =
         Pattern.compile("(?s)<h([2-4])\\b[^>]*? id=\"([^\"]+)\"[^>]*>(?:<a class=\"anchor\"[^>]*></a>)?(.*?)</h\\1>");
 

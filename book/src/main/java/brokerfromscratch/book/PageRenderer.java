@@ -61,6 +61,12 @@ final class PageRenderer implements AutoCloseable {
         return new Printed(document.getDoctitle(), Diagrams.inTheColoursOfThePage(html));
     }
 
+    /** Returns a listing for a manual, with the colours of those in the book. */
+    String listing(String language, String code) {
+        var block = "[source,%s,subs=specialchars]\n%s\n%s\n%2$s".formatted(language, "-".repeat(9), code);
+        return asciidoctor.convert(block, options("html5", false, Map.of()));
+    }
+
     /** Returns the HTML of a complete deck. Its text has the same line numbers as its source. */
     String deck(Path source, String text, Map<String, Object> attributes) {
         current = source;

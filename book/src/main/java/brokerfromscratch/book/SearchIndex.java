@@ -1,23 +1,45 @@
 package brokerfromscratch.book;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes the text of all sections into a JavaScript file for the search. A page that was opened from the disk can load scripts,
  * but no other files. The browser builds the index at the first search. Each term of the glossary is an entry of its own, and a
- * section lists the terms that it links, because a chapter links a term where it teaches it.
+ * section lists the terms that it links, because a chapter links a term where it teaches it. The rows of the manuals' tables that
+ * explain a name are in a second list, in which the search looks only for that name.
  */
 final class SearchIndex {
     private static final Pattern TERM = Pattern.compile("(?s)<dt[^>]*><a id=\"([^\"]+)\"></a>(.*?)</dt>\\s*<dd>(.*?)</dd>");
     private static final Pattern LINKED_TERM = Pattern.compile("href=\"[./]*(glossary\\.html#[^\"]+)\"");
+    private static final Pattern ROW = Pattern.compile("(?s)<tr id=\"([^\"]+)\" data-names=\"([^\"]+)\">(.*?)</tr>");
 
     private SearchIndex() {}
 
-    static String script(List<Page> pages) {
-        return pages.stream().map(page -> page.source().equals(Glossary.PAGE) ? terms(page) : sections(page))
-            .collect(Collectors.joining("", "window.sectionsOfTheBook = [\n", "];\n"));
+    static String script(List<Page> book, List<Page> manuals) {
+        return list("sectionsOfTheBook", book, page -> page.source().equals(Glossary.PAGE) ? terms(page) : sections(page))
+            + list("sectionsOfTheManuals", manuals, SearchIndex::sections)
+            + list("namesInTheManuals", manuals, SearchIndex::names);
+    }
+
+    private static String list(String name, List<Page> pages, Function<Page, String> entries) {
+        return pages.stream().map(entries).collect(Collectors.joining("", "window." + name + " = [\n", "];\n"));
+    }
+
+    /** The title of an entry has the names, separated by commas. */
+    private static String names(Page manual) {
+        return ROW.matcher(manual.html()).results()
+            .map(row -> entry(manual, "#" + row.group(1), row.group(2).replace(" ", ", "), explanation(row.group(3))))
+            .collect(Collectors.joining());
+    }
+
+    /** Returns the longest cell after the first. */
+    private static String explanation(String row) {
+        return Stream.of(row.split("</td>")).skip(1).max(Comparator.comparing(cell -> Html.text(cell).length())).orElse("");
     }
 
     private static String terms(Page glossary) {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Builds the site: {@code Site ROOT TARGET}. */
 final class Site {
@@ -28,6 +29,17 @@ final class Site {
         }
         PlaygroundEngine.copyTo(target.resolve("site/theme"), root);         // depends on Maven's profile, not on a source
         addDecks(root, target.resolve("site/slides"));
+        addJavadoc(root, target.resolve("site/javadoc"));
+    }
+
+    /** Only some of Maven's profiles make the Javadoc. Without it, its link leads to a page with the command. */
+    private static void addJavadoc(Path root, Path folder) throws IOException {
+        Trees.delete(folder);
+        if (Boolean.getBoolean("book.javadoc")) {
+            Trees.copy(root.resolve("labs/tools/lab-testkit/target/reports/apidocs"), folder);
+        } else {
+            Files.copy(root.resolve("book/theme/no-javadoc.html"), Files.createDirectories(folder).resolve("index.html"));
+        }
     }
 
     /** A site for a web server has the decks. A reader of {@code lab book} need not wait for them, and gets their commands. */
@@ -44,47 +56,77 @@ final class Site {
 
     private void make() throws IOException {
         var sources = Sources.of(root);
-        var printed = printed(sources);
-        var links = new Links(sources, printed, problems);
+        var manuals = Manuals.read(root);
+        var files = new LinkedFiles(root);
+        var printed = printed(sources, manuals);
+        var links = new Links(sources, printed, files, problems);
         var pages = printed.stream().map(links::resolved).toList();
         problems.exitIfAny();
 
+        var book = pages.subList(0, sources.pages().size());
+        var ofManuals = pages.subList(book.size(), pages.size());
+        var site = emptySite();
+        var spoilers = Spoilers.read(root);
+        Files.writeString(site.resolve("theme/search-index.js"), SearchIndex.script(
+            book.stream().map(spoilers::removedFrom).toList(), ofManuals.stream().map(spoilers::removedFrom).toList()));
+        writeBook(book, new Navigation(sources, book, ofManuals.get(0)), site);
+        var navigation = new ManualNavigation(manuals, ofManuals.get(0), files);
+        for (var page : Stream.concat(ofManuals.stream(), files.folderPages().stream()).toList()) {
+            write(page, navigation.sidebar(page), navigation.wayOn(page), site);
+        }
+        files.copyTo(site);
+    }
+
+    /** Returns the folder of the site, with only the theme in it. */
+    private Path emptySite() throws IOException {
         var site = target.resolve("site");
         Trees.delete(site);
         Trees.copy(root.resolve("book/theme"), site.resolve("theme"));
         Recordings.copyPlayerTo(site.resolve("theme"));
         Files.copy(root.resolve("book/pictures/picture.css"), site.resolve("theme/picture.css"));
-        links.copyFilesTo(site);
-        Files.writeString(site.resolve("theme/search-index.js"), SearchIndex.script(pages));
-        write(pages, new Navigation(sources, pages), site);
+        return site;
     }
 
-    private List<Page> printed(Sources sources) throws IOException {
+    /** Returns the pages of the book, then the contents of the manuals, and then the manuals. */
+    private List<Page> printed(Sources sources, Manuals manuals) throws IOException {
         var pictures = target.resolve("pictures");
         Pictures.copy(sources, pictures);
         var pages = new ArrayList<Page>();
         try (var press = new PageRenderer(root, pictures, problems)) {
-            for (var source : sources.pages()) {
-                var page = press.page(root.resolve(source));
-                pages.add(new Page(source, Sources.target(source), Html.text(page.title()), page.html()));
+            for (var source : Stream.concat(sources.pages().stream(), Stream.of(Manuals.CONTENTS)).toList()) {
+                pages.add(printed(press, source, Sources.target(source)));
+            }
+            for (var manual : manuals.all()) {
+                if (Files.exists(root.resolve(manual.source()))) {                  // if not, Links reports it
+                    pages.add(printed(press, manual.source(), manual.target()));
+                }
             }
         }
         return pages;
     }
 
-    private void write(List<Page> pages, Navigation navigation, Path site) throws IOException {
-        var frame = Files.readString(root.resolve("book/theme/page.html"));
+    private Page printed(PageRenderer press, Path source, String address) throws IOException {
+        var file = root.resolve(source);
+        var page = Manuals.isMarkdown(source) ? new Markdown(press::listing).page(Files.readString(file)) : press.page(file);
+        return new Page(source, address, Html.text(page.title()), page.html());
+    }
+
+    private void writeBook(List<Page> pages, Navigation navigation, Path site) throws IOException {
         for (var page : pages) {
-            var file = site.resolve(page.target());
-            Files.createDirectories(file.getParent());
             var text = isOutline(page) ? navigation.outlineWithLinks(page) : page.html();
-            Files.writeString(file, frame
-                .replace("{{title}}", Html.escaped(page.title()))
-                .replace("{{root}}", page.toRoot())
-                .replace("{{course}}", navigation.course(page))
-                .replace("{{way-on}}", navigation.wayOn(page))
-                .replace("{{text}}", Listings.withColumns(Listings.withPrompts(text))));
+            write(page.withHtml(text), navigation.course(page), navigation.wayOn(page), site);
         }
+    }
+
+    private void write(Page page, String sidebar, String wayOn, Path site) throws IOException {
+        var file = site.resolve(page.target());
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, Files.readString(root.resolve("book/theme/page.html"))
+            .replace("{{title}}", Html.escaped(page.title()))
+            .replace("{{root}}", page.toRoot())
+            .replace("{{course}}", sidebar)
+            .replace("{{way-on}}", wayOn)
+            .replace("{{text}}", Listings.withColumns(Listings.withPrompts(page.html()))));
     }
 
     private static boolean isOutline(Page page) {

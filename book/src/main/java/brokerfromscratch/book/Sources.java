@@ -21,7 +21,7 @@ record Sources(Path root, Course course) {
         return new Sources(root, Course.read(root.resolve("book/outline.adoc")));
     }
 
-    /** Returns all pages, relative to the repository. */
+    /** Returns all pages of the book, relative to the repository. The {@link Manuals} are not among them. */
     List<Path> pages() throws IOException {
         var pages = new ArrayList<>(existing(FIRST_PAGES));
         pages.addAll(beforeYouStart());
@@ -76,7 +76,8 @@ record Sources(Path root, Course course) {
     /** Returns the pages that have no fixed position. */
     List<Path> appendices() throws IOException {
         var pages = new ArrayList<>(adocs("book"));
-        Stream.of(FIRST_PAGES, LAST_PAGES, List.of("README.adoc", "outline.adoc")).map(this::existing).forEach(pages::removeAll);
+        Stream.of(FIRST_PAGES, LAST_PAGES, List.of("README.adoc", "outline.adoc", "manuals.adoc")).map(this::existing)
+            .forEach(pages::removeAll);
         return pages;
     }
 
@@ -112,6 +113,12 @@ record Sources(Path root, Course course) {
         } catch (IOException e) {
             return slashes(page);
         }
+    }
+
+    /** Tries each of these texts until the page has one. */
+    static String where(Path root, Path page, List<String> mentioned) {
+        return mentioned.stream().map(text -> where(root, page, text)).filter(place -> !place.equals(slashes(page)))
+            .findFirst().orElse(slashes(page));
     }
 
     static String slashes(Path path) {

@@ -95,7 +95,8 @@ class LinksTest {
     }
 
     private Links links(String html) throws IOException {
-        return new Links(Sources.of(root), List.of(page(CHAPTER, html), page(LAB, "<h2 id=\"step\">Step</h2>")), problems);
+        return new Links(Sources.of(root), List.of(page(CHAPTER, html), page(LAB, "<h2 id=\"step\">Step</h2>")),
+            new LinkedFiles(root), problems);
     }
 
     private static Page page(Path source, String html) {

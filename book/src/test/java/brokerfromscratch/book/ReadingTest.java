@@ -109,6 +109,42 @@ class ReadingTest {
             }));
     }
 
+    @Test
+    @DisplayName("finds a setting, and opens its manual at its row")
+    void setting() {
+        var field = browser.open(CHAPTER_38, "#search").get(0);
+        field.sendKeys("replacement.directory.id");
+        eventually(() -> assertThat(strings("return [...document.querySelectorAll('#found mark')].map(mark => mark.textContent)"))
+            .contains("replacement.directory.id"));
+
+        field.sendKeys(Keys.ENTER);
+
+        eventually(() -> assertThat(browser.run("""
+            const top = document.querySelector('tr:target')?.getBoundingClientRect().top;
+            return top > 0 && top < innerHeight / 2 ? location.href : 'not at a row';""")).asString()
+            .endsWith("SETTINGS.html#replacement.directory.id"));
+    }
+
+    @Test
+    @DisplayName("gives the book at least half of the places for a word that the manuals use, too")
+    void notDrowned() {
+        browser.open(CHAPTER_38, "#search").get(0).sendKeys("listeners");
+
+        eventually(() -> assertThat(strings("return [...document.querySelectorAll('#found a')].map(a => a.href)"))
+            .anyMatch(href -> href.endsWith("SETTINGS.html#row-listeners"))
+            .filteredOn(href -> !href.contains("/manuals/")).hasSizeGreaterThanOrEqualTo(6));
+    }
+
+    @Test
+    @DisplayName("fits each manual into its width")
+    void manuals() throws IOException {
+        for (var manual : Manuals.read(Path.of(System.getProperty("book.root"))).all()) {
+            browser.open(SITE.resolve(manual.target()), "h1");
+
+            assertThat(browser.run("return document.documentElement.scrollWidth")).as(manual.name()).isEqualTo(390L);
+        }
+    }
+
     private static List<String> visibleRequirements() {
         return strings("return [...document.querySelectorAll('[id^=must-]')].filter(a => a.offsetParent).map(a => a.id)");
     }

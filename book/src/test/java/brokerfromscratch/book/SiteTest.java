@@ -31,10 +31,10 @@ class SiteTest {
     }
 
     @Test
-    @DisplayName("shows on each page the whole course, and all of it leads somewhere")
+    @DisplayName("shows on each page of the book the whole course, and all of it leads somewhere")
     void navigation() throws IOException {
         var chapters = Course.read(ROOT.resolve("book/outline.adoc")).chapters();
-        for (var page : pages().stream().filter(each -> !each.startsWith(SITE.resolve("slides"))).toList()) {
+        for (var page : Sources.of(ROOT).pages().stream().map(Sources::target).map(SITE::resolve).toList()) {
             var html = Files.readString(page);
             var course = html.substring(html.indexOf("<nav class=\"course\""), html.indexOf("</nav>"));
             assertThat(course).as(page.toString())

@@ -7,22 +7,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The build of the book checks its own links. This checks the pages that are read in the repository. */
+/** The build of the site finds dead links and anchors. This checks what else a reader in the repository needs. */
 @DisplayName("A page of the manual")
 class ManualLinksCheck {
     private static final Path ROOT = Path.of("../../..").toAbsolutePath().normalize();
     private static final List<String> FOLDERS = List.of("", "book", "book/pictures", "labs", "labs/tools",
         "labs/tools/lab-command", "labs/tools/incidents", "labs/tools/registry-server", "labs/tools/web-console",
         "labs/tools/kafka-tests", "mini-broker", "mini-broker/bench", "mini-broker/deploy", "mini-broker/deploy/kind");
-    /** A relative link in Markdown or AsciiDoc. Its groups are the file and the anchor. */
-    private static final Pattern LINK = Pattern.compile("(?:]\\(|(?<!`)link:)([\\w./-]*)(?:#([\\w-]+))?[)\\[]");
+    /** A relative link in Markdown or AsciiDoc. Its group is the file. */
+    private static final Pattern LINK = Pattern.compile("(?:]\\(|(?<!`)link:)([\\w./-]*)(?:#[\\w-]+)?[)\\[]");
     private static final Pattern PATH =
         Pattern.compile("(?<![\\w./-])(?:book|labs|mini-broker|slides|solutions)/[\\w./*-]*[\\w*]");
     private static final Pattern NOT_IN_THE_REPOSITORY = Pattern.compile("NN|PACKAGE|\\*|/target");
@@ -35,19 +34,6 @@ class ManualLinksCheck {
             }
         }
         return pages;
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("pages")
-    @DisplayName("links only to files and headings that exist")
-    void links(Path page) throws IOException {
-        for (var link : LINK.matcher(Files.readString(page)).results().toList()) {
-            var target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
-            assertThat(target).exists();
-            if (link.group(2) != null) {
-                assertThat(anchorsOf(target)).as("the headings of %s", target).contains(link.group(2));
-            }
-        }
     }
 
     @ParameterizedTest(name = "{0}")
@@ -76,11 +62,5 @@ class ManualLinksCheck {
         return LINK.matcher(Files.readString(page)).results().map(link -> link.group(1))
             .filter(file -> file.endsWith(".md") || file.endsWith(".adoc"))
             .map(file -> page.resolveSibling(file).normalize()).toList();
-    }
-
-    /** A code host makes an anchor of each heading: in lower case, without punctuation, and with hyphens for blanks. */
-    private static List<String> anchorsOf(Path page) throws IOException {
-        return Files.readAllLines(page).stream().filter(line -> line.startsWith("#") || line.startsWith("[#"))
-            .map(line -> line.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").strip().replace(' ', '-')).toList();
     }
 }

@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
 
 /** Builds the book or the slides with Maven if a source has changed. */
 final class BookBuild {
-    private static final Pattern PROBLEM = Pattern.compile("(?:book|slides|labs|solutions)[/\\\\]\\S+(?::\\d+)?: .*");
+    private static final Pattern PROBLEM =
+        Pattern.compile("(?:(?:book|slides|labs|solutions|mini-broker)[/\\\\]\\S+|\\w+\\.md)(?::\\d+)?: .*");
 
     private final Repository repository;
     private final Terminal terminal;
