@@ -1,5 +1,5 @@
 # Runs the README's two commands on each system, and the long command on Linux. If they pass on Linux, it publishes the
-# book from main, and attaches the jars and the archive for classes to a tag.
+# book with the manuals and the Javadoc from main, and attaches the jars and the archive for classes to a tag.
 # See "Releases" in CONTRIBUTING.md.
 name: build
 
@@ -93,7 +93,7 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: mvn -B -ntp -Pplayground -Dlab.jars -pl book -am package
+      - run: mvn -B -ntp -Pplayground -Djavadoc -Dlab.jars -pl book -am package
       - uses: actions/upload-pages-artifact@v5
         with:
           path: book/target/site

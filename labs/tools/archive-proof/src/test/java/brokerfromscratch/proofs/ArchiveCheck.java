@@ -69,13 +69,15 @@ class ArchiveCheck {
     }
 
     @Test
-    @DisplayName("serves the book with its playground, the slides, and the console")
+    @DisplayName("serves the book with its playground, manuals and Javadoc, the slides, and the console")
     void pages() throws Exception {
         var book = laptop.start("book --port 0", ADDRESS);
         var move = request(book + "theme/brokers.js").header("Content-Type", "text/x-playground")
             .POST(HttpRequest.BodyPublishers.ofString("challenge=acks-1&moves=send"));
 
         assertThat(response(request(book + "chapters/02-segments.html"))).contains("HeaderScan");
+        assertThat(response(request(book + "manuals/mini-broker/SETTINGS.html"))).contains("replacement.directory.id");
+        assertThat(response(request(book + "javadoc/minibroker/testing/TestCluster.html"))).contains("awaitRecords");
         assertThat(response(move)).startsWith("{").doesNotStartWith("{\"error\"");
         assertThat(response(request(laptop.start("slides 02 --port 0", ADDRESS)))).contains("reveal.js");
         assertThat(response(request(laptop.start("console --port 0", ADDRESS)))).contains("console.css");

@@ -62,16 +62,24 @@ public final class ArchiveCommand implements AuthorTool {
         terminal.say("== Downloading what Maven and an IDE need for the labs");
         bundled.addLibrariesAndPlugins(work);
         bundled.addJarOfOlderMaven(work);
-        terminal.say("== Adding the book and the slides");
+        terminal.say("== Adding the book, the Javadoc and the slides");
         for (var pages : PAGES) {
             copy.add(copy.from().root().resolve(pages));
         }
         lab(copy.to(), "book", "--no-serve");
         lab(copy.to(), "slides", "02", "--no-serve");
+        addJavadoc(copy.to().root());
         terminal.say("== Adding Kafka's tools and MirrorMaker, for the incidents");
         lab(copy.to(), "kafka", "--yes", "topics", "--version");
         ConnectJars.require();
         copy.add(ConnectJars.folder());
+    }
+
+    /** Comes after the book and the slides, because their builds put a page without the Javadoc there. */
+    private static void addJavadoc(Path root) throws IOException {
+        var inTheSite = root.resolve("book/target/site/javadoc");
+        Folders.delete(inTheSite);
+        Files.move(root.resolve("labs/tools/lab-testkit/target/reports/apidocs"), inTheSite);
     }
 
     private static void lab(Repository copy, String... arguments) throws IOException {

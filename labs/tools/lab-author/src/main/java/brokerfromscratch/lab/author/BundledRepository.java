@@ -15,9 +15,10 @@ import java.util.stream.Stream;
  * IDE download from it as from any other, and need no settings.
  */
 record BundledRepository(Repository course) {
-    /** Builds the jars as the script does, but leaves the maker's installed jars unchanged. */
+    /** Builds the jars as the script does, and their Javadoc, but leaves the maker's installed jars unchanged. */
     void addOurJars() throws IOException {
-        new Build(course.root()).run("deploy", "-Dmaven.install.skip", "-DaltDeploymentRepository=archive::file:" + folder());
+        new Build(course.root())
+            .run("deploy", "-Djavadoc", "-Dmaven.install.skip", "-DaltDeploymentRepository=archive::file:" + folder());
     }
 
     /**
