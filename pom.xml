@@ -110,6 +110,7 @@
     <asciidoctorj.revealjs.version>5.1.0</asciidoctorj.revealjs.version>
     <asciidoctorj.pdf.version>2.3.23</asciidoctorj.pdf.version>
     <asciidoctorj.epub3.version>2.2.0</asciidoctorj.epub3.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <jackson.version>2.22.1</jackson.version>
   </properties>
 
@@ -888,6 +889,7 @@
       <properties>
         <maven.test.skip>true</maven.test.skip>
         <fixtures.folder>none</fixtures.folder>
+        <shared.sources>none</shared.sources>
       </properties>
       <build>
         <plugins>
@@ -915,6 +917,7 @@
                         <fileset dir="${fixtures.folder}" includes="*/src/test/java/brokerfromscratch/testkit/**" erroronmissingdir="false"/>
                         <cutdirsmapper dirs="4"/>
                       </mappedresources>
+                      <fileset dir="${shared.sources}" includes="minibroker/testing/*.java" erroronmissingdir="false"/>
                     </jar>
                     <attachartifact file="${sources}" classifier="sources"/>
                   </target>
