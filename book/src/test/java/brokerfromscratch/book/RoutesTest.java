@@ -49,6 +49,8 @@ class RoutesTest {
         var term = section("teaching.adoc", "A term of sixteen weeks");
 
         assertThat(SHORT.labs()).containsSubsequence(labsOf("day-1", "day-2")).containsAll(labsOf("storage", "clusters"));
+        assertThat(COURSE.routes().get(1).labs()).containsSubsequence(labsOf("applications"));
+        assertThat(labsOf("operations")).as("the only lab without Java").containsExactly("26");
         assertThat(found("(?m)^\\|[1-6] \\|(\\d\\d) ", section("teaching.adoc", "Eight weeks"))).isEqualTo(SHORT.labs());
         assertThat(found("(?m)^\\|\\d+ \\|(\\d\\d) ", term)).containsSubsequence(SHORT.labs());
         assertThat(COURSE.routes()).allSatisfy(route -> assertThat(found("(\\d\\d) [a-zA-Z]", term)).containsAll(route.labs()));

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 
 @DisplayName("On the published site, a workshop's deck")
@@ -35,11 +37,13 @@ class WorkshopPageTest {
         browser.close();
     }
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({"storage, step-1b-02 solution-1-02 break-2", "applications, step-1-10 solution-1-10 break-3",
+        "operations, step-2-26 solution-2-26 break-4"})
     @DisplayName("leads from the welcome to the end with the right arrow, in the minutes of its timetable, and each slide fits")
-    void rightArrow() {
-        var workshop = Workshop.read(ROOT, "storage", new Problems()).orElseThrow();
-        var page = browser.open(DECKS.resolve("storage.html"), "body").get(0);
+    void rightArrow(String name, String someSlides) {
+        var workshop = Workshop.read(ROOT, name, new Problems()).orElseThrow();
+        var page = browser.open(DECKS.resolve(name + ".html"), "body").get(0);
         browser.awaitText(".ready .present h1", workshop.title());
 
         var seen = new LinkedHashSet<Object>();
@@ -52,7 +56,7 @@ class WorkshopPageTest {
         }
 
         assertThat(seen).hasSameSizeAs(browser.texts(".slides > section")).startsWith("welcome", "plan").endsWith("end")
-            .containsSequence("step-1b-02", "solution-1-02", "break-2");
+            .containsSequence((Object[]) someSlides.split(" "));
         assertThat(browser.run("return Reveal.getSlides().reduce((sum, slide) => sum + slide.dataset.timing / 60, 0)"))
             .isEqualTo((long) workshop.minutes() - workshop.spare());
         assertThat(browser.texts(".pause time")).allMatch(time -> time.startsWith(", until "));
