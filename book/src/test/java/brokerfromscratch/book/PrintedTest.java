@@ -176,6 +176,7 @@ class PrintedTest {
     private static Stream<Path> pagesWith(Block.Kind kind) throws IOException {
         var all = new ArrayList<>(Sources.of(ROOT).pages());
         all.add(Path.of("README.md"));
+        Deck.all(ROOT).forEach(deck -> all.add(deck.file()));
         var pages = new ArrayList<Path>();
         for (var page : all) {
             if (!blocks(page, kind).isEmpty()) {
