@@ -30,11 +30,13 @@ final class Probes {
     }
 
     Response ready() {
-        if (!hasCaughtUp && streams.state() == State.RUNNING && largestLag() <= ACCEPTABLE_LAG) {
+        if (!hasCaughtUp && streams.state() == State.RUNNING
+                && largestLag() <= ACCEPTABLE_LAG) {
             hasCaughtUp = true;
         }
         return hasCaughtUp && streams.state().isRunningOrRebalancing()
-            ? Response.ok("ready") : Response.unavailable("starting, restoring or closing");
+            ? Response.ok("ready")
+            : Response.unavailable("starting, restoring or closing");
     }
     // end::probes[]
 

@@ -25,14 +25,15 @@ final class HourlyAverages {
         // lesson::step1[todo="collect the readings of each hour in a table, write its averages, and return it"]
         // tag::averages[]
         var hours = readings.groupByKey()
-                .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofHours(1), grace))
-                .aggregate(() -> Hour.EMPTY,
-                        (container, reading, hour) -> hour.times().contains(reading.time()) ? hour : hour.plus(reading),
-                        Materialized.<String, Hour, WindowStore<Bytes, byte[]>>as(ReadingsApplication.HOURS)
-                                .withValueSerde(Hour.SERDE));
+            .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofHours(1), grace))
+            .aggregate(() -> Hour.EMPTY,
+                (container, reading, hour) ->
+                    hour.times().contains(reading.time()) ? hour : hour.plus(reading),
+                Materialized.<String, Hour, WindowStore<Bytes, byte[]>>
+                    as(ReadingsApplication.HOURS).withValueSerde(Hour.SERDE));
         hours.toStream((container, hour) -> Hour.key(container))
-                .mapValues(Hour::average)
-                .to(ReadingsApplication.AVERAGES);
+            .mapValues(Hour::average)
+            .to(ReadingsApplication.AVERAGES);
         return hours;
         // end::averages[]
         // end::step1
