@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.check;
 
+import brokerfromscratch.lab.InlineMarkup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,13 +56,8 @@ final class Requirements {
     }
 
     private static String plain(String item) {
-        return withoutMarkup(item.strip().replaceAll("[;.,]$", "")).replaceFirst("(?i)^you must ", "");
-    }
-
-    /** Keeps the text of links and of emphasized words. An underscore inside a name stays. */
-    private static String withoutMarkup(String text) {
-        return text.replaceAll("(?:xref:|link:|https?://)[^\\[\\s]+\\[([^]]*)]", "$1").replaceAll("<<[^,>]+,([^>]+)>>", "$1")
-            .replaceAll("(?<!\\w)_([^_]+)_(?!\\w)", "$1").replace("`", "").replace("*", "");
+        return InlineMarkup.removeFrom(item.strip().replaceAll("[;.,]$", "")).replace('\u00a0', ' ')
+            .replaceFirst("(?i)^you must ", "");
     }
 
     private List<String> lines() {

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.course;
 
+import brokerfromscratch.lab.InlineMarkup;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -7,7 +8,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,12 +19,10 @@ final class PlainText {
     private static final Pattern ATTRIBUTE = Pattern.compile(":([a-z-]+): (.+)");
     private static final Pattern ANCHOR = Pattern.compile("\\[#([\\w-]+).*]|.*?\\[\\[([\\w-]+)]].*");
     private static final Pattern INCLUDE = Pattern.compile("include::\\{root}/([^\\[]+)\\[(?:tags?=([\\w-]+))?.*]");
-    private static final Pattern CODE_OR_EMPHASIS =
-        Pattern.compile("`+\\+?(.+?)\\+?`+|(?<![\\w*])([*_])(\\S(?:.*?\\S)??)\\2(?!\\w)");
 
     private final Path root;
     private final String book;
-    private final Map<String, String> attributes = new HashMap<>(Map.of("nbsp", "" + Paragraph.NO_BREAK));
+    private final Map<String, String> attributes = new HashMap<>();
     private final List<String> lines = new ArrayList<>();
     private final Map<String, Integer> anchors = new HashMap<>();
     private final List<Integer> headings = new ArrayList<>();
@@ -149,15 +147,7 @@ final class PlainText {
         return text;
     }
 
-    /** Keeps the words of links, code and emphasis. */
     private String withoutMarkup(String line) {
-        var text = withAttributes(line).replaceAll("\\[\\[[\\w-]+]]", "").replaceAll("<<(?:[\\w-]+,)?([^<>]+)>>", "$1")
-            .replaceAll("(?:xref:|link:|https?://)[^\\[\\s]+\\[([^]]*)]", "$1").replace('\u00b7', '-');
-        return withoutEmphasis(text.replaceAll("(\\^\\d+)\\^", "$1"));
-    }
-
-    private static String withoutEmphasis(String text) {
-        return CODE_OR_EMPHASIS.matcher(text).replaceAll(
-            found -> found.group(1) != null ? "$1" : Matcher.quoteReplacement(withoutEmphasis(found.group(3))));
+        return InlineMarkup.removeFrom(withAttributes(line)).replace('\u00b7', '-');
     }
 }
