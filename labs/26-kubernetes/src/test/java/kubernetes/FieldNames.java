@@ -8,8 +8,14 @@ import java.util.TreeMap;
 final class FieldNames {
     private static final List<String> KINDS = List.of("Service", "ConfigMap", "StatefulSet", "PodDisruptionBudget");
     private static final String CONTAINER = "spec.template.spec.containers";
+    /** Below these fields, a key is free text, or means something else. */
+    private static final List<String> NOT_CHECKED = List.of("annotations", "data", "namespaces", "downwardAPI", "dataSourceRef",
+        "updateStrategy");
+    /** A label can be called env or namespace. But a maxUnavailable among the labels is indented too far. */
+    private static final String LABEL = "(?i:.*(labels|selector))\\.[a-z]+";
     private static final String PROBE = "a probe";
     private static final Map<String, String> PLACES = places(Map.of(
+        "metadata", "namespace",
         "spec", "serviceName podManagementPolicy volumeClaimTemplates maxUnavailable minAvailable",
         CONTAINER, "env volumeMounts startupProbe livenessProbe readinessProbe",
         CONTAINER + ".volumeMounts", "mountPath",
@@ -28,7 +34,8 @@ final class FieldNames {
 
     static void require(List<Value> objects) {
         objects.forEach(object -> requireKind(object.get("kind")));
-        objects.forEach(object -> require(object, ""));
+        objects.stream().filter(object -> KINDS.contains(String.valueOf(object.get("kind").text())))
+            .forEach(object -> require(object, ""));
     }
 
     private static void requireKind(Value kind) {
@@ -42,7 +49,11 @@ final class FieldNames {
     private static void require(Value value, String path) {
         for (var entry : value.entries()) {
             var key = entry.key();
-            var place = path.endsWith("Probe") ? PROBE : path.replace("initContainers", "containers");
+            if (NOT_CHECKED.contains(key) || (path + "." + key).matches(LABEL)) {
+                continue;
+            }
+            var place = path.endsWith("Probe") ? PROBE
+                : path.endsWith(".metadata") ? "metadata" : path.replace("initContainers", "containers");
             var right = PLACES.get(key);
             if (right != null && !right.equals(place)) {
                 throw wrong(entry.value(), "%s belongs to %s, but it is in %s. Is the indentation right?".formatted(key, right,

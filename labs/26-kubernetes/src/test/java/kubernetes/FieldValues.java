@@ -12,6 +12,7 @@ final class FieldValues {
         "failureThreshold", "successThreshold", "terminationGracePeriodSeconds");
     private static final List<String> ACTIONS = List.of("exec", "tcpSocket", "httpGet", "grpc");
     private static final Set<String> ACCESS_MODES = Set.of("ReadWriteOnce", "ReadWriteOncePod", "ReadWriteMany", "ReadOnlyMany");
+    private static final String NAME = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
     private static final Pattern QUANTITY = Pattern.compile("(\\d+(?:\\.\\d+)?(?:[eE]\\d+)?)(?:([KMGTP])i|([kMGTP]))?");
 
     private FieldValues() {}
@@ -42,12 +43,17 @@ final class FieldValues {
         var names = Stream.concat(claims.stream().map(claim -> claim.get("metadata", "name")),
             manifest.statefulSet().get("template", "spec", "volumes").items().stream().map(volume -> volume.get("name")))
             .filter(name -> name.text() != null).toList();
-        names.forEach(name -> require(name.text().matches("[a-z0-9]([-a-z0-9]*[a-z0-9])?"), name,
+        names.forEach(name -> require(name.text().matches(NAME), name,
             "the name of a disk can have only small letters, digits and hyphens."));
         for (var mount : manifest.container().get("volumeMounts").items()) {
             require(!manifest.keepsData() || names.stream().anyMatch(name -> name.text().equals(mount.get("name").text())), mount,
                 "the pod has no disk with the name " + mount.get("name").text() + ".");
         }
+    }
+
+    static void requireNamespace(Value name) {
+        require(!name.isText() || name.isMissing() || name.text().matches(NAME), name,
+            "the name of a namespace can have only small letters, digits and hyphens.");
     }
 
     static void requireAccessMode(Value mode) {

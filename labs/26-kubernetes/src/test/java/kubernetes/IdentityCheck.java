@@ -32,11 +32,12 @@ class IdentityCheck {
     @Must("name")
     void name() {
         manifest.require("the service that names");
-        var service = manifest.object("Service").get("metadata", "name").text();
+        var service = manifest.service().get("metadata", "name").text();
         expect("serviceName", manifest.statefulSet().get("serviceName").text()).toBe(service,
             "Only with this name does DNS know mini-broker-0.mini-broker, so that the brokers find each other.");
-        expect("clusterIP of the service", manifest.object("Service").get("spec", "clusterIP").text()).toBe("None",
+        expect("clusterIP of the service", manifest.service().get("spec", "clusterIP").text()).toBe("None",
             "Only a headless service gives each pod a name in DNS.");
+        new References(manifest).requireService();
     }
 
     @Test
@@ -61,7 +62,7 @@ class IdentityCheck {
     void disk() throws Exception {
         manifest.require("volumeMounts", "volumeClaimTemplates");
         expect("readOnly of the disk", manifest.dataMount().get("readOnly").text()).toSatisfy(
-            !"true".equals(manifest.dataMount().get("readOnly").text()), "false", "The broker could not write a single record.");
+            !manifest.dataMount().get("readOnly").isTrue(), "false", "The broker could not write a single record.");
         try (var pods = Pods.of(manifest, Manifest.finished(), Map.of()).startAll(); var clients = pods.clients()) {
             try (var earlier = pods.clients()) {          // an open client would ask for a lost topic, and so create it again
                 earlier.createTopic("readings", 1);
@@ -112,8 +113,26 @@ class IdentityCheck {
         expect("podManagementPolicy", manifest.statefulSet().get("podManagementPolicy").text()).toBe("Parallel",
             "With the default, OrderedReady, mini-broker-1 is created when mini-broker-0 is ready. But that is ready when "
                 + "it has found a second broker. Both wait forever.");
-        expect("publishNotReadyAddresses", manifest.object("Service").get("spec", "publishNotReadyAddresses").text()).toBe("true",
+        expect("publishNotReadyAddresses", manifest.service().get("spec", "publishNotReadyAddresses").isTrue()).toBe(true,
             "Without it, DNS knows only pods that are ready. But a broker is ready only when it has found a second one.");
+    }
+
+    @Test
+    @DisplayName("each broker gets its settings, and finds the other voters")
+    @Must("together")
+    void voters() {
+        manifest.require("the service that names");
+        new References(manifest).requireOfPod();
+        expect("replicas", manifest.statefulSet().get("replicas").number(1)).toBe(Pods.COUNT,
+            "Each of our brokers is a voter, and the settings name three voters.");
+        var dns = new Dns(manifest);
+        manifest.voters().forEach((pod, host) -> {
+            var namespaceProblem = dns.namespaceProblem(pod, host);
+            expect("voter " + pod + " in KAFKA_CONTROLLER_QUORUM_VOTERS", host)
+                .ifSo(namespaceProblem.isPresent(), namespaceProblem.orElse(""))
+                .toSatisfy(dns.isOnly(pod, host), "a name of the pod " + manifest.podName(pod),
+                    "In DNS, a pod is called POD.SERVICE or POD.SERVICE.NAMESPACE.svc.");
+        });
     }
 
     @Test

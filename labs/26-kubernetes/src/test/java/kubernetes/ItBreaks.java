@@ -24,8 +24,9 @@ final class ItBreaks {
             System.out.println("  port 9093, for other brokers   " + (pods.answers(0, 9093) ? "open" : "closed"));
             System.out.println();
             var liveness = manifest.container().get("livenessProbe");
-            System.out.println("The liveness probe asks port " + Probes.port(liveness) + ".");
-            if (new Probes(manifest.container()).killsWithin(HOUR, port -> pods.answers(0, port)) > 0) {
+            var probes = new Probes(manifest.container());
+            System.out.println("The liveness probe asks port " + probes.port(liveness) + ".");
+            if (probes.killsWithin(HOUR, port -> pods.answers(0, port)) > 0) {
                 killAgainAndAgain(Probes.patienceSeconds(liveness));
             } else {
                 System.out.println("  10:00  the logs are checked, and all three brokers are ready");

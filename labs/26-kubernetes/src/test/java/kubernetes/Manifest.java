@@ -13,16 +13,21 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.reader.ReaderException;
 
-/** The objects in {@code mini-broker.yaml}. Returns what Kubernetes would make of them for one pod. */
+/**
+ * The objects in {@code mini-broker.yaml}. Returns what Kubernetes would make of them for one pod. The pods are in the namespace
+ * of their StatefulSet.
+ */
 final class Manifest {
     static final String FILE = "mini-broker.yaml";
     /** Names a system property with the path of another manifest. */
@@ -40,19 +45,33 @@ final class Manifest {
         "KAFKA_ADVERTISED_LISTENERS", manifest -> manifest.container().get("env").named("KAFKA_ADVERTISED_LISTENERS"),
         "livenessProbe", manifest -> manifest.container().get("livenessProbe"),
         "readinessProbe", manifest -> manifest.container().get("readinessProbe"),
-        "how many brokers", manifest -> manifest.budget());
-    private static final Pattern VARIABLE = Pattern.compile("\\$\\((\\w+)\\)");
+        "how many brokers", Manifest::limitOfBudget);
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\$|\\$\\(([\\w.-]+)\\)");
+    private static final Pattern VOTER = Pattern.compile("(\\d{1,9})@([^:,]*)");
+    private static final Pattern LABEL = Pattern.compile("metadata\\.(labels|annotations)\\['(.+)']");
 
     private final String text;
     private final List<Value> objects;
+    private final String kubectlNamespace;              // of the objects that name none
 
-    private Manifest(String text) {
+    Manifest(String text) {
+        this(text, "default");
+    }
+
+    private Manifest(String text, String kubectlNamespace) {
         if (text.isBlank()) {
             throw new AssertionError(FILE + " is empty. `./lab reset 26` restores it.");
         }
         this.text = text;
+        this.kubectlNamespace = kubectlNamespace;
         this.objects = parse(text);
         FieldNames.require(objects);
+        objects.forEach(object -> FieldValues.requireNamespace(object.get("metadata", "namespace")));
+    }
+
+    /** The same file after {@code kubectl apply --namespace}. */
+    Manifest appliedIn(String namespace) {
+        return new Manifest(text, namespace);
     }
 
     /** The learner's manifest. In the build of the project, it is the finished one, or the file that a property names. */
@@ -149,7 +168,51 @@ final class Manifest {
         return objects.stream().filter(object -> kind.equals(object.get("kind").text())).findFirst().orElse(Value.MISSING);
     }
 
-    List<Value> objects(String kind) {
+    /** The object of this kind and name in the pods' namespace, or else in another one. */
+    Value object(String kind, String name) {
+        return nearest(objects(kind).stream().filter(object -> Objects.equals(name, object.get("metadata", "name").text())));
+    }
+
+    private Value nearest(Stream<Value> candidates) {
+        return candidates.min(Comparator.comparing(object -> !isBesidePods(object))).orElse(Value.MISSING);
+    }
+
+    String namespace() {
+        return namespaceOf(object("StatefulSet"));
+    }
+
+    String namespaceOf(Value object) {
+        var namespace = object.get("metadata", "namespace");
+        return namespace.isText() && !namespace.isMissing() ? namespace.text() : kubectlNamespace;
+    }
+
+    boolean isBesidePods(Value object) {
+        return namespaceOf(object).equals(namespace());
+    }
+
+    /** True if an object has a namespace of its own, which kubectl cannot change. */
+    boolean namesNamespace() {
+        return !objects("Namespace").isEmpty()
+            || objects.stream().anyMatch(object -> !namespaceOf(object).equals(kubectlNamespace));
+    }
+
+    /** The service that {@code serviceName} names. If there is none, it is the one that it should name. */
+    Value service() {
+        var named = object("Service", statefulSet().get("serviceName").text());
+        var headless = nearest(objects("Service").stream().filter(each -> "None".equals(each.get("spec", "clusterIP").text())));
+        return Stream.of(named, headless).filter(service -> !service.isMissing()).findFirst().orElse(object("Service"));
+    }
+
+    Value budget() {
+        return nearest(objects("PodDisruptionBudget").stream());
+    }
+
+    /** A label that all pods have. */
+    Value label(String key) {
+        return statefulSet().get("template", "metadata", "labels", key);
+    }
+
+    private List<Value> objects(String kind) {
         return objects.stream().filter(object -> kind.equals(object.get("kind").text())).toList();
     }
 
@@ -157,13 +220,16 @@ final class Manifest {
         return object("StatefulSet").get("spec");
     }
 
+    /** The broker's container. */
     Value container() {
-        return statefulSet().get("template", "spec", "containers").items().stream().findFirst().orElse(Value.MISSING);
+        var containers = statefulSet().get("template", "spec", "containers");
+        return Stream.concat(Stream.of(containers.named("broker")), containers.items().stream())
+            .filter(container -> !container.isMissing()).findFirst().orElse(Value.MISSING);
     }
 
     /** How many pods may be stopped, or must run. */
-    private Value budget() {
-        var budget = object("PodDisruptionBudget").get("spec");
+    private Value limitOfBudget() {
+        var budget = budget().get("spec");
         return budget.get("minAvailable").isMissing() ? budget.get("maxUnavailable") : budget.get("minAvailable");
     }
 
@@ -172,13 +238,17 @@ final class Manifest {
         return object("StatefulSet").get("metadata", "name").text() + "-" + pod;
     }
 
+    static String podIp(int pod) {
+        return "10.244.1." + (10 + pod);
+    }
+
     /** The environment variables in one pod. A reference such as $(POD_NAME) finds only variables that are defined before it. */
     Map<String, String> environment(int pod) {
         var variables = new LinkedHashMap<String, String>();
         for (var source : container().get("envFrom").items()) {
-            var name = source.get("configMapRef", "name").text();
-            objects("ConfigMap").stream().filter(map -> map.get("metadata", "name").text().equals(name))
-                .forEach(map -> map.get("data").entries().forEach(entry -> variables.put(entry.key(), entry.value().text())));
+            var prefix = Objects.toString(source.get("prefix").text(), "");
+            dataOf(source.get("configMapRef")).entries()
+                .forEach(entry -> variables.put(prefix + entry.key(), Objects.toString(entry.value().text(), "")));
         }
         for (var variable : container().get("env").items()) {
             variables.put(variable.get("name").text(), valueOf(variable, pod, variables));
@@ -186,21 +256,45 @@ final class Manifest {
         return variables;
     }
 
+    /** The hosts in KAFKA_CONTROLLER_QUORUM_VOTERS, by node id. */
+    Map<Integer, String> voters() {
+        var hosts = new LinkedHashMap<Integer, String>();
+        VOTER.matcher(environment(0).getOrDefault("KAFKA_CONTROLLER_QUORUM_VOTERS", "")).results()
+            .forEach(voter -> hosts.put(Integer.parseInt(voter.group(1)), voter.group(2)));
+        return hosts;
+    }
+
+    /** A pod sees only the config maps of its namespace. */
+    private Value dataOf(Value reference) {
+        var map = object("ConfigMap", reference.get("name").text());
+        return isBesidePods(map) ? map.get("data") : Value.MISSING;
+    }
+
     private String valueOf(Value variable, int pod, Map<String, String> before) {
         var field = variable.get("valueFrom", "fieldRef", "fieldPath").text();
         if (field != null) {
-            return switch (field) {
-                case "metadata.name" -> podName(pod);
-                case "metadata.namespace" -> "default";
-                case "metadata.labels['apps.kubernetes.io/pod-index']" -> String.valueOf(pod);
-                case "metadata.labels['statefulset.kubernetes.io/pod-name']" -> podName(pod);
-                case "status.podIP" -> "10.244.1." + (10 + pod);
-                default -> "";
-            };
+            return fieldOf(pod, field);
+        }
+        var setting = variable.get("valueFrom", "configMapKeyRef");
+        if (!setting.isMissing()) {
+            return Objects.toString(dataOf(setting).get(setting.get("key").text()).text(), "");
         }
         var value = variable.get("value").text();
-        return value == null ? "" : VARIABLE.matcher(value).replaceAll(reference ->
-            Matcher.quoteReplacement(before.getOrDefault(reference.group(1), reference.group())));
+        return value == null ? "" : VARIABLE.matcher(value).replaceAll(reference -> Matcher.quoteReplacement(
+            reference.group(1) == null ? "$" : before.getOrDefault(reference.group(1), reference.group())));
+    }
+
+    /** What the downward API finds at a {@code fieldPath}. */
+    private String fieldOf(int pod, String path) {
+        var label = LABEL.matcher(path);
+        return switch (path) {
+            case "metadata.name", "metadata.labels['statefulset.kubernetes.io/pod-name']" -> podName(pod);
+            case "metadata.namespace" -> namespace();
+            case "metadata.labels['apps.kubernetes.io/pod-index']" -> String.valueOf(pod);
+            case "status.podIP" -> podIp(pod);
+            default -> !label.matches() ? ""
+                : Objects.toString(statefulSet().get("template", "metadata", label.group(1), label.group(2)).text(), "");
+        };
     }
 
     /**

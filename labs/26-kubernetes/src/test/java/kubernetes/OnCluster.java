@@ -24,6 +24,11 @@ final class OnCluster {
                 stop("step " + step + " is not green yet. On a real cluster, nobody completes your manifest.");
             }
         }
+        if (!fitsAnyNamespace(manifest)) {
+            stop("this command uses a namespace of its own, which it deletes afterwards, but your manifest names another one. "
+                + "Remove metadata.namespace and any Namespace object. In an address, write POD.SERVICE, or take the namespace "
+                + "from the pod's field metadata.namespace.");
+        }
         requireCluster();
         requireMachines();
         var file = Files.writeString(Files.createTempFile("mini-broker-", ".yaml"), manifest.text());
@@ -44,6 +49,14 @@ final class OnCluster {
         if (!problem.isEmpty()) {
             stop(problem);
         }
+    }
+
+    /** False if an object or an address names a namespace. */
+    static boolean fitsAnyNamespace(Manifest manifest) {
+        var applied = manifest.appliedIn(NAMESPACE);
+        var dns = new Dns(applied);
+        return !applied.namesNamespace() && dns.isOnly(0, Pods.hostOf(Pods.addressOf(applied, 0)))
+            && applied.voters().entrySet().stream().allMatch(voter -> dns.isOnly(voter.getKey(), voter.getValue()));
     }
 
     private static void restartWithProducer() throws IOException, InterruptedException {

@@ -36,7 +36,7 @@ final class Pods implements AutoCloseable {
         "num.partitions", String.valueOf(COUNT));
     private static final int PATIENCE_MS = 3_000;
     private static final int CLIENTS = 9092;
-    private static final Pattern ADDRESS = Pattern.compile("(?:.*,)?PLAINTEXT://([^:/,]*):(\\d+)(?:,.*)?");
+    private static final Pattern ADDRESS = Pattern.compile("(?s)(?:.*,)?\\s*PLAINTEXT://([^:/,]*):(\\d+)\\s*(?:,.*)?");
 
     private final Manifest disks;
     private final Manifest addresses;
@@ -59,8 +59,8 @@ final class Pods implements AutoCloseable {
     /**
      * No pod runs yet.
      *
-     * @param disks     says what a new pod finds on its disk, and which service names the pods
-     * @param addresses says what the brokers tell their clients
+     * @param disks     says what a new pod finds on its disk
+     * @param addresses says what the brokers tell their clients, and which names DNS knows
      * @param settings  of server.properties, for all brokers
      */
     static Pods of(Manifest disks, Manifest addresses, Map<String, String> settings) {
@@ -107,7 +107,7 @@ final class Pods implements AutoCloseable {
             "controller.quorum.voters", voters.collect(Collectors.joining(",")),
             "controller.listener.names", "CONTROLLER",
             "listeners", "PLAINTEXT://127.0.0.1:" + ports.get(pod) + ",CONTROLLER://127.0.0.1:" + ports.get(COUNT + pod),
-            "advertised.listeners", "PLAINTEXT://127.0.0.1:" + portBehind(addressOf(pod)),
+            "advertised.listeners", "PLAINTEXT://127.0.0.1:" + portBehind(addressOf(addresses, pod)),
             "log.dirs", folder.resolve(disks.podName(pod)).toString(),
             "default.replication.factor", "3",
             "min.insync.replicas", "2"));
@@ -141,24 +141,21 @@ final class Pods implements AutoCloseable {
     // ---- addresses ----
 
     /** What a broker tells its clients: HOST:PORT. Without the setting, it is the host name of its pod. */
-    String addressOf(int pod) {
-        var listeners = addresses.environment(pod).getOrDefault("KAFKA_ADVERTISED_LISTENERS",
-            "PLAINTEXT://" + addresses.podName(pod) + ":" + CLIENTS);
+    static String addressOf(Manifest manifest, int pod) {
+        var listeners = manifest.environment(pod).getOrDefault("KAFKA_ADVERTISED_LISTENERS",
+            "PLAINTEXT://" + manifest.podName(pod) + ":" + CLIENTS);
         var address = ADDRESS.matcher(listeners);
         return address.matches() ? address.group(1) + ":" + address.group(2) : listeners;
     }
 
-    /** Plays DNS: returns the port of the broker that a client reaches. If there is none, nothing listens at that port. */
+    static String hostOf(String address) {
+        return address.replaceFirst(":\\d+$", "");
+    }
+
+    /** Returns the port of the broker that a client reaches. If there is none, nothing listens at that port. */
     private int portBehind(String address) {
-        var service = disks.statefulSet().get("serviceName").text();
-        var suffix = "(\\.default(\\.svc(\\.cluster\\.local)?)?)?:" + CLIENTS;
-        for (int pod = 0; pod < COUNT; pod++) {
-            if (address.matches(Pattern.quote(disks.podName(pod) + "." + service) + suffix)
-                    || address.equals("10.244.1." + (10 + pod) + ":" + CLIENTS)) {
-                return ports.get(pod);
-            }
-        }
-        return address.matches(Pattern.quote(String.valueOf(service)) + suffix) ? ports.get(0) : ports.get(2 * COUNT);
+        var pod = new Dns(addresses).podAt(hostOf(address));
+        return ports.get(pod.isPresent() && address.endsWith(":" + CLIENTS) ? pod.getAsInt() : 2 * COUNT);
     }
 
     /** True if this port of the container is open: 9092 for clients, 9093 for the other brokers. */

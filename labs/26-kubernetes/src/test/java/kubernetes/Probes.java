@@ -35,8 +35,16 @@ record Probes(Value container) {
         return passes(container.get("readinessProbe"), answers);
     }
 
-    private static boolean passes(Value probe, IntPredicate answers) {
-        return probe.isMissing() || answers.test(port(probe));
+    private boolean passes(Value probe, IntPredicate answers) {
+        return probe.isMissing() || answers.test(port(probe)) && (!asksForReadiness(probe) || answers.test(9092));
+    }
+
+    /** True if our probe also waits until clients can use the broker. {@code env -i} hides the container's variables from it. */
+    boolean asksForReadiness(Value probe) {
+        var command = command(probe);
+        var inherits = command.contains("probe") && !command.matches("(?s).*env\\W+-i\\W.*");
+        return command.contains("--ready") || command.contains("PROBE_READY=true")
+            || inherits && "true".equals(container.get("env").named("PROBE_READY").get("value").text());
     }
 
     /** The time without an answer until Kubernetes acts. The numbers are its defaults. */
@@ -62,7 +70,7 @@ record Probes(Value container) {
 
     /** Returns how many brokers may be stopped at the same time, as text; null if there is no limit. */
     static String mostStopped(Manifest manifest) {
-        var budget = manifest.object("PodDisruptionBudget").get("spec");
+        var budget = manifest.budget().get("spec");
         var least = budget.get("minAvailable");
         var most = budget.get("maxUnavailable");
         return least.isMissing() && most.isMissing() ? null
@@ -70,7 +78,7 @@ record Probes(Value container) {
     }
 
     /** Kubernetes rounds a percentage up. */
-    private static int pods(Value limit) {
+    static int pods(Value limit) {
         var text = String.valueOf(limit.text());
         return text.matches("\\d{1,3}%") ? (Pods.COUNT * Integer.parseInt(text.replace("%", "")) + 99) / 100 : limit.number(0);
     }
@@ -83,10 +91,10 @@ record Probes(Value container) {
     }
 
     /** The port in {@code tcpSocket} or in the command; -1 if there is none. */
-    static int port(Value probe) {
+    int port(Value probe) {
         var port = probe.get("tcpSocket", "port");
         if (!port.isMissing()) {
-            return port.number("quorum".equals(port.text()) ? 9093 : 9092);
+            return port.number(container.get("ports").named(port.text()).get("containerPort").number(-1));
         }
         return probe.get("exec", "command").items().stream().map(Value::text).flatMap(word -> PORT.matcher(word).results())
             .mapToInt(found -> Integer.parseInt(found.group())).findFirst().orElse(-1);

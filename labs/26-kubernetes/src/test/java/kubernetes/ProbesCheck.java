@@ -7,6 +7,7 @@ import brokerfromscratch.testkit.check.Must;
 import brokerfromscratch.testkit.check.Step;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -14,9 +15,10 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Restart only what is broken")
 class ProbesCheck {
     private static final int START_SECONDS = 20;          // on a busy machine; the defaults of Kubernetes are patient enough
-    private static final Pattern COMMAND =
-        Pattern.compile("\\[(\"java\", (\"-X[^\"]+\", )*\"@probe\", \"|"
-            + "\"(/bin/)?(ba)?sh\", \"-c\", \"(exec )?java (-X\\S+ )*@probe )\\d+\"]");
+    private static final Pattern COMMAND = Pattern.compile(
+        "((env PROBE_READY=true )?java|(env (-i )?(PROBE_READY=true )?)?/opt/java/bin/java)"
+            + " (-X\\S+ )*@(/opt/mini-broker/)?probe (--ready )?\\d+");
+    private static final Pattern SHELL = Pattern.compile("(?s)\\[\"(?:/bin/)?(?:ba)?sh\", \"-c\", \"(?:exec )?(.*?)\\s*\"]");
 
     private final Manifest manifest = Manifest.yours();
     private final Probes probes = new Probes(manifest.container());
@@ -45,8 +47,10 @@ class ProbesCheck {
             var killer = probes.killer(port -> pods.answers(0, port));
             expect("mini-broker-0 without the others", killer.isMissing() ? "never killed"
                     : "killed after " + Probes.patienceSeconds(killer) + " s, by the probe in line " + killer.line())
-                .ifSo(Probes.port(killer) == 9092, "this probe asks port 9092. That opens when the log is checked and a second "
+                .ifSo(probes.port(killer) == 9092, "this probe asks port 9092. That opens when the log is checked and a second "
                     + "broker is there, which can take any time.")
+                .ifSo(probes.asksForReadiness(killer), "with --ready or PROBE_READY=true, this probe also fails while the broker "
+                    + "waits for the others. That question belongs in the readinessProbe.")
                 .toBe("never killed", "It is healthy, and only its port 9093 is open. If it is killed, it begins again.");
         }
     }
@@ -94,10 +98,14 @@ class ProbesCheck {
     @Must("budget")
     void budget() {
         manifest.require("how many brokers");
-        FieldValues.requireOneLimit(manifest.object("PodDisruptionBudget").get("spec"));
+        new References(manifest).requireBudget();
+        FieldValues.requireOneLimit(manifest.budget().get("spec"));
         expect("brokers that may be stopped at the same time", Probes.mostStopped(manifest)).toBe("1",
             "Two of three brokers are a majority, so a second one must not stop. And with 0, nobody can empty a machine for "
                 + "maintenance. Kubernetes rounds a percentage up.");
+        var perUpdate = manifest.statefulSet().get("updateStrategy", "rollingUpdate", "maxUnavailable");
+        FieldValues.require(Probes.pods(perUpdate) <= 1, perUpdate,
+            "an update would stop several brokers at the same time. The budget limits only evictions.");
     }
 
     private void requireCommand(String name) {
@@ -106,15 +114,17 @@ class ProbesCheck {
         FieldValues.require(probe.get("httpGet").isMissing(), probe.get("httpGet"),
             "the " + name + " uses httpGet. The ports of a broker use Kafka's protocol, and not HTTP.");
         var command = probe.get("exec", "command");
-        var words = Probes.command(probe);
-        if (name.equals("readinessProbe")) {
-            words = words.replaceFirst("(@probe(\", \"| ))--ready\\2", "$1").replace("-i\", \"PROBE_READY=true", "-i");
-        }
-        words = words.replace("\"env\", \"-i\", \"/opt/java/bin/java\"", "\"java\"");       // as in our chart
-        FieldValues.require(probe.get("exec").isMissing() || COMMAND.matcher(words).matches(),
+        FieldValues.require(probe.get("exec").isMissing() || COMMAND.matcher(commandLine(probe)).matches(),
             command.isMissing() ? probe : command, "the command of the " + name + " is " + Probes.command(probe) + ".\n"
                 + "It must be a list of three strings: [\"java\", \"@probe\", \"PORT\"]. The first is the program, and the "
                 + "others are its arguments.");
+    }
+
+    /** The program and its arguments, separated by blanks. Without a shell, a number or a string with a blank is no argument. */
+    private static String commandLine(Value probe) {
+        var shell = SHELL.matcher(Probes.command(probe));
+        return shell.matches() ? shell.group(1).replaceAll("[\"']", "") : probe.get("exec", "command").items().stream()
+            .map(word -> word.isText() && !word.text().contains(" ") ? word.text() : "?").collect(Collectors.joining(" "));
     }
 
     @Test

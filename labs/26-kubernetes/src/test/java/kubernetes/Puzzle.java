@@ -16,7 +16,7 @@ final class Puzzle {
             pods.startAll();
             System.out.println("The others have started. They tell clients to use these addresses:");
             for (int pod = 0; pod < Pods.COUNT; pod++) {
-                System.out.println("  mini-broker-" + pod + "  " + pods.addressOf(pod));
+                System.out.println("  mini-broker-" + pod + "  " + Pods.addressOf(manifest, pod));
             }
             System.out.println("A client writes a record to each broker:");
             pods.writeToEach("readings").forEach(error -> System.out.println("  " + (error.isEmpty() ? "acknowledged" : error)));

@@ -73,6 +73,11 @@ record Value(int line, Node node) {
         return node != null && node.getTag().equals(Tag.STR);
     }
 
+    /** YAML 1.1, which kubectl reads, has several words for true. */
+    boolean isTrue() {
+        return node != null && node.getTag().equals(Tag.BOOL) && text().matches("(?i)true|yes|on");
+    }
+
     int number(int otherwise) {
         return text() == null || !text().matches("\\d{1,9}") ? otherwise : Integer.parseInt(text());
     }

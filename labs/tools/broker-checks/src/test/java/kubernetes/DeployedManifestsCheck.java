@@ -37,6 +37,7 @@ class DeployedManifestsCheck {
         identity.id();
         identity.disk();
         identity.together();
+        identity.voters();
         new AddressCheck().reach();
         var probes = new ProbesCheck();
         probes.valid();
