@@ -64,6 +64,11 @@ public final class StreamDriver implements AutoCloseable {
         } catch (TopologyException e) {
             throw new CheckFailure("the topology", "steps that Kafka Streams can run", e.getMessage(),
                     "Kafka Streams rejected the topology before the first record.");
+        } catch (NoClassDefFoundError e) {
+            expect("the kind of a store", "one in RocksDB").toSatisfy(!String.valueOf(e.getMessage()).contains("rocksdb"),
+                    "one in memory", "Persistent and versioned stores need RocksDB, which the labs do not download. With "
+                            + "Materialized.as(name), a store is in memory here, and its changelog restores it.");
+            throw e;
         }
     }
 
@@ -82,18 +87,20 @@ public final class StreamDriver implements AutoCloseable {
             throw new CheckFailure("steps that read " + topic, "one", "none", "The input of the program is in this topic.");
         } catch (StreamsException e) {
             Throwable cause = e;
+            var isForRepartition = false;
             while (cause.getCause() != null) {
+                isForRepartition |= String.valueOf(cause.getMessage()).contains("-repartition");
                 cause = cause.getCause();
             }
             if (cause instanceof ClassCastException) {
-                expectRightType(cause);
+                expectRightType(cause, isForRepartition);
             }
             throw cause instanceof RuntimeException own ? own : e;          // its stack trace has the learner's line
         }
     }
 
     /** Fails if the cast is that of a serializer, or of a step that gets a list. Other casts are the program's own. */
-    private void expectRightType(Throwable failure) {
+    private void expectRightType(Throwable failure, boolean isForRepartition) {
         var cast = CAST.matcher(String.valueOf(failure.getMessage()));
         if (cast.find()) {
             var found = cast.group(1);
@@ -104,6 +111,8 @@ public final class StreamDriver implements AutoCloseable {
                     .mustIf(isInStore, storeRequirement)
                     .ifSo(found.contains("List"), "a value is a list. flatMapValues makes a record of each element.")
                     .ifSo(found.endsWith("Windowed"), WINDOWED_KEY)
+                    .ifSo(isForRepartition, "the record goes to a repartition topic, which repartition() adds, and so does "
+                            + "grouping or joining by a new key. If the key is already the right one, you need no such topic.")
                     .toSatisfy(!isInSerializer && !found.contains("List") && !found.endsWith("Windowed"), cast.group(2),
                             "Each key and value needs a serde for its type, and the settings name serdes for strings. A store "
                                     + "gets another one with withValueSerde(...), groupBy with Grouped.with(...), and a topic "
