@@ -295,7 +295,9 @@ class GatewayCheck {
             "The gateway forgets what is acknowledged. If only one broker has the reading then, it is lost with this broker.");
         expect("enable.idempotence", config.getBoolean("enable.idempotence")).toBe(true,
             "Without it, a retry can store a batch twice. retries=0 also switches it off.");
-        expect("delivery.timeout.ms", config.getInt("delivery.timeout.ms")).toBe(20_000, "It limits all retries together.");
+        expect("delivery.timeout.ms", config.getInt("delivery.timeout.ms")).toBe(20_000,
+            "It limits all retries together. The step asks for 20 seconds: with less, the producer gives up too early, and with "
+                + "more, the upload waits too long.");
         long attemptMs = config.getLong("linger.ms") + config.getInt("request.timeout.ms");
         expect("linger.ms + request.timeout.ms", attemptMs).toSatisfy(attemptMs < 20_000, "less than 20000",
             "One attempt must leave time for a retry. If it is longer than delivery.timeout.ms, the producer does not start.");

@@ -27,6 +27,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @DisplayName("Commit before or after the work")
 @ExtendWith(ShortSleeps.class)
 class MonitorCheck {
+    private static final String ATTEMPTS = "Counting attempts belongs in the work, which can write to a dead letter queue. "
+        + "atLeastOnce has no such queue, so a reading that it gives up is lost.";
+
     private static List<String> missingIn(List<String> processed) {
         return SmallTopic.ALL.stream().filter(name -> !processed.contains(name)).toList();
     }
@@ -121,8 +124,10 @@ class MonitorCheck {
         for (var failing : SmallTopic.ALL) {
             var thrown = new ArrayList<RuntimeException>();
             var missing = missingIn(new SmallTopic().failAt(failing, 1, thrown));
-            expect("the exceptions that the caller has seen", thrown.size()).toBe(1,
-                "The work has thrown one exception, for " + failing + ". The caller needs it to report it, and to wait.");
+            expect("the exceptions that the caller has seen", thrown.size())
+                .ifSo(thrown.isEmpty() && missing.isEmpty(), "atLeastOnce repeats the work itself. " + ATTEMPTS)
+                .toBe(1, "The work has thrown one exception, for " + failing + ". The caller needs it to report it, and to "
+                    + "wait.");
             expect("the readings that were skipped after an exception for " + failing, missing)
                 .ifGot(List.of("a1", "a2", "b1", "b2", "c1", "c2"),
                     "after the exception, each position is still at the end of the poll.")
@@ -132,7 +137,7 @@ class MonitorCheck {
         }
         expect("the readings that were skipped after 200 exceptions for b1",
             missingIn(new SmallTopic().failAt("b1", 200, new ArrayList<>()))).toBe(List.of(),
-            "The work succeeds at the next attempt. Until then, the caller calls atLeastOnce again and again.");
+            "The work succeeds at the next attempt. Until then, the caller calls atLeastOnce again and again. " + ATTEMPTS);
     }
 
     @Test
