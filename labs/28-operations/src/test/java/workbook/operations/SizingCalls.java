@@ -58,7 +58,9 @@ public final class SizingCalls {
         var most = mostNeeded + (mostNeeded + 1) / 2;
         var rounding = roundedUp(Math.max(0, least - 1_000), 1_000_000);
         expect("its result", found)
-            .toSatisfy(found >= least - rounding && found <= most + rounding, "from " + least + " to " + most, "");
+            .toSatisfy(found >= least - rounding && found <= most + rounding, "from " + least + " to " + most,
+                found < least ? "" : "This is enough, but all headroom together may add at most 50%, even for a small load. "
+                    + "Rounding up to a multiple of the brokers, or room for a lost broker, can add more, so limit it.");
         return found;
     }
 
