@@ -65,7 +65,7 @@ class IdentityCheck {
             !manifest.dataMount().get("readOnly").isTrue(), "false", "The broker could not write a single record.");
         try (var pods = Pods.of(manifest, Manifest.finished(), Map.of()).startAll(); var clients = pods.clients()) {
             try (var earlier = pods.clients()) {          // an open client would ask for a lost topic, and so create it again
-                earlier.createTopic("readings", 1);
+                Pods.createTopic(earlier, "readings");
                 earlier.producer().send(new ProducerRecord<>("readings", "container-7", "-18.2")).get();
             }
             pods.replaceAll();

@@ -27,7 +27,7 @@ class MomentCheck {
     @DisplayName("a producer continues during a rolling restart, and each of its records is there")
     void rollingRestart() throws Exception {
         try (var pods = Pods.of(Manifest.forStep(1), Manifest.forStep(2), Map.of()).startAll(); var clients = pods.clients()) {
-            clients.createTopic("readings", 1);
+            Pods.createTopic(clients, "readings");
             var producer = clients.producer(Map.of("delivery.timeout.ms", 20_000, "linger.ms", 0));
             for (int pod = Pods.COUNT - 1; pod >= 0; pod--) {                       // Kubernetes begins with the last one
                 int restarted = pod;

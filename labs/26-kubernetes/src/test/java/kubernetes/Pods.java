@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import minibroker.BrokerConfig;
 import minibroker.EmbeddedBroker;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 
 /**
  * Three brokers in place of the pods mini-broker-0 to mini-broker-2. This is no Kubernetes: it takes from the manifest what a new
@@ -176,6 +177,21 @@ final class Pods implements AutoCloseable {
 
     Clients clients() {
         return Clients.of(ports.subList(0, COUNT).stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")));
+    }
+
+    /** Creates a topic with three replicas. On a busy computer, a broker that has just started can be fenced for a moment. */
+    static void createTopic(Clients clients, String topic) {
+        Patience.await("three brokers are available").until(() -> {
+            try {
+                clients.createTopic(topic, 1);
+                return true;
+            } catch (ExecutionException e) {
+                if (e.getCause() instanceof InvalidReplicationFactorException) {
+                    return false;
+                }
+                throw e;
+            }
+        });
     }
 
     /**
