@@ -161,7 +161,8 @@ public final class Course {
         var route = route(progress).map(Route::labs).orElse(List.of());
         var onRoute = firstOpen(own.contains(done) ? own.subList(own.indexOf(done), own.size()) : List.of(), done, progress)
             .or(() -> firstOpen(route, done, progress));
-        var isFinaleLeft = route(progress).filter(chosen -> !progress.isFinalePassed(chosen)).isPresent();
+        var isFinaleLeft = route(progress).filter(chosen -> chosen.isFinished(progress) && !progress.isFinalePassed(chosen))
+            .isPresent();
         return route.contains(done) || isFinaleLeft ? onRoute : onRoute.or(() -> firstOpen(numbers(labs()), done, progress));
     }
 
