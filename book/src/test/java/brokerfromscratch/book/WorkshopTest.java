@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -78,8 +79,11 @@ class WorkshopTest {
     }
 
     @Test
-    @DisplayName("of ours has its timetable in the book, and all core steps of its labs")
+    @DisplayName("of ours has its timetable in the book, and all core steps of its labs, unless it is planned with fewer")
     void ours() throws IOException {
+        // A day has no room for three complete labs, and operators write no Java.
+        var fewerSteps = Map.of("applications 07", 0, "applications 10", 1, "applications 12", 1, "applications 23", 1,
+            "operations 13", 0, "operations 28", 0, "operations 29", 0);
         var problems = new Problems();
         var page = Files.readString(ROOT.resolve("book/teaching.adoc"));
 
@@ -88,8 +92,9 @@ class WorkshopTest {
             for (var deck : workshop.slides().stream().map(Deck.Slide::deck).distinct().toList()) {
                 var core = new StepSlides(ROOT, deck.name()).in(deck.text()).stream()
                     .filter(step -> step.yaml().get("kind").equals("core")).map(StepSlides.Step::id).toList();
+                var planned = fewerSteps.getOrDefault(workshop.name() + " " + deck.number(), core.size());
                 assertThat(workshop.slides()).filteredOn(slide -> slide.deck().equals(deck)).map(Deck.Slide::id)
-                    .filteredOn(core::contains).isEqualTo(core);
+                    .filteredOn(core::contains).isEqualTo(core.subList(0, planned));
             }
         });
         assertThat(problems.all()).isEmpty();
