@@ -111,7 +111,7 @@
     const term = taught(wanted);
     const exact = named(wanted, name => name === wanted);
     const ranked = [...search.search(wanted), ...(term.length ? search.search(term[0].terms[0]) : [])];
-    const first = /\w[._]\w|--\w|^lab [a-z]/.test(wanted)
+    const first = /\w([._]|: )\w|--\w|^lab [a-z]/.test(wanted)
       ? [...exact, ...term, ...(exact.length ? [] : named(wanted, name => name.includes(wanted))), ...literal(wanted, ranked)]
       : [...term, ...exact];
     const hits = [...first, ...ranked].filter((hit, i, all) => all.findIndex(other => other.id === hit.id) === i);
