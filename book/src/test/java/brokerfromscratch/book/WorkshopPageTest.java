@@ -58,7 +58,7 @@ class WorkshopPageTest {
         assertThat(seen).hasSameSizeAs(browser.texts(".slides > section")).startsWith("welcome", "plan").endsWith("end")
             .containsSequence((Object[]) someSlides.split(" "));
         assertThat(browser.run("return Reveal.getSlides().reduce((sum, slide) => sum + slide.dataset.timing / 60, 0)"))
-            .isEqualTo((long) workshop.minutes() - workshop.spare());
+            .isEqualTo(workshop.parts().stream().mapToLong(Workshop.Part::minutes).sum());
         assertThat(browser.texts(".pause time")).allMatch(time -> time.startsWith(", until "));
         assertThat(browser.errors()).isEmpty();
     }
