@@ -1,7 +1,6 @@
 package brokerfromscratch.incidents.play;
 
 import brokerfromscratch.brokers.BrokerCluster;
-import brokerfromscratch.brokers.machine.BrokerFailure;
 import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.incidents.cases.Incident;
 import brokerfromscratch.incidents.scene.Scene;
@@ -37,9 +36,9 @@ record GameHost(IncidentFolder folder, CommandFiles commandFiles, BrokerCode cod
                 terminal.say("The incident has ended after %d hours.", LONGEST_GAME.toHours());
             }
             return attempt.isLeft();
-        } catch (BrokerFailure e) {
+        } catch (Exception e) {
             if (isEnding()) {
-                return false;                       // Ctrl-C has killed a broker that was starting
+                return false;                       // Ctrl-C has ended a broker or a tool that was starting
             }
             throw e;
         }
