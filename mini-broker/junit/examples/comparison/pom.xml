@@ -67,7 +67,7 @@
         <dependency>
           <groupId>brokerfromscratch</groupId>
           <artifactId>mini-broker-junit</artifactId>
-          <version>7-SNAPSHOT</version>
+          <version>8-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>

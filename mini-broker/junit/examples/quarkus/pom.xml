@@ -36,7 +36,7 @@
     <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>mini-broker-junit</artifactId>
-      <version>7-SNAPSHOT</version>
+      <version>8-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
