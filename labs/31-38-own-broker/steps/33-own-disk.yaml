@@ -11,7 +11,7 @@ steps:
     title: Survive a kill
     kind: core
     minutes: 45
-    file: Alone.java, State.java
+    file: SingleNode.java, State.java
     hints:
       - level: question
         text: |

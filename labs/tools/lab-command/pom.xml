@@ -52,6 +52,10 @@
       <artifactId>jackson-dataformat-csv</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+    </dependency>
+    <dependency>
       <!-- silenced by simplelogger.properties: what the clients have to say while a broker is dead is not for the reader -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>

@@ -1,7 +1,7 @@
 seen: "Metadata names no controller"
 step: 2
 file: MetadataRequests.java
-replace: ".setControllerId(cluster.leaderId())"
+replace: "response.setControllerId(self.id());"
 with: ""
 caughtBy: MetadataCheck.itself
 message: "sends CreateTopics to the controller"

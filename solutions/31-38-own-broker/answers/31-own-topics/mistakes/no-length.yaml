@@ -1,6 +1,6 @@
 seen: "A response is written without its length"
 step: 1
-file: Server.java
+file: Frames.java
 replace: "out.writeInt(frame.length);"
 with: ""
 caughtBy: VersionsCheck.offers

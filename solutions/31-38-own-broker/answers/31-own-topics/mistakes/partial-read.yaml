@@ -1,7 +1,7 @@
 seen: "One read is taken for a complete request"
 step: 1
-file: Server.java
-replace: "in.readFully(frame);"
-with: "in.read(frame);"
+file: Frames.java
+replace: "var frame = in.readNBytes(length);"
+with: "var frame = new byte[length];\n        in.read(frame);"
 caughtBy: VersionsCheck.frames
 message: "readFully"

@@ -1,6 +1,6 @@
 seen: "The program answers with text"
 step: 1
-file: Server.java
+file: Frames.java
 replace: "out.writeInt(frame.length);"
 with: "out.writeBytes(\"Hello, client\");"
 caughtBy: VersionsCheck.offers

@@ -1,7 +1,7 @@
 seen: "The program prints in an endless loop"
 step: 1
 file: Main.java
-replace: "var state = new State();"
-with: "var state = new State(); while (state != null) { System.out.println(\"waiting \".repeat(100)); }"
+replace: "var broker = "
+with: "while (settings != null) { System.out.println(\"waiting \".repeat(100)); }\n        var broker = "
 caughtBy: VersionsCheck.offers
 message: "prints without end"

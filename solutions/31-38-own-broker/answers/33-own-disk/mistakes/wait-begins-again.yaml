@@ -1,7 +1,7 @@
 seen: "Each wake-up gives a Fetch its whole time again"
 step: 4
 file: ReadRequests.java
-replace: "state.await(deadline - State.nowMs());"
-with: "state.await(deadline - State.nowMs());\n            deadline = State.nowMs() < deadline ? State.nowMs() + asked.maxWaitMs() : deadline;"
+replace: "state.await(deadlineMs - State.nowMs());"
+with: "state.await(deadlineMs - State.nowMs());\n            deadlineMs = State.nowMs() < deadlineMs ? State.nowMs() + asked.maxWaitMs() : deadlineMs;"
 caughtBy: WaitingCheck.deadline
 message: "does not begin again"

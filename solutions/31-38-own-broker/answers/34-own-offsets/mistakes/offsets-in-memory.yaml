@@ -1,7 +1,7 @@
 seen: "Commits do not go through the journal"
 step: 1
-file: GroupRequests.java
-replace: "return cluster.commit(request);"
-with: "return state.apply(request);"
+file: Broker.java
+replace: "OFFSET_COMMIT -> cluster.commit(request);"
+with: "OFFSET_COMMIT -> state.apply(request);"
 caughtBy: OffsetsCheck.committed
 message: "after a kill"

@@ -1,7 +1,7 @@
 seen: "A member joins although it shares no protocol with the others"
 step: 1
 file: Group.java
-replace: "sharedProtocol(request).isEmpty()"
-with: "request.protocols().isEmpty()"
+replace: "sharedProtocol(asked).isEmpty()"
+with: "asked.protocols().isEmpty()"
 caughtBy: RebalanceCheck.protocols
 message: "No plan can suit both"

@@ -1,6 +1,6 @@
 seen: "The error of a follower is also set for the whole Fetch response"
 step: 2
-file: Broker.java
+file: Redirect.java
 replace: "fetch.setErrorCode(Errors.NONE.code());"
 with: ""
 caughtBy: RedirectCheck.redirects

@@ -1,7 +1,7 @@
 seen: "Only the leader gives out producer ids"
 step: 2
-file: Broker.java
-replace: "FIND_COORDINATOR, INIT_PRODUCER_ID, "
-with: "FIND_COORDINATOR, "
+file: Redirect.java
+replace: "FIND_COORDINATOR, INIT_PRODUCER_ID"
+with: "FIND_COORDINATOR"
 caughtBy: RedirectCheck.redirects
 message: "InitProducerId to any node"

@@ -1,7 +1,7 @@
 seen: "A replaced leader never answers the requests that wait"
 step: 3
 file: Raft.java
-replace: "while (!response.isDone() && isLeader() && term() == term) {"
-with: "while (!response.isDone()) {"
+replace: "!isLeader() || term() != proposedIn"
+with: "proposedIn < 0"
 caughtBy: PauseCheck.wakesUp
 message: "answers the requests that wait"

@@ -1,7 +1,7 @@
 seen: "The longer journal gets the vote, whatever its last term"
 step: 2
 file: Replication.java
-replace: "ours.termBefore() == other.termBefore() ? ours.start() > other.start() : ours.termBefore() > other.termBefore()"
-with: "ours.start() > other.start()"
+replace: "return lastTerm > otherEnd.termBefore();"
+with: ""
 caughtBy: StaleNodeCheck.longer
 message: "The longer journal has won"

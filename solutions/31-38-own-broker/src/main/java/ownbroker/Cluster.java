@@ -1,36 +1,34 @@
 package ownbroker;
 
-import java.util.Collection;
-import java.util.Map;
+import java.util.List;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** The nodes, and the way of a change to the {@link State}. One node leads everything. All methods need the lock. */
+/** The nodes that share one {@link State}. One of them leads. All methods need the lock. */
 interface Cluster {
     int NOBODY = -1;
 
-    /** Returns the nodes with their addresses for clients. */
-    Collection<Node> nodes();
+    /** Applies a request that changes the state when that is safe, and returns its response. */
+    ApiMessage commit(Request request);
 
-    /** Returns the node to which clients should go, or {@link #NOBODY}. */
+    /** Returns the ids of all nodes, whether they are running or not. */
+    List<Integer> nodeIds();
+
+    /** Returns the nodes that clients should try, with their addresses. */
+    List<Node> nodes();
+
+    /** Returns the node that serves the clients, or {@link #NOBODY}. */
     int leaderId();
 
-    // since::36
-    /** Returns the number of the leader's term of office. */
+    /** Returns the number of the latest election that this node knows. */
     int term();
 
-    /** Returns the length of each node's journal, as far as this node knows, or -1. */
-    Map<Integer, Integer> journalSizes();
+    /** Returns how many entries a node has, as far as this node knows, or -1. */
+    int journalSize(int nodeId);
 
     /** Returns how many entries are committed. */
     int committed();
 
-    // end::36
-    // since::37
-    /** Returns true if this node is that leader. */
+    /** Returns true if this node serves the clients. */
     boolean isLeader();
-
-    // end::37
-    /** Applies a request that changes the state, when it is safe to do so, and returns its response. */
-    ApiMessage commit(Request request);
 }

@@ -1,4 +1,3 @@
-// since::36
 package ownbroker;
 
 import java.io.IOException;
@@ -9,15 +8,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import org.apache.kafka.common.utils.Utils;
 
 /**
- * Raft's election (section 5.2 of the paper). A node votes once in a term, and a leader needs a majority. Two majorities have a
- * node in common, so a term has at most one leader.
- *
- * <pre>
- *   FOLLOWER ──no heartbeat──▶ CANDIDATE ──a majority votes──▶ LEADER
- *       ▲──── a higher term, or a leader, or no majority answers ───┘
- * </pre>
+ * Raft's election (section 5.2 of the paper). A node votes once in a term, and a leader needs a
+ * majority. Two majorities have a node in common, so a term has at most one leader.
  */
 final class Election {
     enum Role { FOLLOWER, CANDIDATE, LEADER }
@@ -28,7 +23,7 @@ final class Election {
     private final int self;
     private final int voters;
     private final Path file;
-    /** When each of the others has last voted for us, or has answered our heartbeat, in this term. */
+    /** The other nodes that support us in this term, and when they last showed it. */
     private final Map<Integer, Long> supportedAtMs = new HashMap<>();
     private int term;
     private int votedFor = Cluster.NOBODY;
@@ -41,11 +36,16 @@ final class Election {
         voters = settings.voters().size();
         file = settings.logDir().resolve("vote");
         if (Files.exists(file)) {
-            var saved = Files.readString(file).split(" ");
+            var saved = Files.readString(file).strip().split(" ");
             term = Integer.parseInt(saved[0]);
             votedFor = Integer.parseInt(saved[1]);
         }
         restartTimer();
+    }
+
+    /** Chooses a random time, so that one node is usually the first, and gets all votes. */
+    private void restartTimer() {
+        deadlineMs = State.nowMs() + TIMEOUT_MS + ThreadLocalRandom.current().nextLong(TIMEOUT_MS);
     }
 
     int term() {
@@ -56,8 +56,8 @@ final class Election {
         return role;
     }
 
-    /** A leader that was paused does not know what has happened meanwhile, so it needs recent answers to name itself. */
     int leaderId() {
+        // After a pause, a request can arrive before the next tick.
         return role == Role.LEADER && !hasMajority() ? Cluster.NOBODY : leaderId;
     }
 
@@ -65,21 +65,46 @@ final class Election {
         if (role == Role.LEADER && !hasMajority()) {
             become(Role.FOLLOWER, Cluster.NOBODY);
             restartTimer();
-        } else if (role != Role.LEADER && State.nowMs() > deadlineMs) {
-            save(term + 1, self);
+        }
+        if (role != Role.LEADER && State.nowMs() > deadlineMs) {
+            setVote(term + 1, self);
             become(Role.CANDIDATE, Cluster.NOBODY);
             restartTimer();
         }
     }
 
-    // tag::vote[]
-    /** Adopts the term of any message, if it is higher. */
+    private void setVote(int newTerm, int candidate) {
+        Disk.runOrStop(() -> save(newTerm + " " + candidate));
+        term = newTerm;
+        votedFor = candidate;
+        supportedAtMs.clear();
+    }
+
+    /** Replaces the file in one step, so that a crash leaves the old vote or the new one. */
+    private void save(String vote) throws IOException {
+        var draft = file.resolveSibling("vote.new");
+        Files.writeString(draft, vote, StandardOpenOption.CREATE,
+            StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        Utils.flushDir(file.getParent());
+    }
+
+    private void become(Role next, int leader) {
+        if (next != role || leader != leaderId) {
+            var suffix = leader == Cluster.NOBODY ? "" : ", the leader is " + leader;
+            System.out.println("term " + term + ": " + next + suffix);
+        }
+        role = next;
+        leaderId = leader;
+    }
+
+    /** Adopts the term of any message, if it is higher than ours. */
     void observe(int otherTerm) {
         if (otherTerm > term) {
             if (role == Role.LEADER) {
                 restartTimer();
             }
-            save(otherTerm, Cluster.NOBODY);
+            setVote(otherTerm, Cluster.NOBODY);
             become(Role.FOLLOWER, Cluster.NOBODY);
         }
     }
@@ -87,58 +112,33 @@ final class Election {
     /** Returns true if this candidate of the current term gets our vote. */
     boolean voteFor(int candidate) {
         if (votedFor == Cluster.NOBODY) {
-            save(term, candidate);
+            setVote(term, candidate);
             restartTimer();
         }
         return votedFor == candidate;
     }
-    // end::vote[]
 
-    /** Notes a heartbeat of the leader of the current term. */
+    /** Notes a heartbeat from the leader of the current term. */
     void follow(int leader) {
         become(Role.FOLLOWER, leader);
         restartTimer();
     }
 
-    /** Counts a vote, or the answer to a heartbeat. Returns true if we have won the election with it. */
-    boolean countSupport(int node) {
+    void noteSupport(int node) {
         supportedAtMs.put(node, State.nowMs());
-        var hasWon = role == Role.CANDIDATE && hasMajority();
-        if (hasWon) {
-            become(Role.LEADER, self);
-        }
-        return hasWon;
     }
 
     private boolean hasMajority() {
-        return 1 + supportedAtMs.values().stream().filter(at -> State.nowMs() - at < SUPPORT_LASTS_MS).count() > voters / 2;
+        var others = supportedAtMs.values().stream()
+            .filter(atMs -> State.nowMs() - atMs < SUPPORT_LASTS_MS).count();
+        return 1 + others > voters / 2;
     }
 
-    private void become(Role next, int leader) {
-        if (next != role || leader != leaderId) {
-            System.out.println("term " + term + ": " + next + (leader == Cluster.NOBODY ? "" : ", the leader is " + leader));
-        }
-        role = next;
-        leaderId = leader;
+    boolean hasWon() {
+        return role == Role.CANDIDATE && hasMajority();
     }
 
-    /** The time is random, so that one node is usually the first, and gets all votes. */
-    private void restartTimer() {
-        deadlineMs = State.nowMs() + TIMEOUT_MS + ThreadLocalRandom.current().nextLong(TIMEOUT_MS);
+    void lead() {
+        become(Role.LEADER, self);
     }
-
-    // tag::save[]
-    /** Returns when the vote is on the disk. A node that forgets it in a crash could vote twice in one term. */
-    private void save(int newTerm, int candidate) {
-        var fresh = file.resolveSibling("vote.new");
-        Journal.orStop(() -> {
-            Files.writeString(fresh, newTerm + " " + candidate, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.SYNC);
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
-        });
-        term = newTerm;
-        votedFor = candidate;
-        supportedAtMs.clear();
-    }
-    // end::save[]
 }

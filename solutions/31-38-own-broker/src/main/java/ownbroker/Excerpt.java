@@ -1,4 +1,3 @@
-// since::37
 package ownbroker;
 
 import java.io.DataInputStream;
@@ -8,23 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A piece of the sender's journal. One that has no entries and begins at the journal's end tells how new the journal is.
+ * A part of the sender's journal. It may have no entries, and then only marks a place.
  *
  * @param start      the index of the first entry
  * @param termBefore the term of the entry before that one
- * @param committed  how many entries of the journal are committed
+ * @param committed  how many entries of the whole journal are committed
  */
 record Excerpt(int start, int termBefore, int committed, List<Entry> entries) {
     int end() {
         return start + entries.size();
-    }
-
-    static Excerpt readFrom(DataInputStream in) throws IOException {
-        var excerpt = new Excerpt(in.readInt(), in.readInt(), in.readInt(), new ArrayList<>());
-        for (int left = in.readInt(); left > 0; left--) {
-            excerpt.entries.add(new Entry(in.readInt(), Server.readFrame(in)));
-        }
-        return excerpt;
     }
 
     void writeTo(DataOutputStream out) throws IOException {
@@ -34,7 +25,15 @@ record Excerpt(int start, int termBefore, int committed, List<Entry> entries) {
         out.writeInt(entries.size());
         for (var entry : entries) {
             out.writeInt(entry.term());
-            Server.writeFrame(out, entry.request());
+            Frames.write(out, entry.request());
         }
+    }
+
+    static Excerpt readFrom(DataInputStream in) throws IOException {
+        var excerpt = new Excerpt(in.readInt(), in.readInt(), in.readInt(), new ArrayList<>());
+        for (int left = in.readInt(); left > 0; left--) {
+            excerpt.entries.add(new Entry(in.readInt(), Frames.read(in)));
+        }
+        return excerpt;
     }
 }

@@ -1,31 +1,36 @@
-// since::34
 package ownbroker;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeSet;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupResponseData;
+import org.apache.kafka.common.message.ListGroupsResponseData;
+import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/**
- * Passes the requests of consumers to their group. The members are only in this node's memory. After a restart they get
- * UNKNOWN_MEMBER_ID, join again, and continue at their committed offsets.
- */
+/** Passes the requests of consumers to their group. The members are only in memory. */
 final class GroupRequests {
+    private final Map<String, Group> groups = new HashMap<>();
     private final State state;
     private final Cluster cluster;
-    private final Map<String, Group> groups = new HashMap<>();
 
     GroupRequests(State state, Cluster cluster) {
         this.state = state;
         this.cluster = cluster;
+    }
+
+    private Group group(String id) {
+        return groups.computeIfAbsent(id, unknown -> new Group(state));
     }
 
     JoinGroupResponseData join(Request request) {
@@ -40,7 +45,7 @@ final class GroupRequests {
 
     HeartbeatResponseData heartbeat(Request request) {
         var asked = request.data(HeartbeatRequestData.class);
-        group(asked.groupId()).heartbeat(asked.memberId(), asked.generationId());
+        group(asked.groupId()).heartbeat(asked);
         return new HeartbeatResponseData();
     }
 
@@ -50,22 +55,34 @@ final class GroupRequests {
         return new LeaveGroupResponseData();
     }
 
-    ApiMessage commit(Request request) {
-        // since::35
-        var asked = request.data(OffsetCommitRequestData.class);
-        group(asked.groupId()).allowCommit(asked.memberId(), asked.generationIdOrMemberEpoch());
-        // end::35
-        return cluster.commit(request);
-    }
-
-    // since::35
-    void expireMembers() {
+    void tick() {
+        if (!cluster.isLeader()) {
+            groups.values().forEach(Group::dissolve);
+        }
         groups.values().forEach(Group::expireMembers);
         groups.values().removeIf(Group::isEmpty);
     }
 
-    // end::35
-    private Group group(String id) {
-        return groups.computeIfAbsent(id, any -> new Group(state));
+    ApiMessage commit(Request request) {
+        var asked = request.data(OffsetCommitRequestData.class);
+        var group = group(asked.groupId());
+        group.requireRightToCommit(asked.memberId(), asked.generationIdOrMemberEpoch());
+        return cluster.commit(request);
+    }
+
+    /** Lists the groups that have members or offsets. */
+    ListGroupsResponseData list() {
+        var ids = new TreeSet<>(state.offsets().groupIds());
+        groups.keySet().stream().filter(id -> !group(id).isEmpty()).forEach(ids::add);
+        return new ListGroupsResponseData().setGroups(ids.stream()
+            .map(id -> new ListedGroup().setGroupId(id).setProtocolType("consumer")).toList());
+    }
+
+    DescribeGroupsResponseData describe(Request request) {
+        var response = new DescribeGroupsResponseData();
+        for (var id : request.data(DescribeGroupsRequestData.class).groups()) {
+            response.groups().add(group(id).describe().setGroupId(id));
+        }
+        return response;
     }
 }

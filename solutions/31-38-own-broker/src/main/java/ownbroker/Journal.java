@@ -1,4 +1,3 @@
-// since::33
 package ownbroker;
 
 import java.io.IOException;
@@ -8,133 +7,115 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
+import org.apache.kafka.common.utils.Utils;
 
 /**
- * All changes of a node, in one file. Entries are numbered from 0, and the file has nothing but complete entries.
+ * All changes of a node, in one file. Entries are numbered from 0.
  *
  * <pre>
  *   | CRC (4) | length (4) | term (4) | request (length bytes) | CRC (4) | ...
- *             |&lt;------------- covered by the CRC -------------&gt;|
+ *             |-------------- covered by the CRC --------------|
  * </pre>
  */
 final class Journal {
-    private static final int HEADER_BYTES = 12;
     private static final int LENGTH_AT = 4;
     private static final int TERM_AT = 8;
+    private static final int HEADER_BYTES = 12;
 
-    private record Place(long position, int bytes, int term) {
+    /** Where an entry is in the file, including its header. The end is exclusive. */
+    private record Place(long start, long end, int term) {
     }
 
-    /** Work on the disk. */
-    interface Action {
-        void run() throws IOException;
-    }
-
-    private final RandomAccessFile file;
     private final List<Place> places = new ArrayList<>();
+    private final RandomAccessFile file;
 
-    private Journal(RandomAccessFile file) {
-        this.file = file;
-    }
-
-    static Journal open(Path folder) throws IOException {
-        var journal = new Journal(new RandomAccessFile(folder.resolve("journal").toFile(), "rw"));
-        if (journal.file.getChannel().tryLock() == null) {
+    Journal(Path folder) throws IOException {
+        file = new RandomAccessFile(folder.resolve("journal").toFile(), "rw");
+        if (file.getChannel().tryLock() == null) {
             throw new IOException("another broker uses " + folder);
         }
-        journal.recover();
-        return journal;
-    }
-
-    // tag::recover[]
-    /** Finds the complete entries, and cuts off what a crash has left after them. */
-    private void recover() throws IOException {
-        while (file.length() - end() >= HEADER_BYTES) {
-            var length = bytesAt(end(), HEADER_BYTES).getInt(LENGTH_AT);
-            if (length < 0 || length > file.length() - end() - HEADER_BYTES) {
-                break;
-            }
-            var entry = bytesAt(end(), HEADER_BYTES + length);
-            if (entry.getInt(0) != crcOf(entry)) {
-                break;
-            }
-            places.add(new Place(end(), entry.capacity(), entry.getInt(TERM_AT)));
-        }
+        Utils.flushDir(folder);
+        findEntries();
         if (file.length() > end()) {
-            System.err.println("Cutting off " + (file.length() - end()) + " bytes after the last complete entry.");
+            System.err.println("Cutting off " + (file.length() - end())
+                + " bytes after the last complete entry.");
             file.setLength(end());
         }
+        // A killed process may have written its last entry without forcing it.
+        force();
     }
-    // end::recover[]
 
     int size() {
         return places.size();
     }
 
-    /** Writes an entry. It survives a kill of this process, but a power loss only after {@link #force}. */
-    void append(Entry entry) {
-        var bytes = ByteBuffer.allocate(HEADER_BYTES + entry.request().length)
-            .putInt(0).putInt(entry.request().length).putInt(entry.term()).put(entry.request());
-        orStop(() -> {
-            file.seek(end());
-            file.write(bytes.putInt(0, crcOf(bytes)).array());
-        });
-        places.add(new Place(end(), bytes.capacity(), entry.term()));
-    }
-
-    void force() {
-        orStop(() -> file.getChannel().force(false));
-    }
-
-    Entry read(int index) {
-        var place = places.get(index);
-        var request = new byte[place.bytes() - HEADER_BYTES];
-        orStop(() -> {
-            file.seek(place.position() + HEADER_BYTES);
-            file.readFully(request);
-        });
-        return new Entry(place.term(), request);
-    }
-
-    // since::37
-    /** Returns the term of the entry before this index, or 0 if there is none. */
-    int termBefore(int index) {
-        return index == 0 ? 0 : places.get(index - 1).term();
-    }
-
-    // end::37
-    // since::38
-    /** Removes the entries from this index on. */
-    void truncate(int index) {
-        places.subList(index, size()).clear();
-        orStop(() -> file.setLength(end()));
-    }
-
-    // end::38
-    /** Ends the process if the disk fails. We cannot know what is in the file then, and the next start finds out. */
-    static void orStop(Action action) {
-        try {
-            action.run();
-        } catch (IOException e) {
-            System.err.println("The broker stops, because the disk has failed: " + e);
-            Runtime.getRuntime().halt(1);
-        }
-    }
-
     private long end() {
-        return places.isEmpty() ? 0 : places.get(size() - 1).position() + places.get(size() - 1).bytes();
+        return places.isEmpty() ? 0 : places.get(size() - 1).end();
     }
 
-    private ByteBuffer bytesAt(long position, int count) throws IOException {
-        var bytes = new byte[count];
-        file.seek(position);
-        file.readFully(bytes);
-        return ByteBuffer.wrap(bytes);
+    /** Writes an entry. It survives a kill, but a power loss only after {@link #force}. */
+    void append(Entry entry) {
+        var bytes = ByteBuffer.allocate(HEADER_BYTES + entry.request().length);
+        bytes.putInt(LENGTH_AT, entry.request().length);
+        bytes.putInt(TERM_AT, entry.term());
+        bytes.put(HEADER_BYTES, entry.request());
+        bytes.putInt(0, crcOf(bytes));
+        Disk.runOrStop(() -> {
+            file.seek(end());
+            file.write(bytes.array());
+        });
+        places.add(new Place(end(), end() + bytes.capacity(), entry.term()));
     }
 
     private static int crcOf(ByteBuffer entry) {
         var crc = new CRC32C();
         crc.update(entry.array(), LENGTH_AT, entry.capacity() - LENGTH_AT);
         return (int) crc.getValue();
+    }
+
+    /** Returns when all entries are on the disk. */
+    void force() {
+        Disk.runOrStop(() -> file.getChannel().force(false));
+    }
+
+    Entry read(int index) {
+        var place = places.get(index);
+        var request = bytesBetween(place.start() + HEADER_BYTES, place.end());
+        return new Entry(place.term(), request.array());
+    }
+
+    private ByteBuffer bytesBetween(long start, long end) {
+        var bytes = new byte[Math.toIntExact(end - start)];
+        Disk.runOrStop(() -> {
+            file.seek(start);
+            file.readFully(bytes);
+        });
+        return ByteBuffer.wrap(bytes);
+    }
+
+    private void findEntries() throws IOException {
+        while (end() + HEADER_BYTES <= file.length()) {
+            var header = bytesBetween(end(), end() + HEADER_BYTES);
+            var length = header.getInt(LENGTH_AT);
+            var place = new Place(end(), end() + HEADER_BYTES + length, header.getInt(TERM_AT));
+            if (length < 0 || place.end() > file.length()) {
+                return;
+            }
+            if (header.getInt(0) != crcOf(bytesBetween(place.start(), place.end()))) {
+                return;
+            }
+            places.add(place);
+        }
+    }
+
+    /** Returns the term of an entry. The index -1, before the first entry, has the term 0. */
+    int termAt(int index) {
+        return index == -1 ? 0 : places.get(index).term();
+    }
+
+    /** Removes the entries from this index on. */
+    void truncate(int index) {
+        places.subList(index, size()).clear();
+        Disk.runOrStop(() -> file.setLength(end()));
     }
 }

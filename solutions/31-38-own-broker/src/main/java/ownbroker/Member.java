@@ -1,27 +1,36 @@
-// since::34
 package ownbroker;
 
 import java.util.UUID;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.JoinGroupResponseData.JoinGroupResponseMember;
 
-/** What a {@link Group} knows about one consumer. */
+/** What a group knows about one consumer. */
 final class Member {
-    /** It is random, so that no member from before a restart is taken for a new one. */
+    /** It is random, so that a member from before a restart is never mistaken for a new one. */
     final String id = UUID.randomUUID().toString();
     /** Its last JoinGroup, which has its timeouts and its subscription. */
     JoinGroupRequestData request;
-    /** The response to it; null until the next generation begins. */
+    /** The response to its JoinGroup, for the current generation. */
     JoinGroupResponseData response;
-    /** Its part of the leader's plan; null until the leader has sent that. The broker never looks into these bytes. */
-    byte[] assignment;
-    // since::35
-    /** True while we hold one of its requests, so that it cannot send heartbeats. */
+    /** Its part of the leader's plan. The broker never looks into these bytes. */
+    byte[] assignment = new byte[0];
+    /** True if it has sent its JoinGroup for the next generation. */
+    boolean hasRejoined;
+    /** True while we hold one of its requests, because it cannot send heartbeats then. */
     boolean isWaiting;
-    long heardAtMs;
-    // end::35
+    long sessionEndsAtMs;
+
+    void renewSession() {
+        sessionEndsAtMs = State.nowMs() + request.sessionTimeoutMs();
+    }
 
     boolean supports(String protocol) {
         return request.protocols().find(protocol) != null;
+    }
+
+    JoinGroupResponseMember subscription(String protocol) {
+        var bytes = request.protocols().find(protocol).metadata();
+        return new JoinGroupResponseMember().setMemberId(id).setMetadata(bytes);
     }
 }

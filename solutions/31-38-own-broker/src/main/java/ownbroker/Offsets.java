@@ -1,4 +1,3 @@
-// since::34
 package ownbroker;
 
 import java.util.ArrayList;
@@ -17,9 +16,9 @@ import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchRespon
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
 
-/** How far each group has read. It is a part of the {@link State}, so it survives whatever the records survive. */
+/** How far each group has read. As part of the {@link State}, it is as safe as the records. */
 final class Offsets {
-    /** The offset of a partition in which the group has committed nothing. With 0, it would read from the beginning. */
+    /** The offset of a partition in which the group has committed nothing. */
     private static final long NONE = -1;
 
     private record Key(String group, String topic, int partition) {
@@ -36,47 +35,69 @@ final class Offsets {
         var asked = request.data(OffsetCommitRequestData.class);
         var response = new OffsetCommitResponseData();
         for (var topic : asked.topics()) {
-            var results = topic.partitions().stream().map(each -> commit(asked.groupId(), topic.name(), each)).toList();
-            response.topics().add(new OffsetCommitResponseTopic().setName(topic.name()).setPartitions(results));
+            var results = new OffsetCommitResponseTopic().setName(topic.name());
+            for (var offset : topic.partitions()) {
+                var key = new Key(asked.groupId(), topic.name(), offset.partitionIndex());
+                results.partitions().add(commitOne(key, offset));
+            }
+            response.topics().add(results);
         }
         return response;
     }
 
-    private OffsetCommitResponsePartition commit(String group, String topic, OffsetCommitRequestPartition offset) {
-        var result = new OffsetCommitResponsePartition().setPartitionIndex(offset.partitionIndex());
-        if (offset.partitionIndex() < 0 || offset.partitionIndex() >= topics.partitionCount(topic)) {
+    private OffsetCommitResponsePartition commitOne(Key key, OffsetCommitRequestPartition offset) {
+        var result = new OffsetCommitResponsePartition().setPartitionIndex(key.partition());
+        if (key.partition() < 0 || key.partition() >= topics.partitionCount(key.topic())) {
             return result.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
         }
-        committed.put(new Key(group, topic, offset.partitionIndex()), offset);
+        committed.put(key, offset);
         return result;
     }
 
     OffsetFetchResponseData fetch(Request request) {
         var asked = request.data(OffsetFetchRequestData.class);
         var response = new OffsetFetchResponseData();
-        partitionsOf(asked).forEach((topic, partitions) -> response.topics().add(new OffsetFetchResponseTopic().setName(topic)
-            .setPartitions(partitions.stream().map(index -> fetch(new Key(asked.groupId(), topic, index))).toList())));
+        partitionsOf(asked).forEach((topic, indexes) -> {
+            var results = new OffsetFetchResponseTopic().setName(topic);
+            for (var index : indexes) {
+                results.partitions().add(fetchOne(new Key(asked.groupId(), topic, index)));
+            }
+            response.topics().add(results);
+        });
         return response;
     }
 
-    /** A request without a list of topics asks for all that the group has committed. */
-    private Map<String, List<Integer>> partitionsOf(OffsetFetchRequestData asked) {
-        var partitions = new TreeMap<String, List<Integer>>();
-        if (asked.topics() == null) {
-            committed.keySet().stream().filter(key -> key.group().equals(asked.groupId()))
-                .forEach(key -> partitions.computeIfAbsent(key.topic(), topic -> new ArrayList<>()).add(key.partition()));
-        } else {
-            asked.topics().forEach(topic -> partitions.put(topic.name(), topic.partitionIndexes()));
-        }
-        return partitions;
-    }
-
-    // tag::fetch[]
-    private OffsetFetchResponsePartition fetch(Key key) {
+    private OffsetFetchResponsePartition fetchOne(Key key) {
         var result = new OffsetFetchResponsePartition().setPartitionIndex(key.partition());
         var offset = committed.get(key);
-        return offset == null ? result.setCommittedOffset(NONE)
-            : result.setCommittedOffset(offset.committedOffset()).setMetadata(offset.committedMetadata());
+        if (offset == null) {
+            return result.setCommittedOffset(NONE);
+        }
+        result.setMetadata(offset.committedMetadata());
+        return result.setCommittedOffset(offset.committedOffset());
     }
-    // end::fetch[]
+
+    /** Returns the partitions by topic. A request without a list asks for all of its group. */
+    private Map<String, List<Integer>> partitionsOf(OffsetFetchRequestData asked) {
+        var byTopic = new TreeMap<String, List<Integer>>();
+        if (asked.topics() != null) {
+            asked.topics().forEach(topic -> byTopic.put(topic.name(), topic.partitionIndexes()));
+            return byTopic;
+        }
+        for (var key : committed.keySet()) {
+            if (key.group().equals(asked.groupId())) {
+                byTopic.computeIfAbsent(key.topic(), any -> new ArrayList<>()).add(key.partition());
+            }
+        }
+        return byTopic;
+    }
+
+    /** Removes their offsets, or a group would skip records of a new topic with the same name. */
+    void forgetDeletedTopics() {
+        committed.keySet().removeIf(key -> topics.partitionCount(key.topic()) == 0);
+    }
+
+    List<String> groupIds() {
+        return committed.keySet().stream().map(Key::group).distinct().toList();
+    }
 }

@@ -1,4 +1,3 @@
-// since::36
 package ownbroker;
 
 import java.io.BufferedInputStream;
@@ -8,15 +7,13 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.common.utils.Utils;
 
-/** Talks to one other node, in a thread of its own. It never holds the lock while it waits for that node, which may hang. */
+/** Talks to one other node. It never holds the lock while it waits for that node. */
 record Peer(int id, InetSocketAddress address, Raft raft) implements Runnable {
     private static final int TIMEOUT_MS = 2_000;
     private static final int RETRY_MS = 100;
 
-    // tag::run[]
     @Override
     public void run() {
         while (true) {
@@ -24,17 +21,20 @@ record Peer(int id, InetSocketAddress address, Raft raft) implements Runnable {
                 socket.connect(address, TIMEOUT_MS);
                 socket.setSoTimeout(TIMEOUT_MS);
                 socket.setTcpNoDelay(true);
-                var in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
-                var out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
-                while (true) {
-                    var message = raft.nextFor(id);
-                    Server.writeFrame(out, message.toBytes());
-                    raft.onAnswer(message, Message.parse(Server.readFrame(in)));
-                }
+                exchangeMessages(socket);
             } catch (IOException unreachable) {
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MS));
+                Utils.sleep(RETRY_MS);
             }
         }
     }
-    // end::run[]
+
+    private void exchangeMessages(Socket socket) throws IOException {
+        var in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+        var out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+        while (true) {
+            var message = raft.nextFor(id);
+            Frames.write(out, message.toBytes());
+            raft.onAnswer(message, Message.parse(Frames.read(in)));
+        }
+    }
 }

@@ -1,8 +1,7 @@
-// since::36
 package ownbroker;
 
 import java.io.IOException;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,32 +11,36 @@ import org.apache.kafka.common.protocol.Errors;
 import ownbroker.Election.Role;
 import ownbroker.Message.Kind;
 
-/** A cluster of several nodes. This class turns messages into calls of the rules, and the rules are in classes of their own. */
+/** A cluster of several nodes. This class decides which messages to send, and handles them. */
 final class Raft implements Cluster {
     private static final long HEARTBEAT_MS = 100;
+    private static final long ABSENT_AFTER_MS = 3_000;
 
     private final Node self;
     private final State state;
+    private final List<Integer> nodeIds;
+    private final Map<Integer, Node> knownNodes = new TreeMap<>();
+    private final Map<Integer, Long> lastMessageAtMs = new HashMap<>();
+    private final Map<Integer, Integer> journalSizes = new HashMap<>();
     private final Election election;
-    private final Replication replication; // since::37
-    private final Map<Integer, Node> nodes = new TreeMap<>();
-    private final Map<Integer, Integer> journalSizes = new TreeMap<>();
+    private final Replication replication;
 
     private Raft(Settings settings, State state) throws IOException {
         this.self = settings.self();
         this.state = state;
-        this.replication = new Replication(Journal.open(settings.logDir()), state, settings.voters().size()); // since::37
+        this.nodeIds = List.copyOf(settings.voters().keySet());
         this.election = new Election(settings);
-        nodes.put(self.id(), self);
-        settings.voters().keySet().forEach(id -> journalSizes.put(id, -1));
+        this.replication = new Replication(new Journal(settings.logDir()), state, nodeIds.size());
+        knownNodes.put(self.id(), self);
     }
 
-    static Cluster start(Settings settings, State state) throws IOException {
+    static Raft start(Settings settings, State state) throws IOException {
         var raft = new Raft(settings, state);
-        Server.start(settings.voters().get(raft.self.id()), bytes -> raft.answer(Message.parse(bytes)).toBytes());
+        var ownAddress = settings.voters().get(raft.self.id());
+        Server.start(ownAddress, bytes -> raft.answer(Message.parse(bytes)).toBytes());
         settings.voters().forEach((id, address) -> {
             if (id != raft.self.id()) {
-                new Thread(new Peer(id, address, raft), "peer " + id).start();
+                new Thread(new Peer(id, address, raft)).start();
             }
         });
         state.everyTick(raft.election::tick);
@@ -47,21 +50,26 @@ final class Raft implements Cluster {
     /** Waits until it is time to send something to this node, and returns it. */
     Message nextFor(int peer) {
         synchronized (state) {
-            var deadline = State.nowMs() + HEARTBEAT_MS;
-            // before::37 while (State.nowMs() < deadline) {
-            while (State.nowMs() < deadline && !(election.role() == Role.LEADER && replication.hasMoreFor(peer))) { // since::37
-                state.await(deadline - State.nowMs());
+            var deadlineMs = State.nowMs() + HEARTBEAT_MS;
+            while (State.nowMs() < deadlineMs && !hasNewsFor(peer)) {
+                state.await(deadlineMs - State.nowMs());
             }
             return switch (election.role()) {
                 case FOLLOWER -> message(Kind.HELLO);
                 case CANDIDATE -> message(Kind.VOTE);
-                // before::37 case LEADER -> message(Kind.APPEND);
-                case LEADER -> new Message(Kind.APPEND, self, term(), replication.excerptFor(peer)); // since::37
+                case LEADER -> new Message(Kind.APPEND, self, term(), replication.excerptFor(peer));
             };
         }
     }
 
-    // tag::answer[]
+    private boolean hasNewsFor(int peer) {
+        return election.role() == Role.LEADER && !replication.isUpToDate(peer);
+    }
+
+    private Message message(Kind kind) {
+        return new Message(kind, self, term(), replication.journalEnd());
+    }
+
     private Message answer(Message message) {
         synchronized (state) {
             observe(message);
@@ -73,85 +81,93 @@ final class Raft implements Cluster {
             return message(isAccepted ? Kind.YES : Kind.NO);
         }
     }
-    // end::answer[]
 
     private boolean onVote(Message message) {
-        // since::38
         if (replication.isNewerThan(message.excerpt())) {
             return false;
         }
-        // end::38
         return election.voteFor(message.sender().id());
     }
 
     private boolean onAppend(Message message) {
+        // Catching up can take seconds, so the election timer restarts after it.
+        var isAccepted = replication.accept(message.excerpt());
         election.follow(message.sender().id());
-        // before::37 return true;
-        return replication.accept(message.excerpt()); // since::37
+        return isAccepted;
     }
 
     void onAnswer(Message sent, Message answer) {
         synchronized (state) {
             observe(answer);
             if (sent.term() != term()) {
-                return;                                     // the answer to a question of an earlier term means nothing
+                return;
             }
             var peer = answer.sender().id();
-            if (sent.kind() == Kind.VOTE && answer.kind() == Kind.YES && election.countSupport(peer)) {
-                replication.lead(term()); // since::37
-                state.notifyAll();
-            } else if (sent.kind() == Kind.APPEND && election.role() == Role.LEADER) {
-                election.countSupport(peer);
-                replication.onAnswer(peer, sent.excerpt(), answer.kind() == Kind.YES); // since::37
+            if (sent.kind() == Kind.VOTE && answer.kind() == Kind.YES) {
+                election.noteSupport(peer);
+                if (election.hasWon()) {
+                    election.lead();
+                    replication.lead(term());
+                }
+            }
+            if (sent.kind() == Kind.APPEND && election.role() == Role.LEADER) {
+                election.noteSupport(peer);
+                if (answer.kind() == Kind.YES) {
+                    replication.onAccepted(peer, sent.excerpt());
+                } else {
+                    replication.onRefused(peer, sent.excerpt(), answer.excerpt().end());
+                }
             }
         }
     }
 
+    /** Notes what any message tells us, whatever its kind. */
     private void observe(Message message) {
-        nodes.put(message.sender().id(), message.sender());
-        journalSizes.put(message.sender().id(), message.excerpt().end()); // since::37
+        knownNodes.put(message.sender().id(), message.sender());
+        lastMessageAtMs.put(message.sender().id(), State.nowMs());
+        journalSizes.put(message.sender().id(), message.excerpt().end());
         election.observe(message.term());
     }
 
-    private Message message(Kind kind) {
-        // before::37 return new Message(kind, self, term());
-        return new Message(kind, self, term(), replication.end()); // since::37
-    }
-
-    // tag::commit[]
     @Override
     public ApiMessage commit(Request request) {
-        // before::37 return state.apply(request);            // only on this node, and only in its memory
-        // since::37
-        var term = term();
         var response = replication.propose(request.bytes());
-        while (!response.isDone() && isLeader() && term() == term) {
+        var proposedIn = term();
+        while (!response.isDone()) {
+            if (!isLeader() || term() != proposedIn) {
+                // The outcome is unknown, because the next leader may still commit this entry.
+                throw Errors.NOT_LEADER_OR_FOLLOWER.exception();
+            }
             state.await(HEARTBEAT_MS);
         }
-        if (!response.isDone()) {
-            throw Errors.NOT_LEADER_OR_FOLLOWER.exception();        // the next leader may still commit it
-        }
-        return response.join();
-        // end::37
+        return response.join().orElseThrow(Errors.UNKNOWN_SERVER_ERROR::exception);
     }
-    // end::commit[]
 
     @Override
-    public Collection<Node> nodes() {
-        return List.copyOf(nodes.values());
+    public List<Integer> nodeIds() {
+        return nodeIds;
     }
 
-    // tag::leader[]
+    @Override
+    public List<Node> nodes() {
+        var present = knownNodes.values().stream().filter(this::isPresent).toList();
+        // If most nodes seem absent, we may be the one that is cut off. Clients must try them all.
+        return present.size() > nodeIds.size() / 2 ? present : List.copyOf(knownNodes.values());
+    }
+
+    private boolean isPresent(Node node) {
+        return node.id() == self.id()
+            || State.nowMs() - lastMessageAtMs.get(node.id()) < ABSENT_AFTER_MS;
+    }
+
     @Override
     public int leaderId() {
-        // since::38
+        // Until this term's first commit, our state may lack what earlier leaders have committed.
         if (!replication.hasCommittedIn(term())) {
-            return NOBODY;                                  // our state may lack what earlier leaders have committed
+            return NOBODY;
         }
-        // end::38
         return election.leaderId();
     }
-    // end::leader[]
 
     @Override
     public int term() {
@@ -159,21 +175,17 @@ final class Raft implements Cluster {
     }
 
     @Override
-    public Map<Integer, Integer> journalSizes() {
-        journalSizes.put(self.id(), replication.end().start()); // since::37
-        return journalSizes;
+    public int journalSize(int nodeId) {
+        return nodeId == self.id() ? replication.size() : journalSizes.getOrDefault(nodeId, -1);
     }
 
     @Override
     public int committed() {
-        // before::37 return 0;
-        return replication.end().committed(); // since::37
+        return replication.committed();
     }
-    // since::37
 
     @Override
     public boolean isLeader() {
         return leaderId() == self.id();
     }
-    // end::37
 }

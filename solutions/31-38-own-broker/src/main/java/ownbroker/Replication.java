@@ -1,41 +1,36 @@
-// since::37
 package ownbroker;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Raft's replication (sections 5.3 and 5.4 of the paper). An entry is committed when a majority has it, and only then does any
- * node apply it. If two journals have an entry of the same term at the same index, they are equal up to there.
- *
- * <pre>
- *   leader     | 1 | 1 | 2 | 2 | 2 |      the terms of the entries
- *   follower   | 1 | 1 | 2 |
- *   follower   | 1 |       ^ committed
- * </pre>
+ * Raft's replication (sections 5.3 and 5.4 of the paper). No node applies an entry before it is
+ * committed. If two journals have the same term at the same index, they are equal up to there.
  */
 final class Replication {
-    private static final int MAX_EXCERPT_BYTES = 1024 * 1024;
+    private static final int EXCERPT_BYTES = 1024 * 1024;
+    private static final int MAX_REQUEST_BYTES = 32 * 1024 * 1024;
 
     private final Journal journal;
     private final State state;
     private final int voters;
-    /** How many entries are committed and applied. It is 0 after a start, until a leader says more. */
+    /** How many entries are committed and applied. After a start it is 0. */
     private int committed;
 
-    // Only a leader uses these.
+    // Only a leader uses the next four fields.
     private int term;
-    /** For each follower, the index of the next entry to send. It is a guess until the follower has accepted something. */
+    /** For each follower, the index of the next entry to send. At first it is a guess. */
     private final Map<Integer, Integer> next = new HashMap<>();
-    /** For each follower, how many of our entries it has for sure. */
+    /** For each follower that has accepted an excerpt, how many of our entries it has. */
     private final Map<Integer, Integer> matching = new HashMap<>();
     /** The responses for which clients wait, by the index of their request. */
-    private final Map<Integer, CompletableFuture<ApiMessage>> waiting = new HashMap<>();
+    private final Map<Integer, CompletableFuture<Optional<ApiMessage>>> waiting = new HashMap<>();
 
     Replication(Journal journal, State state, int voters) {
         this.journal = journal;
@@ -43,79 +38,77 @@ final class Replication {
         this.voters = voters;
     }
 
-    // ---- the leader ----
+    int size() {
+        return journal.size();
+    }
 
-    // tag::lead[]
+    int committed() {
+        return committed;
+    }
+
+    /** Returns an empty excerpt that tells another node where our journal ends. */
+    Excerpt journalEnd() {
+        return new Excerpt(size(), journal.termAt(size() - 1), committed, List.of());
+    }
+
     void lead(int newTerm) {
         term = newTerm;
         next.clear();
         matching.clear();
-        propose(new byte[0]);           // when this entry is committed, all earlier ones are, too // since::38
+        // When this empty entry is committed, all earlier entries are, too.
+        propose(new byte[0]);
     }
-    // end::lead[]
 
-    /** Appends a request to our journal. The result is its response, when it has been applied. */
-    CompletableFuture<ApiMessage> propose(byte[] request) {
-        var response = new CompletableFuture<ApiMessage>();
-        waiting.put(journal.size(), response);
+    /** Appends a request to the leader's journal. The future completes when it is applied. */
+    CompletableFuture<Optional<ApiMessage>> propose(byte[] request) {
+        // An entry that does not fit into a frame would block all entries after it.
+        if (request.length > MAX_REQUEST_BYTES) {
+            throw Errors.MESSAGE_TOO_LARGE.exception();
+        }
+        var response = new CompletableFuture<Optional<ApiMessage>>();
+        waiting.put(size(), response);
         journal.append(new Entry(term, request));
         journal.force();
         state.notifyAll();
         return response;
     }
 
-    boolean hasMoreFor(int follower) {
-        return nextFor(follower) < journal.size();
+    boolean isUpToDate(int follower) {
+        return matching.getOrDefault(follower, -1) == size();
     }
 
+    /** Returns what to send next. It has no entries until we know where the journals agree. */
     Excerpt excerptFor(int follower) {
-        var start = nextFor(follower);
+        int start = next.getOrDefault(follower, size());
+        var entries = matching.containsKey(follower) ? entriesFrom(start) : List.<Entry>of();
+        return new Excerpt(start, journal.termAt(start - 1), committed, entries);
+    }
+
+    private List<Entry> entriesFrom(int start) {
         var entries = new ArrayList<Entry>();
-        for (int index = start, bytes = 0; index < journal.size() && bytes < MAX_EXCERPT_BYTES; index++) {
-            entries.add(journal.read(index));
-            bytes += entries.get(index - start).request().length;
+        var bytes = 0;
+        for (int index = start; index < size() && bytes < EXCERPT_BYTES; index++) {
+            var entry = journal.read(index);
+            entries.add(entry);
+            bytes += entry.request().length;
         }
-        return new Excerpt(start, journal.termBefore(start), committed, entries);
+        return entries;
     }
 
-    private int nextFor(int follower) {
-        return next.computeIfAbsent(follower, unknown -> journal.size());
-    }
-
-    // tag::on-answer[]
-    void onAnswer(int follower, Excerpt sent, boolean isAccepted) {
-        if (!isAccepted) {
-            next.put(follower, sent.start() / 2);           // few tries, and it skips the entries that it has
-            return;
-        }
-        next.put(follower, sent.end());
-        matching.put(follower, sent.end());
-        var onMajority = matching.values().stream().sorted(Comparator.reverseOrder()).skip(voters / 2 - 1).findFirst().orElse(0);
-        if (journal.termBefore(onMajority) == term) {       // an entry of an earlier term can still be replaced
-            commitUpTo(onMajority);
-        }
-    }
-    // end::on-answer[]
-
-    // ---- a follower ----
-
-    // tag::accept[]
     /** Stores the leader's entries. Returns false if they do not continue our journal. */
     boolean accept(Excerpt excerpt) {
-        waiting.clear();                                    // if we were the leader, other requests may get these indexes
-        if (excerpt.start() > journal.size() || journal.termBefore(excerpt.start()) != excerpt.termBefore()) {
+        // If we were the leader, other requests may get the indexes for which our clients wait.
+        waiting.clear();
+        var start = excerpt.start();
+        if (start > size() || journal.termAt(start - 1) != excerpt.termBefore()) {
             return false;
         }
-        for (int index = excerpt.start(); index < excerpt.end(); index++) {
-            var entry = excerpt.entries().get(index - excerpt.start());
-            // tag::truncate[]
-            // since::38
-            if (index < journal.size() && journal.termBefore(index + 1) != entry.term()) {
+        for (int index = start; index < excerpt.end(); index++) {
+            var entry = excerpt.entries().get(index - start);
+            if (index < size() && journal.termAt(index) != entry.term()) {
                 journal.truncate(index);
             }
-            // end::38
-            // end::truncate[]
-            if (index == journal.size()) {
+            if (index == size()) {
                 journal.append(entry);
             }
         }
@@ -125,35 +118,44 @@ final class Replication {
         commitUpTo(Math.min(excerpt.committed(), excerpt.end()));
         return true;
     }
-    // end::accept[]
 
-    // ---- both ----
+    /** Goes back by one entry, or to the end of the follower's journal if that is earlier. */
+    void onRefused(int follower, Excerpt sent, int followerSize) {
+        next.put(follower, Math.min(sent.start() - 1, followerSize));
+        matching.remove(follower);
+    }
+
+    void onAccepted(int follower, Excerpt sent) {
+        next.put(follower, sent.end());
+        matching.put(follower, sent.end());
+        var copies = 1 + matching.values().stream().filter(count -> count >= sent.end()).count();
+        // An entry of an earlier term can still be replaced, even if a majority has it.
+        if (copies > voters / 2 && journal.termAt(sent.end() - 1) == term) {
+            commitUpTo(sent.end());
+        }
+    }
 
     private void commitUpTo(int count) {
-        for (; committed < count; committed++) {
+        while (committed < count) {
             var response = journal.read(committed).applyTo(state);
             var client = waiting.remove(committed);
             if (client != null) {
                 client.complete(response);
             }
+            committed++;
         }
     }
 
-    Excerpt end() {
-        return new Excerpt(journal.size(), journal.termBefore(journal.size()), committed, List.of());
-    }
-    // since::38
-
-    // tag::newer[]
-    /** Returns true if we may have a committed entry that a journal with this end lacks. */
-    boolean isNewerThan(Excerpt other) {
-        var ours = end();
-        return ours.termBefore() == other.termBefore() ? ours.start() > other.start() : ours.termBefore() > other.termBefore();
-    }
-    // end::newer[]
-
     boolean hasCommittedIn(int someTerm) {
-        return committed > 0 && journal.termBefore(committed) == someTerm;
+        return committed > 0 && journal.termAt(committed - 1) == someTerm;
     }
-    // end::38
+
+    /** Returns true if we may have a committed entry that a journal with this end lacks. */
+    boolean isNewerThan(Excerpt otherEnd) {
+        var lastTerm = journal.termAt(size() - 1);
+        if (lastTerm != otherEnd.termBefore()) {
+            return lastTerm > otherEnd.termBefore();
+        }
+        return size() > otherEnd.start();
+    }
 }

@@ -5,7 +5,6 @@ import java.io.StringReader;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -15,55 +14,31 @@ import org.apache.kafka.common.Node;
 final class Settings {
     private final Properties file = new Properties();
 
-    private Settings() {
+    Settings(Path path) throws IOException {
+        // Some editors begin a file with this invisible character.
+        file.load(new StringReader(Files.readString(path).replace("\uFEFF", "")));
     }
 
-    static Settings read(Path path) throws IOException {
-        var settings = new Settings();
-        settings.file.load(new StringReader(Files.readString(path).replace("\uFEFF", "")));    // Notepad may begin with this mark
-        return settings;
+    private String text(String key) {
+        var text = file.getProperty(key, "").strip();
+        if (text.isEmpty()) {
+            throw new IllegalArgumentException("the setting " + key + " is missing");
+        }
+        return text;
     }
 
     /** Returns the address at which this node listens for clients. */
     InetSocketAddress listener() {
-        return listener("listeners", "PLAINTEXT");
+        return plaintextAddress("listeners");
     }
 
-    /** Returns this node as clients see it. They may need another address than the one at which it listens. */
-    Node self() {
-        var address = listener(file.containsKey("advertised.listeners") ? "advertised.listeners" : "listeners", "PLAINTEXT");
-        return new Node(Integer.parseInt(text("node.id")), address.getHostString(), address.getPort());
-    }
-
-    // since::33
-    /** Returns the folder for this node's files, and creates it if necessary. */
-    Path logDir() throws IOException {
-        return Files.createDirectories(Path.of(text("log.dirs")));
-    }
-
-    // end::33
-    // since::36
-    /** Returns where the nodes of the cluster listen for each other, by id. It is empty for a single broker. */
-    Map<Integer, InetSocketAddress> voters() {
-        var voters = new TreeMap<Integer, InetSocketAddress>();
-        for (var voter : file.getProperty("controller.quorum.voters", "").split(",")) {
-            if (!voter.isBlank()) {
-                var idAndAddress = voter.strip().split("@");
-                voters.put(Integer.valueOf(idAndAddress[0]), address(idAndAddress[idAndAddress.length - 1]));
+    private InetSocketAddress plaintextAddress(String key) {
+        for (var listener : text(key).split(",")) {
+            if (listener.strip().startsWith("PLAINTEXT://")) {
+                return address(listener.strip().replace("PLAINTEXT://", ""));
             }
         }
-        if (!voters.isEmpty() && !voters.containsKey(self().id())) {
-            throw new IllegalArgumentException("controller.quorum.voters does not have the node.id " + self().id());
-        }
-        return voters;
-    }
-
-    // end::36
-    private InetSocketAddress listener(String key, String name) {
-        var prefix = name + "://";
-        return Arrays.stream(text(key).split(",")).map(String::strip).filter(each -> each.startsWith(prefix))
-            .map(each -> address(each.substring(prefix.length()))).findFirst()
-            .orElseThrow(() -> new IllegalArgumentException(key + " needs an address such as " + prefix + "127.0.0.1:9092"));
+        throw new IllegalArgumentException(key + " must look like PLAINTEXT://127.0.0.1:9092");
     }
 
     private static InetSocketAddress address(String hostAndPort) {
@@ -72,10 +47,33 @@ final class Settings {
         return new InetSocketAddress(host, Integer.parseInt(hostAndPort.substring(colon + 1)));
     }
 
-    private String text(String key) {
-        if (file.getProperty(key, "").isBlank()) {
-            throw new IllegalArgumentException("the setting " + key + " is missing");
+    /** Returns this node's id, with the address that clients must use. */
+    Node self() {
+        var id = Integer.parseInt(text("node.id"));
+        var key = file.containsKey("advertised.listeners") ? "advertised.listeners" : "listeners";
+        var address = plaintextAddress(key);
+        return new Node(id, address.getHostString(), address.getPort());
+    }
+
+    /** Returns the folder for this node's files, and creates it if necessary. */
+    Path logDir() throws IOException {
+        return Files.createDirectories(Path.of(text("log.dirs")));
+    }
+
+    /** Returns where the nodes listen for each other, by id. It is empty for a single broker. */
+    Map<Integer, InetSocketAddress> voters() {
+        var voters = new TreeMap<Integer, InetSocketAddress>();
+        for (var voter : file.getProperty("controller.quorum.voters", "").split(",")) {
+            var idAndAddress = voter.strip().split("@");
+            if (idAndAddress.length == 2) {
+                voters.put(Integer.valueOf(idAndAddress[0]), address(idAndAddress[1]));
+            } else if (!voter.isBlank()) {
+                throw new IllegalArgumentException(voter + " must look like 1@127.0.0.1:9201");
+            }
         }
-        return file.getProperty(key).strip();
+        if (!voters.isEmpty() && !voters.containsKey(self().id())) {
+            throw new IllegalArgumentException("controller.quorum.voters lacks this node.id");
+        }
+        return voters;
     }
 }

@@ -10,6 +10,7 @@ import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.pieces.Pieces;
 import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,12 +28,17 @@ public final class OwnBrokerLab extends CourseLab {
 
     /** Returns our broker as it is before this lab. */
     public OwnBrokerSource oursBefore() {
-        return OwnBrokerSource.after(Integer.parseInt(lab()) - 1, finishedRoot());
+        return oursAfter(0);
     }
 
     /** Returns our broker as it is after this lab. */
     public OwnBrokerSource oursAfter() {
-        return OwnBrokerSource.after(Integer.parseInt(lab()), finishedRoot());
+        return oursAfter(Integer.MAX_VALUE);
+    }
+
+    /** Returns our broker as it is after a step of this lab. */
+    public OwnBrokerSource oursAfter(int step) {
+        return new OwnBrokerSource(Pieces.read(solution()).programAfter(Integer.parseInt(lab()), step));
     }
 
     @Override

@@ -1,46 +1,43 @@
 package ownbroker;
 
 import java.io.IOException;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 
-/** A cluster of one node, which is always the leader. */
-final class Alone implements Cluster {
-    private final Node self;
+/** A cluster of one node. It writes each change to the journal, and then applies it. */
+final class SingleNode implements Cluster {
     private final State state;
-    private final Journal journal; // since::33
+    private final Journal journal;
+    private final Node self;
 
-    Alone(Settings settings, State state) throws IOException {
+    SingleNode(Settings settings, State state) throws IOException {
         this.self = settings.self();
         this.state = state;
-        // since::33
-        // tag::replay[]
-        this.journal = Journal.open(settings.logDir());
+        this.journal = new Journal(settings.logDir());
         synchronized (state) {
             for (int index = 0; index < journal.size(); index++) {
                 journal.read(index).applyTo(state);
             }
         }
-        // end::replay[]
-        // end::33
     }
 
-    // tag::commit[]
     @Override
     public ApiMessage commit(Request request) {
-        // since::33
-        journal.append(new Entry(0, request.bytes()));
+        var entry = new Entry(0, request.bytes());
+        journal.append(entry);
         journal.force();
-        // end::33
-        return state.apply(request);
+        return entry.applyTo(state).orElseThrow(Errors.UNKNOWN_SERVER_ERROR::exception);
     }
-    // end::commit[]
 
     @Override
-    public Collection<Node> nodes() {
+    public List<Integer> nodeIds() {
+        return List.of(self.id());
+    }
+
+    @Override
+    public List<Node> nodes() {
         return List.of(self);
     }
 
@@ -48,7 +45,6 @@ final class Alone implements Cluster {
     public int leaderId() {
         return self.id();
     }
-    // since::36
 
     @Override
     public int term() {
@@ -56,20 +52,17 @@ final class Alone implements Cluster {
     }
 
     @Override
-    public Map<Integer, Integer> journalSizes() {
-        return Map.of(self.id(), journal.size());
+    public int journalSize(int nodeId) {
+        return journal.size();
     }
 
     @Override
     public int committed() {
         return journal.size();
     }
-    // end::36
-    // since::37
 
     @Override
     public boolean isLeader() {
         return true;
     }
-    // end::37
 }

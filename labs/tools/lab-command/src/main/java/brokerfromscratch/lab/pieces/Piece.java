@@ -1,0 +1,47 @@
+package brokerfromscratch.lab.pieces;
+
+import java.util.List;
+
+/**
+ * One change at one place of one file, which the book prints as one listing.
+ *
+ * @param name    unique within its lab
+ * @param file    a name such as {@code Main.java}
+ * @param start   the index of the first changed line in the file's {@link JavaFile#code()}
+ * @param removed the lines that were there
+ * @param runs    true if the program compiles after this piece, as it does at the end of each step
+ * @param after   the file with this change
+ */
+public record Piece(int lab, int step, String name, String file, int start, List<String> removed, List<String> added,
+                    boolean runs, JavaFile after) {
+    /** Returns the file without this change. */
+    public JavaFile before() {
+        return after.replace(start, start + added.size(), removed);
+    }
+
+    public boolean isNewFile() {
+        return before().code().isEmpty();
+    }
+
+    /** Returns all unchanged lines above the change. */
+    public List<String> above() {
+        return after.code().subList(0, start);
+    }
+
+    /** Returns all unchanged lines below the change. */
+    public List<String> below() {
+        return after.code().subList(start + added.size(), after.code().size());
+    }
+
+    public List<String> addedImports() {
+        return without(after.imports(), before().imports());
+    }
+
+    public List<String> removedImports() {
+        return without(before().imports(), after.imports());
+    }
+
+    private static List<String> without(List<String> lines, List<String> others) {
+        return lines.stream().filter(line -> !others.contains(line)).toList();
+    }
+}

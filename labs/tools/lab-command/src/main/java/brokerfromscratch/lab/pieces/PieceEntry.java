@@ -1,0 +1,77 @@
+package brokerfromscratch.lab.pieces;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.YAMLException;
+
+/** A piece as a file such as {@code pieces/31.yaml} describes it. labs/MAKING-A-LAB.md explains the fields. */
+record PieceEntry(int lab, int step, boolean endsStep, Map<String, Object> fields) {
+    private static final List<String> FIELDS = List.of("name", "file", "from", "to", "lines", "replaces", "imports", "runs");
+
+    static List<PieceEntry> readAll(Path yaml) throws IOException {
+        var lab = Integer.parseInt(yaml.getFileName().toString().replace(".yaml", ""));
+        var entries = new ArrayList<PieceEntry>();
+        try (var in = Files.newInputStream(yaml)) {
+            new Yaml().<Map<Integer, List<Map<String, Object>>>>load(in).forEach((step, pieces) -> {
+                for (int index = 0; index < pieces.size(); index++) {
+                    entries.add(new PieceEntry(lab, step, index == pieces.size() - 1, pieces.get(index)));
+                }
+            });
+        } catch (YAMLException | ClassCastException e) {
+            throw new IllegalArgumentException(yaml + " must have a list of pieces for each step: " + e.getMessage(), e);
+        }
+        return entries;
+    }
+
+    String file() {
+        return text("file");
+    }
+
+    Stream<String> imports() {
+        return fields.get("imports") instanceof List<?> names ? names.stream().map(Object::toString) : Stream.empty();
+    }
+
+    /** Finds this piece in the program as it is directly after the piece. */
+    Piece findIn(Map<String, JavaFile> program) {
+        try {
+            if (!FIELDS.containsAll(fields.keySet())) {
+                throw new IllegalArgumentException("it has " + fields.keySet() + ", but the known fields are " + FIELDS);
+            }
+            var after = program.get(file());
+            if (after == null || after.code().isEmpty()) {
+                throw new IllegalArgumentException("there is no " + file() + " at this point");
+            }
+            var range = fields.containsKey("replaces") ? rangeIn(after.code()) : rangeIn(after.code()).withBlankLine();
+            var removed = range.indented(text("replaces"));
+            // A new line that is not unique is named together with an old one above it.
+            var isAppended = removed.size() < range.lines().size() && range.lines().subList(0, removed.size()).equals(removed);
+            var kept = isAppended ? removed.size() : 0;
+            return new Piece(lab, step, text("name"), file(), range.start() + kept, removed.subList(kept, removed.size()),
+                after.code().subList(range.start() + kept, range.end()), endsStep || Boolean.parseBoolean(text("runs")), after);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("pieces/%d.yaml, piece %s: %s".formatted(lab, text("name"), e.getMessage()), e);
+        }
+    }
+
+    private LineRange rangeIn(List<String> code) {
+        if (!fields.containsKey("from")) {
+            return new LineRange(code, 0, code.size());
+        }
+        var first = LineRange.find(code, text("from"));
+        if (fields.containsKey("lines")) {
+            return first.withLength(Integer.parseInt(text("lines")));
+        }
+        return first.through(text(fields.containsKey("to") ? "to" : "from")).withComments();
+    }
+
+    private String text(String field) {
+        return Objects.toString(fields.get(field), "");
+    }
+}

@@ -1,0 +1,253 @@
+# The pieces of lab 31, by step. labs/MAKING-A-LAB.md explains this file.
+
+1:
+  - name: listen
+    file: Main.java
+    from: "var settings = new Properties()"
+    to: "System.out.println(\"Listening"
+    imports:
+      - java.io.FileReader
+      - java.net.InetSocketAddress
+      - java.net.ServerSocket
+      - java.net.URI
+      - java.util.Properties
+
+  - name: accept
+    file: Main.java
+    from: "while (true)"
+
+  - name: first-request
+    file: Main.java
+    from: "private static void serve("
+    imports:
+      - java.io.DataInputStream
+      - java.io.EOFException
+      - java.net.Socket
+      - java.net.SocketException
+      - java.nio.ByteBuffer
+      - org.apache.kafka.common.requests.RequestHeader
+    runs: true
+
+  - name: request
+    file: Request.java
+
+  - name: respond
+    file: Request.java
+    from: "byte[] respond("
+
+  - name: versions
+    file: Versions.java
+
+  - name: versions-answer
+    file: Versions.java
+    from: "static ApiVersionsResponseData answer("
+
+  - name: main-answer
+    file: Main.java
+    from: "private static byte[] answer("
+    imports:
+      - org.apache.kafka.common.protocol.ApiKeys
+
+  - name: frames
+    file: Frames.java
+
+  - name: write-frame
+    file: Frames.java
+    from: "static void write("
+
+  - name: first-response
+    file: Main.java
+    from: "var out ="
+    to: "while (true)"
+    imports:
+      - java.io.DataOutputStream
+    runs: true
+    replaces: |
+      while (true) {
+          var frame = new byte[in.readInt()];
+          in.readFully(frame);
+          var header = RequestHeader.parse(ByteBuffer.wrap(frame));
+          System.out.println(header.apiKey() + " in version " + header.apiVersion());
+      }
+
+  - name: server
+    file: Server.java
+
+  - name: server-accept
+    file: Server.java
+    from: "private static void accept("
+
+  - name: server-serve
+    file: Server.java
+    from: "private static void serve("
+
+  - name: use-server
+    file: Main.java
+    from: "Server.start("
+    lines: 3
+    runs: true
+    replaces: |2
+          var listener = new ServerSocket();
+          listener.bind(new InetSocketAddress(address.getHost(), address.getPort()));
+          System.out.println("Listening on port " + address.getPort());
+          while (true) {
+              serve(listener.accept());
+          }
+      }
+
+      private static void serve(Socket socket) throws IOException {
+          try (socket) {
+              var in = new DataInputStream(socket.getInputStream());
+              var out = new DataOutputStream(socket.getOutputStream());
+              while (true) {
+                  var response = answer(Frames.read(in));
+                  if (response != null) {
+                      Frames.write(out, response);
+                  }
+              }
+          } catch (EOFException | SocketException e) {
+              // The client has closed the connection.
+          }
+      }
+
+  - name: newer-client
+    file: Request.java
+    from: "if (header.apiKey() == ApiKeys.API_VERSIONS"
+
+  - name: newer-client-error
+    file: Versions.java
+    from: "if (!request.header().isApiVersionSupported())"
+
+2:
+  - name: settings
+    file: Settings.java
+
+  - name: settings-listener
+    file: Settings.java
+    from: "InetSocketAddress listener()"
+    to: "private static InetSocketAddress address("
+
+  - name: settings-self
+    file: Settings.java
+    from: "Node self()"
+
+  - name: metadata
+    file: MetadataRequests.java
+
+  - name: unknown-topic
+    file: MetadataRequests.java
+    from: "private MetadataResponseTopic topic("
+
+  - name: broker
+    file: Broker.java
+
+  - name: handle
+    file: Broker.java
+    from: "private ApiMessage handle("
+
+  - name: serves
+    file: Versions.java
+    from: "static boolean serves("
+
+  - name: refusal
+    file: Request.java
+    from: "ApiMessage refusal("
+
+  - name: main
+    file: Main.java
+    runs: true
+    replaces: |
+      /** Your broker. The checks start this class with one argument: a file with settings, such as config/one.properties. */
+      public final class Main {
+          public static void main(String[] arguments) throws Exception {
+              var settings = new Properties();
+              settings.load(new FileReader(arguments[0]));
+              var address = URI.create(settings.getProperty("listeners"));
+              Server.start(new InetSocketAddress(address.getHost(), address.getPort()), Main::answer);
+              System.out.println("Listening on port " + address.getPort());
+          }
+
+          private static byte[] answer(byte[] bytes) {
+              var request = Request.parse(bytes);
+              System.out.println(request.api() + " in version " + request.header().apiVersion());
+              if (request.api() == ApiKeys.API_VERSIONS) {
+                  return request.respond(Versions.answer(request));
+              }
+              return null;
+          }
+      }
+
+3:
+  - name: topics
+    file: Topics.java
+
+  - name: request-data
+    file: Request.java
+    from: "T data("
+
+  - name: create
+    file: Topics.java
+    from: "CreateTopicsResponseData create("
+
+  - name: create-one
+    file: Topics.java
+    from: "private Errors createOne("
+
+  - name: metadata-gets-topics
+    file: MetadataRequests.java
+    from: "record MetadataRequests("
+    lines: 1
+    replaces: |
+      record MetadataRequests(Node self) {
+
+  - name: all-topics
+    file: MetadataRequests.java
+    from: "for (var name :"
+    lines: 1
+    imports:
+      - java.util.List
+    replaces: |
+      for (var name : asked.isAllTopics() ? List.<String>of() : asked.topics()) {
+
+  - name: partitions
+    file: MetadataRequests.java
+    from: "if (topics.partitionCount(name) == 0)"
+    to: "return topic;"
+    replaces: |
+      return topic.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+
+  - name: broker-has-topics
+    file: Broker.java
+    from: "private final Topics topics"
+    to: "Broker(Node self)"
+    imports:
+      - org.apache.kafka.common.Node
+    replaces: |
+      private final MetadataRequests metadata;
+
+      Broker(Node self) {
+          this.metadata = new MetadataRequests(self);
+      }
+
+  - name: handle-create
+    file: Broker.java
+    from: "case CREATE_TOPICS"
+
+  - name: lock
+    file: Broker.java
+    from: "synchronized (topics)"
+    runs: true
+    replaces: |
+      response = handle(request);
+
+  - name: offer-configs
+    file: Versions.java
+    from: "DESCRIBE_CONFIGS"
+
+  - name: describe-configs
+    file: MetadataRequests.java
+    from: "DescribeConfigsResponseData describeConfigs("
+
+  - name: handle-configs
+    file: Broker.java
+    from: "case DESCRIBE_CONFIGS"

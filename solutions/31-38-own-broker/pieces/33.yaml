@@ -1,0 +1,188 @@
+# The pieces of lab 33, by step. labs/MAKING-A-LAB.md explains this file.
+
+1:
+  - name: state
+    file: State.java
+
+  - name: entry
+    file: Entry.java
+
+  - name: journal
+    file: Journal.java
+
+  - name: journal-open
+    file: Journal.java
+    from: "Journal(Path folder)"
+    to: "private long end()"
+
+  - name: journal-append
+    file: Journal.java
+    from: "void append("
+    to: "int crcOf("
+
+  - name: disk
+    file: Disk.java
+
+  - name: force
+    file: Journal.java
+    from: "void force()"
+
+  - name: log-dir
+    file: Settings.java
+    from: "Path logDir()"
+
+  - name: single-node
+    file: SingleNode.java
+
+  - name: broker-has-state
+    file: Broker.java
+    from: "private final State state"
+    to: "Broker(Node self"
+    replaces: |
+      private final Topics topics = new Topics();
+      private final MetadataRequests metadata;
+      private final ReadRequests reads = new ReadRequests(topics);
+
+      Broker(Node self) {
+          this.metadata = new MetadataRequests(topics, self);
+      }
+
+  - name: lock-state
+    file: Broker.java
+    from: "synchronized (state)"
+    lines: 1
+    replaces: |
+      synchronized (topics) {
+
+  - name: commit-changes
+    file: Broker.java
+    from: "case CREATE_TOPICS"
+    replaces: |
+      case CREATE_TOPICS -> topics.create(request);
+      case PRODUCE -> topics.produce(request);
+
+  - name: main-has-state
+    file: Main.java
+    from: "var state ="
+    to: "var broker ="
+    runs: true
+    replaces: |
+      var broker = new Broker(settings.self());
+
+  - name: journal-read
+    file: Journal.java
+    from: "Entry read("
+    to: "ByteBuffer bytesBetween("
+
+  - name: find-entries
+    file: Journal.java
+    from: "void findEntries()"
+
+  - name: open-finds-entries
+    file: Journal.java
+    from: "findEntries();"
+    to: "force();"
+
+  - name: replay
+    file: SingleNode.java
+    from: "synchronized (state)"
+    runs: true
+
+  - name: delete
+    file: Topics.java
+    from: "DeleteTopicsResponseData delete("
+
+  - name: apply-delete
+    file: State.java
+    from: "case DELETE_TOPICS"
+
+  - name: commit-delete
+    file: Broker.java
+    from: "case CREATE_TOPICS"
+    replaces: |
+      case CREATE_TOPICS, PRODUCE -> cluster.commit(request);
+
+  - name: offer-delete
+    file: Versions.java
+    from: "DELETE_TOPICS"
+
+2:
+  - name: torn-length
+    file: Journal.java
+    from: "if (length < 0"
+
+  - name: torn-crc
+    file: Journal.java
+    from: "if (header.getInt(0)"
+    runs: true
+
+  - name: cut-tail
+    file: Journal.java
+    from: "if (file.length() > end())"
+    runs: true
+
+  - name: failing-entry
+    file: Entry.java
+    from: "try {"
+    replaces: |
+      return Optional.of(state.apply(Request.parse(request)));
+
+3:
+  - name: sequences
+    file: Sequences.java
+
+  - name: remember
+    file: Sequences.java
+    from: "void remember("
+
+  - name: original
+    file: Sequences.java
+    from: "originalOf("
+
+  - name: require-next
+    file: Sequences.java
+    from: "void requireNext("
+
+  - name: partition-has-sequences
+    file: Partition.java
+    from: "new Sequences()"
+
+  - name: append-once
+    file: Partition.java
+    from: "var original ="
+    to: "sequences.remember("
+
+4:
+  - name: await
+    file: State.java
+    from: "void await("
+    to: "long nowMs()"
+
+  - name: reads-get-state
+    file: ReadRequests.java
+    from: "record ReadRequests("
+    lines: 1
+    replaces: |
+      record ReadRequests(Topics topics) {
+
+  - name: broker-passes-state
+    file: Broker.java
+    from: "this.reads ="
+    replaces: |
+      this.reads = new ReadRequests(state.topics());
+
+  - name: fetch-waits
+    file: ReadRequests.java
+    from: "var deadlineMs"
+    to: "return response;"
+    replaces: |
+      return readAll(asked);
+
+  - name: is-enough
+    file: ReadRequests.java
+    from: "boolean isEnough("
+    runs: true
+
+  - name: notify
+    file: State.java
+    from: "notifyAll();"

@@ -1,0 +1,185 @@
+# The pieces of lab 35, by step. labs/MAKING-A-LAB.md explains this file.
+
+1:
+  - name: phases
+    file: Group.java
+    from: "private final State state"
+    to: "void enter("
+
+  - name: groups-get-state
+    file: GroupRequests.java
+    from: "private final State state"
+    to: "private Group group("
+    replaces: |
+
+      private Group group(String id) {
+          return groups.computeIfAbsent(id, unknown -> new Group());
+      }
+
+  - name: broker-passes-state
+    file: Broker.java
+    from: "this.groups ="
+    replaces: |
+      this.groups = new GroupRequests();
+
+  - name: has-rejoined
+    file: Member.java
+    from: "boolean hasRejoined"
+
+  - name: join-waits
+    file: Group.java
+    from: "members.put(member.id"
+    to: "waitWhile("
+    replaces: |
+      // For now, a new member replaces the old one.
+      members.clear();
+      members.put(member.id, member);
+      beginGeneration();
+
+  - name: rebalance
+    file: Group.java
+    from: "void rebalance()"
+
+  - name: wait-while
+    file: Group.java
+    from: "void waitWhile("
+
+  - name: sync-waits
+    file: Group.java
+    from: "if (phase == Phase.SYNCING && member"
+    to: "if (phase != Phase.STABLE"
+    runs: true
+    replaces: |
+      storePlan(asked);
+
+  - name: heartbeat-tells
+    file: Group.java
+    from: "if (phase == Phase.JOINING)"
+    runs: true
+
+  - name: leave-rebalances
+    file: Group.java
+    from: "members.remove(memberId)"
+    to: "rebalance();"
+    replaces: |
+      members.remove(memberId);
+
+2:
+  - name: session
+    file: Member.java
+    from: "boolean isWaiting"
+    to: "void renewSession("
+
+  - name: heartbeat-renews
+    file: Group.java
+    from: ".renewSession();"
+    replaces: |
+      requireMember(asked.memberId());
+
+  - name: waiting-renews
+    file: Group.java
+    from: "member.isWaiting = true"
+    to: "member.renewSession()"
+    replaces: |
+      while (mustWait.getAsBoolean() && members.containsKey(member.id)) {
+          state.await(member.request.sessionTimeoutMs());
+      }
+
+  - name: phase-began
+    file: Group.java
+    from: "long phaseBeganMs"
+
+  - name: note-phase-began
+    file: Group.java
+    from: "phaseBeganMs ="
+
+  - name: expire
+    file: Group.java
+    from: "void expireMembers("
+    to: "boolean isEmpty("
+
+  - name: tick
+    file: GroupRequests.java
+    from: "void tick("
+
+  - name: every-tick
+    file: State.java
+    from: "void everyTick("
+
+  - name: tick-interval
+    file: State.java
+    from: "long TICK_MS"
+
+  - name: start-ticks
+    file: Broker.java
+    from: "state.everyTick("
+
+3:
+  - name: require-generation
+    file: Group.java
+    from: "void requireGeneration("
+
+  - name: fence-sync
+    file: Group.java
+    from: "requireGeneration(asked.generationId());"
+
+  - name: fence-heartbeat
+    file: Group.java
+    from: "requireMember(asked.memberId()).renewSession()"
+    to: "requireGeneration("
+    replaces: |
+      requireMember(asked.memberId()).renewSession();
+
+  - name: right-to-commit
+    file: Group.java
+    from: "void requireRightToCommit("
+
+  - name: fence-commit
+    file: GroupRequests.java
+    from: "ApiMessage commit("
+
+  - name: groups-get-cluster
+    file: GroupRequests.java
+    from: "private final SingleNode cluster"
+    to: "GroupRequests(State"
+    replaces: |
+
+      GroupRequests(State state) {
+          this.state = state;
+      }
+
+  - name: broker-passes-cluster
+    file: Broker.java
+    from: "this.groups ="
+    replaces: |
+      this.groups = new GroupRequests(state);
+
+  - name: handle-commit
+    file: Broker.java
+    from: "case OFFSET_COMMIT"
+    runs: true
+    replaces: |
+      case OFFSET_COMMIT -> cluster.commit(request);
+
+  - name: describe
+    file: Group.java
+    from: "DescribedGroup describe("
+
+  - name: group-ids
+    file: Offsets.java
+    from: "groupIds()"
+
+  - name: list-and-describe
+    file: GroupRequests.java
+    from: "ListGroupsResponseData list("
+    to: "DescribeGroupsResponseData describe("
+
+  - name: offer-tools
+    file: Versions.java
+    from: "LIST_GROUPS"
+    to: "DESCRIBE_GROUPS"
+
+  - name: handle-tools
+    file: Broker.java
+    from: "case LIST_GROUPS"
+    to: "case DESCRIBE_GROUPS"

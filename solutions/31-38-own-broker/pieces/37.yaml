@@ -1,0 +1,210 @@
+# The pieces of lab 37, by step. labs/MAKING-A-LAB.md explains this file.
+
+1:
+  - name: excerpt
+    file: Excerpt.java
+
+  - name: excerpt-bytes
+    file: Excerpt.java
+    from: "void writeTo("
+    to: "Excerpt readFrom("
+
+  - name: message-has-excerpt
+    file: Message.java
+    from: "record Message("
+    lines: 1
+    replaces: |
+      record Message(Kind kind, Node sender, int term) {
+
+  - name: message-reads-excerpt
+    file: Message.java
+    from: "return new Message("
+    replaces: |
+      return new Message(kind, sender, in.readInt());
+
+  - name: message-writes-excerpt
+    file: Message.java
+    from: "excerpt.writeTo("
+
+  - name: term-at
+    file: Journal.java
+    from: "int termAt("
+
+  - name: replication
+    file: Replication.java
+
+  - name: journal-end
+    file: Replication.java
+    from: "int size()"
+    to: "Excerpt journalEnd("
+
+  - name: raft-has-replication
+    file: Raft.java
+    from: "private final Replication replication"
+
+  - name: raft-makes-replication
+    file: Raft.java
+    from: "this.replication ="
+
+  - name: send-journal-end
+    file: Raft.java
+    from: "return new Message(kind"
+    runs: true
+    replaces: |
+      return new Message(kind, self, term());
+
+  - name: leader-fields
+    file: Replication.java
+    from: "private int term;"
+    to: "waiting ="
+
+  - name: propose
+    file: Replication.java
+    from: "void lead("
+    to: "> propose("
+
+  - name: excerpt-for
+    file: Replication.java
+    from: "boolean isUpToDate("
+    to: "List<Entry> entriesFrom("
+
+  - name: raft-leads
+    file: Raft.java
+    from: "replication.lead("
+
+  - name: raft-commit
+    file: Raft.java
+    from: "var response = replication.propose("
+    to: "return response.join()"
+    runs: true
+    replaces: |
+      // For now, a change stays on this node, and only in its memory.
+      return state.apply(request);
+
+  - name: send-excerpt
+    file: Raft.java
+    from: "case LEADER"
+    replaces: |
+      case LEADER -> message(Kind.APPEND);
+
+  - name: accept
+    file: Replication.java
+    from: "boolean accept("
+
+  - name: raft-accepts
+    file: Raft.java
+    from: "var isAccepted = replication"
+    to: "return isAccepted"
+    replaces: |
+      election.follow(message.sender().id());
+      return true;
+
+  - name: on-refused
+    file: Replication.java
+    from: "void onRefused("
+
+  - name: on-accepted
+    file: Replication.java
+    from: "void onAccepted("
+
+  - name: commit-up-to
+    file: Replication.java
+    from: "void commitUpTo("
+
+  - name: raft-passes-answers
+    file: Raft.java
+    from: "if (answer.kind() == Kind.YES)"
+    runs: true
+
+  - name: has-news
+    file: Raft.java
+    from: "boolean hasNewsFor("
+
+  - name: send-early
+    file: Raft.java
+    from: "while (State.nowMs() < deadlineMs"
+    lines: 1
+    replaces: |
+      while (State.nowMs() < deadlineMs) {
+
+2:
+  - name: cluster-is-leader
+    file: Cluster.java
+    from: "isLeader()"
+
+  - name: single-node-is-leader
+    file: SingleNode.java
+    from: "isLeader()"
+
+  - name: raft-is-leader
+    file: Raft.java
+    from: "boolean isLeader()"
+
+  - name: redirect
+    file: Redirect.java
+
+  - name: refuse-on-follower
+    file: Broker.java
+    from: "if (Redirect.needsLeader("
+    runs: true
+
+  - name: redirect-response
+    file: Redirect.java
+    from: "ApiMessage responseTo("
+
+  - name: catch-not-leader
+    file: Broker.java
+    from: "catch (NotLeaderOrFollowerException"
+    lines: 2
+
+3:
+  - name: commit-gives-up
+    file: Raft.java
+    from: "var proposedIn"
+    to: "while (!response.isDone())"
+    runs: true
+    replaces: |
+      while (!response.isDone()) {
+          state.await(HEARTBEAT_MS);
+      }
+
+  - name: request-limit
+    file: Replication.java
+    from: "int MAX_REQUEST_BYTES"
+
+  - name: refuse-large-request
+    file: Replication.java
+    from: "if (request.length >"
+    runs: true
+
+  - name: cluster-progress
+    file: Cluster.java
+    from: "int journalSize("
+    to: "int committed("
+
+  - name: single-node-progress
+    file: SingleNode.java
+    from: "int journalSize("
+    to: "int committed("
+
+  - name: journal-sizes
+    file: Raft.java
+    from: "journalSizes ="
+
+  - name: note-journal-size
+    file: Raft.java
+    from: "journalSizes.put("
+
+  - name: raft-progress
+    file: Raft.java
+    from: "int journalSize("
+    to: "int committed("
+
+  - name: describe-progress
+    file: MetadataRequests.java
+    from: "quorum.setHighWatermark("
+    to: "for (var id"
+    replaces: |
+      for (var id : cluster.nodeIds()) {
+          quorum.currentVoters().add(new ReplicaState().setReplicaId(id));
+      }

@@ -1,0 +1,66 @@
+# The pieces of lab 38, by step. labs/MAKING-A-LAB.md explains this file.
+
+1:
+  - name: own-term-only
+    file: Replication.java
+    from: "if (copies >"
+    runs: true
+    replaces: |
+      if (copies > voters / 2) {
+          commitUpTo(sent.end());
+      }
+
+  - name: empty-entry
+    file: Replication.java
+    from: "propose(new byte[0])"
+
+  - name: skip-empty-entry
+    file: Entry.java
+    from: "if (request.length == 0)"
+    runs: true
+
+  - name: has-committed
+    file: Replication.java
+    from: "boolean hasCommittedIn("
+
+  - name: lead-after-commit
+    file: Raft.java
+    from: "if (!replication.hasCommittedIn("
+
+2:
+  - name: is-newer
+    file: Replication.java
+    from: "boolean isNewerThan("
+
+  - name: refuse-stale
+    file: Raft.java
+    from: "if (replication.isNewerThan("
+    runs: true
+
+  - name: truncate
+    file: Journal.java
+    from: "void truncate("
+
+  - name: replace-entries
+    file: Replication.java
+    from: "if (index < size() && journal.termAt(index)"
+
+3:
+  - name: forget-waiting
+    file: Replication.java
+    from: "waiting.clear()"
+    runs: true
+
+  - name: doubt-after-pause
+    file: Election.java
+    from: "return role == Role.LEADER &&"
+    replaces: |
+      return leaderId;
+
+  - name: dissolve
+    file: Group.java
+    from: "void dissolve("
+
+  - name: dissolve-on-follower
+    file: GroupRequests.java
+    from: "if (!cluster.isLeader())"
