@@ -21,7 +21,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Measures three nodes of each broker whose jar is an argument. Chapter 38 has the command and the figures. */
-final class Compare {
+final class Compare implements AutoCloseable {
     private static final int PARTITIONS = 6;
     private static final int RECORDS = 400_000;
     private static final int SINGLE_RECORDS = 1_000;
@@ -50,28 +50,52 @@ final class Compare {
         Locale.setDefault(Locale.ROOT);
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "off");
         for (var jar : jars) {
-            var compare = new Compare(jar);
-            try {
+            System.out.println(jar);
+            try (var compare = new Compare(jar)) {
                 compare.measure();
-            } finally {
-                compare.killAll();
-                try (var files = Files.walk(compare.folder)) {
-                    files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
+            }
+            for (int records : List.of(RECORDS / 100, RECORDS)) {
+                try (var compare = new Compare(jar)) {
+                    compare.measureFailover(records);
                 }
             }
         }
     }
 
-    private void measure() throws Exception {
-        System.out.println(jar);
+    @Override
+    public void close() throws IOException {
+        killAll();
+        try (var files = Files.walk(folder)) {
+            files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
+        }
+    }
+
+    /** Starts the nodes, and returns a producer that has written to each partition. */
+    private KafkaProducer<byte[], byte[]> startWithTopic() throws Exception {
         startAll();
         try (var admin = Admin.create(settings())) {
             admin.createTopics(List.of(new NewTopic("readings", PARTITIONS, (short) 3))).all().get();
         }
-        try (var producer = new KafkaProducer<>(settings(), new ByteArraySerializer(), new ByteArraySerializer())) {
-            for (int partition = 0; partition < PARTITIONS; partition++) {
-                producer.send(record(partition)).get();
-            }
+        var producer = new KafkaProducer<>(settings(), new ByteArraySerializer(), new ByteArraySerializer());
+        write(producer, PARTITIONS);
+        return producer;
+    }
+
+    /** Kills Raft's leader. In the large broker, that is the controller, which also leads some partitions. */
+    private void measureFailover(int records) throws Exception {
+        try (var producer = startWithTopic(); var admin = Admin.create(settings())) {
+            write(producer, records);
+            var leader = nodes.get(admin.describeMetadataQuorum().quorumInfo().get().leaderId() - 1);
+            var began = System.nanoTime();
+            leader.destroyForcibly().waitFor();
+            write(producer, PARTITIONS);
+            System.out.printf("  with %d MB, from a kill of the leader until all partitions take records, s: %.1f%n",
+                records * value.length / 1_000_000, (System.nanoTime() - began) / 1e9);
+        }
+    }
+
+    private void measure() throws Exception {
+        try (var producer = startWithTopic()) {
             writeMany(producer);
             writeOneByOne(producer);
         }
@@ -88,17 +112,21 @@ final class Compare {
         System.out.printf("  from a kill of all nodes until all partitions answer, s: %.1f%n", (System.nanoTime() - began) / 1e9);
     }
 
-    private void writeMany(KafkaProducer<byte[], byte[]> producer) throws Exception {
+    private void write(KafkaProducer<byte[], byte[]> producer, int records) throws Exception {
         var failure = new AtomicReference<Exception>();
-        var before = cpuSeconds();
-        var began = System.nanoTime();
-        for (int i = 0; i < RECORDS; i++) {
+        for (int i = 0; i < records; i++) {
             producer.send(record(i % PARTITIONS), (where, error) -> failure.compareAndSet(null, error));
         }
         producer.flush();
         if (failure.get() != null) {
             throw failure.get();
         }
+    }
+
+    private void writeMany(KafkaProducer<byte[], byte[]> producer) throws Exception {
+        var before = cpuSeconds();
+        var began = System.nanoTime();
+        write(producer, RECORDS);
         System.out.printf("  MB/s: %.0f%n", RECORDS * 1e3 * value.length / (System.nanoTime() - began));
         System.out.println("  processor time of the nodes for writing, s: " + since(before));
     }
