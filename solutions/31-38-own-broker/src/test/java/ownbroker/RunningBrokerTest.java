@@ -1,0 +1,115 @@
+package ownbroker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static ownbroker.Nodes.READINGS;
+import static ownbroker.Nodes.TIMEOUT;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What our broker does beyond the requirements of the labs. */
+@Tag("long")
+@DisplayName("The small broker")
+class RunningBrokerTest {
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest(name = "{0} nodes")
+    @ValueSource(ints = {1, 3})
+    @DisplayName("opens a journal of release 7, whose last batch has a wrong length")
+    void released(int count) throws Exception {
+        try (var nodes = new Nodes(folder, count)) {
+            for (int id = 1; id <= count; id++) {
+                for (var name : List.of("journal", "vote")) {
+                    Files.copy(Path.of("src/test/resources/release-7", name), nodes.home(id).resolve(name));
+                }
+            }
+
+            try (var consumer = nodes.start().consumer()) {
+                assertThat(nodes.readings()).isEqualTo(Map.of(0L, "-18.5", 1L, "-18.0", 2L, "-17.5"));
+                assertThat(consumer.committed(Set.of(READINGS)).get(READINGS).offset()).isEqualTo(3);
+            }
+        }
+    }
+
+    @Test
+    @DisplayName("describes a group, and forgets its offsets when their topic is deleted")
+    void tools() throws Exception {
+        try (var nodes = new Nodes(folder, 1).start(); var admin = nodes.admin(); var consumer = nodes.consumer()) {
+            createReadings(admin);
+            consumer.subscribe(List.of("readings"));
+            await().pollInSameThread().atMost(TIMEOUT)
+                .until(() -> consumer.poll(Duration.ofMillis(100)).isEmpty() && !consumer.assignment().isEmpty());
+            consumer.commitSync(Map.of(READINGS, new OffsetAndMetadata(0)));
+
+            var group = admin.describeConsumerGroups(List.of("monitor")).all().get().get("monitor");
+            assertThat(admin.listGroups().all().get()).extracting(GroupListing::groupId).containsExactly("monitor");
+            assertThat(group.groupState()).isEqualTo(GroupState.STABLE);
+            assertThat(group.members()).flatExtracting(member -> member.assignment().topicPartitions()).containsExactly(READINGS);
+
+            admin.deleteTopics(List.of("readings")).all().get();
+            assertThat(admin.listConsumerGroupOffsets("monitor").partitionsToOffsetAndMetadata().get()).isEmpty();
+        }
+    }
+
+    @Test
+    @DisplayName("does not list a killed node as in sync")
+    void killed() throws Exception {
+        try (var nodes = new Nodes(folder, 3).start(); var admin = nodes.admin()) {
+            createReadings(admin);
+
+            nodes.process(2).destroyForcibly();
+
+            await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
+                var partition = describeReadings(admin);
+                assertThat(partition.isr()).extracting(Node::id).containsExactly(1, 3);
+                assertThat(partition.replicas()).extracting(Node::id).containsExactly(1, 2, 3);
+            });
+        }
+    }
+
+    @Test
+    @DisplayName("ends when its heap is full")
+    void fullHeap() throws Exception {
+        try (var nodes = new Nodes(folder, 1).start(); var admin = nodes.admin()) {
+            createReadings(admin);
+            var producer = nodes.producer();
+
+            for (int sent = 0; sent < 200 && nodes.process(1).isAlive(); sent++) {
+                var response = producer.send(new ProducerRecord<>("readings", "x".repeat(900_000)));
+                await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(5))
+                    .until(() -> response.isDone() || !nodes.process(1).isAlive());
+            }
+
+            producer.close(Duration.ZERO);
+            assertThat(nodes.process(1).exitValue()).isEqualTo(1);
+        }
+    }
+
+    private static void createReadings(Admin admin) throws Exception {
+        admin.createTopics(List.of(new NewTopic("readings", 1, (short) 1))).all().get();
+    }
+
+    private static TopicPartitionInfo describeReadings(Admin admin) throws Exception {
+        return admin.describeTopics(List.of("readings")).allTopicNames().get().get("readings").partitions().get(0);
+    }
+}
