@@ -131,6 +131,18 @@
     file: Settings.java
     from: "Node self()"
 
+  - name: use-settings
+    file: Main.java
+    from: "new Settings("
+    to: "ready:"
+    runs: true
+    replaces: |
+      var settings = new Properties();
+      settings.load(new FileReader(arguments[0]));
+      var address = URI.create(settings.getProperty("listeners"));
+      Server.start(new InetSocketAddress(address.getHost(), address.getPort()), Main::answer);
+      System.out.println("Listening on port " + address.getPort());
+
   - name: metadata
     file: MetadataRequests.java
 
@@ -160,11 +172,9 @@
       /** Your broker. The checks start this class with one argument: a file with settings, such as config/one.properties. */
       public final class Main {
           public static void main(String[] arguments) throws Exception {
-              var settings = new Properties();
-              settings.load(new FileReader(arguments[0]));
-              var address = URI.create(settings.getProperty("listeners"));
-              Server.start(new InetSocketAddress(address.getHost(), address.getPort()), Main::answer);
-              System.out.println("Listening on port " + address.getPort());
+              var settings = new Settings(Path.of(arguments[0]));
+              Server.start(settings.listener(), Main::answer);
+              System.out.println("ready: " + settings.self().host() + ":" + settings.self().port());
           }
 
           private static byte[] answer(byte[] bytes) {
@@ -200,6 +210,13 @@
     replaces: |
       record MetadataRequests(Node self) {
 
+  - name: partitions
+    file: MetadataRequests.java
+    from: "if (topics.partitionCount(name) == 0)"
+    to: "return topic;"
+    replaces: |
+      return topic.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+
   - name: all-topics
     file: MetadataRequests.java
     from: "for (var name :"
@@ -208,13 +225,6 @@
       - java.util.List
     replaces: |
       for (var name : asked.isAllTopics() ? List.<String>of() : asked.topics()) {
-
-  - name: partitions
-    file: MetadataRequests.java
-    from: "if (topics.partitionCount(name) == 0)"
-    to: "return topic;"
-    replaces: |
-      return topic.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
 
   - name: broker-has-topics
     file: Broker.java

@@ -61,6 +61,15 @@
     file: Broker.java
     from: "produce.acks() == 0"
 
+  - name: no-refusal
+    file: Request.java
+    from: "ApiMessage refusal("
+    replaces: |
+      /** Returns a response with this error in all its parts. */
+      ApiMessage refusal(ApiException error) {
+          return body.getErrorResponse(error).data();
+      }
+
   - name: produce-from-0
     file: Versions.java
     from: ".setMinVersion("
