@@ -11,9 +11,7 @@ import org.asciidoctor.extension.Treeprocessor;
  * not the reader.
  */
 final class WithoutLessonMarks extends Treeprocessor {
-    private static final Pattern MARK = Pattern.compile("\\s*(//|#) (lesson(-member)?::step\\d+\\[.*]|end::step\\d+)\\s*"
-        + "|\\s*// ((since|end)::\\d\\d|before::\\d\\d .*)");
-    private static final String AT_THE_END = "\\s*// since::\\d\\d$";
+    private static final Pattern MARK = Pattern.compile("\\s*(//|#) (lesson(-member)?::step\\d+\\[.*]|end::step\\d+)\\s*");
 
     @Override
     public Document process(Document document) {
@@ -23,8 +21,7 @@ final class WithoutLessonMarks extends Treeprocessor {
 
     private static void strip(StructuralNode node) {
         if (node instanceof Block block && block.getContext().equals("listing")) {
-            block.setLines(block.getLines().stream().filter(line -> !MARK.matcher(line).matches())
-                .map(line -> line.replaceFirst(AT_THE_END, "")).toList());
+            block.setLines(block.getLines().stream().filter(line -> !MARK.matcher(line).matches()).toList());
         }
         node.getBlocks().forEach(WithoutLessonMarks::strip);
     }
