@@ -144,6 +144,8 @@
                 <root>${project.basedir}/../labs/18-raft-log/src/test/java</root>
                 <root>${project.basedir}/../labs/07-groups/src/test/java</root>
                 <root>${project.basedir}/../labs/29-two-sites/src/test/java</root>
+                <!-- likewise, only this package of the lab command -->
+                <root>${project.basedir}/../labs/tools/lab-command/src/main/java/brokerfromscratch/lab/pieces</root>
               </compileSourceRoots>
               <excludes>
                 <exclude>minibroker/**</exclude>

@@ -1,4 +1,5 @@
-// Shows readers where they are in the sidebar, and lets them fold the steps of a lab. Pages are complete without this script.
+// Shows readers where they are in the sidebar, and lets them fold the steps of a lab and copy the pieces of the small broker.
+// Pages are complete without this script.
 'use strict';
 
 /** Scrolls the sidebar to the current page, with as many of its sections as fit. */
@@ -31,27 +32,44 @@ function targetOf(hash) {
   }
 }
 
-/** The reader's choice for all chapters. If the browser denies access to its storage, the steps start unfolded. */
-const foldingChoice = {
-  key: 'broker-from-scratch.steps',
+/**
+ * Returns a choice of the reader for all chapters. If the browser denies access to its storage, the answer is always no.
+ * @param {string} key
+ * @param {string} yes the stored value for yes
+ * @param {string} no
+ */
+function storedChoice(key, yes, no) {
+  return {
+    isMade() {
+      try {
+        return localStorage.getItem(key) === yes;
+      } catch {
+        return false;
+      }
+    },
 
-  isFolded() {
-    try {
-      return localStorage.getItem(this.key) === 'folded';
-    } catch {
-      return false;
+    /** @param {boolean} made */
+    remember(made) {
+      try {
+        localStorage.setItem(key, made ? yes : no);
+      } catch {
+        // the choice then applies to this page only
+      }
     }
-  },
+  };
+}
 
-  /** @param {boolean} folded */
-  remember(folded) {
-    try {
-      localStorage.setItem(this.key, folded ? 'folded' : 'unfolded');
-    } catch {
-      // the choice then applies to this page only
-    }
-  }
-};
+const foldingChoice = storedChoice('broker-from-scratch.steps', 'folded', 'unfolded');
+const guidedChoice = storedChoice('broker-from-scratch.guided', 'open', 'closed');
+
+/** @param {(hash: string) => void} reveal is called whenever the reader follows a link within the page */
+function onJump(reveal) {
+  addEventListener('hashchange', () => reveal(location.hash));
+  // A link to the address that the browser already shows causes no hashchange.
+  addEventListener('click', event => {
+    if (event.target instanceof Element && event.target.closest('a')?.href === location.href) reveal(location.hash);
+  });
+}
 
 /** Turns the heading of each step into a button, and adds one button for all steps. */
 function makeStepsFoldable() {
@@ -86,7 +104,7 @@ function makeStepsFoldable() {
     button.append(...[...heading.childNodes].filter(node => node !== heading.querySelector('.anchor')));
     button.addEventListener('click', () => fold(steps[i], !steps[i].classList.contains('folded')));
     heading.append(button);
-    fold(steps[i], foldingChoice.isFolded() && !steps[i].contains(targetOf(location.hash)));
+    fold(steps[i], foldingChoice.isMade() && !steps[i].contains(targetOf(location.hash)));
   });
 
   all.className = 'fold-steps';
@@ -96,15 +114,60 @@ function makeStepsFoldable() {
     for (const step of steps) fold(step, folded);
   });
   (document.querySelector('article .sidebarblock.lab') ?? document.querySelector('article h1'))?.after(all);
+  onJump(reveal);
+}
 
-  addEventListener('hashchange', () => reveal(location.hash));
-  // A link to the address that the browser already shows causes no hashchange.
-  addEventListener('click', event => {
-    if (event.target instanceof Element && event.target.closest('a')?.href === location.href) reveal(location.hash);
+/** @param {string} hash */
+function revealGuidedWay(hash) {
+  const target = targetOf(hash);
+  const way = target?.closest('details.guided:not([open])');
+  if (!target || !way) return;
+  way.setAttribute('open', '');
+  target.scrollIntoView();
+}
+
+/** Opens all guided ways if the reader's last click has opened one, and otherwise the one into which a link leads. */
+function openGuidedWays() {
+  for (const way of document.querySelectorAll('details.guided')) {
+    if (guidedChoice.isMade()) way.setAttribute('open', '');
+    way.querySelector('summary')?.addEventListener('click', () => guidedChoice.remember(!way.hasAttribute('open')));
+  }
+  revealGuidedWay(location.hash);
+  onJump(revealGuidedWay);
+}
+
+/**
+ * Returns a button that copies these lines. A site without HTTPS gets no access to the clipboard, so there it selects them.
+ * @param {Element} lines
+ * @param {string} label
+ */
+function copyButton(lines, label) {
+  const button = document.createElement('button');
+  button.className = 'copy';
+  button.textContent = label;
+  button.setAttribute('aria-live', 'polite');
+  button.addEventListener('click', async () => {
+    try {
+      await navigator.clipboard.writeText(lines.textContent ?? '');
+      button.textContent = 'Copied';
+    } catch {
+      lines.closest('details')?.setAttribute('open', '');
+      getSelection()?.selectAllChildren(lines);
+      button.textContent = 'Selected: now copy';
+    }
+    setTimeout(() => { button.textContent = label; }, 2000);
   });
+  return button;
+}
+
+function addCopyButtons() {
+  for (const lines of document.querySelectorAll('.piece .imports code')) lines.closest('.imports')?.append(copyButton(lines, 'Copy'));
+  for (const lines of document.querySelectorAll('.piece ins')) lines.closest('.content')?.append(copyButton(lines, 'Copy new lines'));
 }
 
 makeStepsFoldable();
+openGuidedWays();
+addCopyButtons();
 showCurrentPage();
 markCurrentSection();
 addEventListener('scroll', markCurrentSection, {passive: true});

@@ -1,0 +1,52 @@
+package brokerfromscratch.book;
+
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Converts Java to HTML line by line, so that a line can have a sign, an anchor, and a hanging indent on a phone.
+ *
+ * @param highlighter returns a complete listing for some code
+ */
+record JavaLines(UnaryOperator<String> highlighter) {
+    private static final Pattern TOKEN = Pattern.compile("(<span class=\"\\w+\">)([^<]*)</span>");
+
+    /** Returns the lines with syntax colours. Each one is complete HTML, even inside a comment of several lines. */
+    List<String> coloured(List<String> code) {
+        // Asciidoctor drops blank lines at both ends of a listing, so the code stands between two other lines.
+        var listing = highlighter.apply(";\n" + String.join("\n", code) + "\n;");
+        return TOKEN.matcher(listing.substring(listing.indexOf("<code")))
+            .replaceAll(token -> Matcher.quoteReplacement(token.group().replace("\n", "</span>\n" + token.group(1))))
+            .replaceAll("<span class=\"[no]\">([^<]*)</span>", "$1")         // names and operators have no colour
+            .lines().skip(1).limit(code.size()).toList();
+    }
+
+    static List<String> plain(List<String> code) {
+        return code.stream().map(Html::escaped).toList();
+    }
+
+    /** Joins lines that are already HTML. */
+    static String joined(List<String> lines) {
+        return lines.stream().map(line -> "<span class=\"line\" style=\"--indent:" + indentOf(line) + "\">" + line + "\n</span>")
+            .collect(Collectors.joining());
+    }
+
+    static String listing(String joinedLines) {
+        return "<div class=\"content\"><pre class=\"rouge highlight\"><code data-lang=\"java\">" + joinedLines
+            + "</code></pre></div>\n";
+    }
+
+    /** Returns the lines at the top of a file, below a label that folds them. */
+    static String header(String label, List<String> code, boolean isOpen) {
+        return code.isEmpty() ? "" : "<div class=\"imports\"><details%s><summary>%s</summary>\n%s</details></div>\n"
+            .formatted(isOpen ? " open" : "", label, listing(joined(plain(code))));
+    }
+
+    private static int indentOf(String html) {
+        var text = html.replaceAll("<[^>]*>", "");
+        return text.length() - text.stripLeading().length();
+    }
+}
