@@ -1,0 +1,39 @@
+package brokerfromscratch.book;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A piece as a reader sees it. All of this comes from the HTML of a page.
+ *
+ * @param header the package line and the imports to add
+ * @param unused the simple names of the imports to remove
+ */
+record ShownPiece(String file, String place, List<String> header, List<String> unused,
+                  List<String> above, List<String> removed, List<String> added, List<String> below) {
+    private static final Pattern FIGURE = Pattern.compile("(?s)<figure [^>]*class=\"listingblock piece\">.*?</figure>");
+    private static final Pattern CODE = Pattern.compile("<code>(\\w+)</code>");
+
+    static List<ShownPiece> allIn(String html) {
+        return FIGURE.matcher(html).results().map(figure -> read(figure.group())).toList();
+    }
+
+    private static ShownPiece read(String figure) {
+        var heading = Html.text(part(figure, "<figcaption[^>]*>(.*?)</figcaption>")).split(", ", 2);
+        var unused = CODE.matcher(part(figure, "<p class=\"remark\">(.*?)</p>")).results().map(name -> name.group(1)).toList();
+        var code = part(figure, "^.*<pre[^>]*>(.*)</pre>");
+        return new ShownPiece(heading[0], heading[1], lines(figure, "</summary>\n(.*?)</pre>"), unused,
+            lines(code, "^(.*?)<(?:del|ins)>"), lines(code, "<del>(.*)</del>"), lines(code, "<ins>(.*)</ins>"),
+            lines(code, "^.*</(?:del|ins)>(.*)"));
+    }
+
+    private static List<String> lines(String html, String regex) {
+        return part(html, regex).replaceAll("<[^>]*>", "")
+            .replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"").replace("&amp;", "&").lines().toList();
+    }
+
+    private static String part(String html, String regex) {
+        var found = Pattern.compile(regex, Pattern.DOTALL).matcher(html);
+        return found.find() ? found.group(1) : "";
+    }
+}
