@@ -19,9 +19,10 @@
 
   /**
    * Returns how much a hit counts. The book comes before an equally good manual, and the changelog mentions everything.
+   * The small broker's files have common words as their titles, such as Partition, so they come after the chapters.
    * @param {string} id
    */
-  const weight = id => ofTheBook.has(id) ? 1 : id.startsWith('manuals/CHANGELOG') ? 0.1 : 0.7;
+  const weight = id => id.startsWith('small-broker.html#') ? 0.4 : ofTheBook.has(id) ? 1 : id.startsWith('manuals/CHANGELOG') ? 0.1 : 0.7;
 
   const prepare = async () => {
     if (index) return;

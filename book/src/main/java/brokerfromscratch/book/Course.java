@@ -19,6 +19,10 @@ record Course(List<Part> parts) {
             return title.replaceFirst("\\..*", "").toLowerCase(Locale.ROOT);
         }
 
+        boolean buildsTheSmallBroker() {
+            return key().equals("viii");
+        }
+
         Path opening() {
             return Path.of("book", "parts", key() + "-opening.adoc");
         }

@@ -50,7 +50,8 @@ final class PageRenderer implements AutoCloseable {
         asciidoctor.javaExtensionRegistry().blockMacro(recordings).blockMacro(new RecordingList(root, recordings))
             .blockMacro(new ChallengeBlocks(recordings, report));
         var java = new JavaLines(code -> listing("java", code));
-        asciidoctor.javaExtensionRegistry().blockMacro(new PieceBlocks(root, java, report));
+        asciidoctor.javaExtensionRegistry().blockMacro(new PieceBlocks(root, java, report))
+            .blockMacro(new ProgramFiles(root, java, report));
     }
 
     /** The title of a page, and its text as HTML without the frame of the page. */

@@ -17,6 +17,9 @@ final class SearchIndex {
     private static final Pattern TERM = Pattern.compile("(?s)<dt[^>]*><a id=\"([^\"]+)\"></a>(.*?)</dt>\\s*<dd>(.*?)</dd>");
     private static final Pattern LINKED_TERM = Pattern.compile("href=\"[./]*(glossary\\.html#[^\"]+)\"");
     private static final Pattern ROW = Pattern.compile("(?s)<tr id=\"([^\"]+)\" data-names=\"([^\"]+)\">(.*?)</tr>");
+    /** Imports explain nothing, and the small broker's finished code is found in the chapters that explain it. */
+    private static final Pattern LEFT_OUT =
+        Pattern.compile("(?s)<figure class=\"listingblock program\">.*?</figure>|<div class=\"imports\">.*?</details>");
 
     private SearchIndex() {}
 
@@ -65,6 +68,6 @@ final class SearchIndex {
         var teaches = LINKED_TERM.matcher(html).results().map(link -> Html.quoted(link.group(1)))
             .collect(Collectors.joining(","));
         return "{id:%s,page:%s,title:%s,teaches:[%s],text:%s},\n".formatted(Html.quoted(page.target() + anchor),
-            Html.quoted(page.title()), Html.quoted(title), teaches, Html.quoted(Html.text(html)));
+            Html.quoted(page.title()), Html.quoted(title), teaches, Html.quoted(Html.text(LEFT_OUT.matcher(html).replaceAll(""))));
     }
 }

@@ -36,7 +36,8 @@ record Sources(Path root, Course course) {
     /** Returns the pages that a part can have, whether their files exist or not. */
     static Stream<Path> pagesOf(Course.Part part) {
         var chapters = part.chapters().stream().flatMap(Sources::chapterAndLab);
-        return Stream.of(Stream.of(part.opening()), chapters, Stream.of(part.questions())).flatMap(pages -> pages);
+        var last = part.buildsTheSmallBroker() ? Stream.of(part.questions(), ProgramFiles.PAGE) : Stream.of(part.questions());
+        return Stream.of(Stream.of(part.opening()), chapters, last).flatMap(pages -> pages);
     }
 
     static Stream<Path> chapterAndLab(Course.Chapter chapter) {
@@ -78,6 +79,7 @@ record Sources(Path root, Course course) {
         var pages = new ArrayList<>(adocs("book"));
         Stream.of(FIRST_PAGES, LAST_PAGES, List.of("README.adoc", "outline.adoc", "manuals.adoc")).map(this::existing)
             .forEach(pages::removeAll);
+        pages.remove(ProgramFiles.PAGE);
         return pages;
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -43,6 +44,21 @@ class GuidedWayTest {
             assertSame(program.files(), PIECES.programAfter(lab, step), "after step " + step);
         }
         assertSame(program.files(), PIECES.programAfter(lab + 1, 0), "at the end");
+    }
+
+    @Test
+    @DisplayName("show each finished file once, below a heading that the contents link")
+    void finished() throws IOException {
+        var html = Files.readString(SITE.resolve(Sources.target(ProgramFiles.PAGE)));
+        var text = Html.text(html);
+
+        PIECES.programAfter(PIECES.all().get(PIECES.all().size() - 1)).forEach((path, source) -> {
+            var name = path.replaceFirst(".*/(\\w+)\\.java", "$1");
+            assertThat(text).withFailMessage("%s needs program::%s[] once", ProgramFiles.PAGE, name)
+                .containsOnlyOnce(Html.text(Html.escaped(source)));
+            assertThat(html).withFailMessage("%s needs a heading [#%s], and a link to it", ProgramFiles.PAGE, name)
+                .contains("<h3 id=\"" + name + "\"", "<a href=\"#" + name + "\"");
+        });
     }
 
     private static void assertSame(Map<String, String> typed, Map<String, String> ours, String when) {
