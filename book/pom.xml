@@ -221,9 +221,12 @@
   </build>
 
   <profiles>
-    <!-- the PDF: `lab book` asks for it when told to make all; its jar is for those who ask -->
+    <!-- the PDFs: `lab book` asks for them when told to make all; their jar is for those who ask -->
     <profile>
       <id>paper</id>
+      <properties>
+        <book.volumes>thin,large</book.volumes>
+      </properties>
       <dependencies>
         <dependency>
           <groupId>org.asciidoctor</groupId>
@@ -252,6 +255,7 @@
                     <argument>brokerfromscratch.book.Paper</argument>
                     <argument>${project.basedir}/..</argument>
                     <argument>${project.build.directory}</argument>
+                    <argument>${book.volumes}</argument>
                   </arguments>
                 </configuration>
               </execution>

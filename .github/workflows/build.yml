@@ -1,5 +1,5 @@
 # Runs the README's two commands on each system, and the long command on Linux. If they pass on Linux, it publishes the
-# book with the manuals and the Javadoc from main, and attaches the jars and the archive for classes to a tag.
+# book with the manuals and the Javadoc from main, and attaches the jars, the PDFs and the archive for classes to a tag.
 # See "Releases" in CONTRIBUTING.md.
 name: build
 
@@ -123,9 +123,10 @@ jobs:
       - run: mvn -B -ntp -Dlab.jars -pl mini-broker/junit -am package
       - run: cp mini-broker/target/mini-broker.jar "mini-broker-${GITHUB_REF_NAME#v}.jar"
       - run: ./lab author archive "broker-from-scratch-${GITHUB_REF_NAME#v}-offline.zip"
+      - run: ./lab book --all --no-serve
       - run: >-
           gh release create "$GITHUB_REF_NAME" --verify-tag --notes "See CHANGELOG.md."
           "mini-broker-${GITHUB_REF_NAME#v}.jar" "mini-broker/junit/target/mini-broker-junit-${GITHUB_REF_NAME#v}.jar"
-          "broker-from-scratch-${GITHUB_REF_NAME#v}-offline.zip"
+          "broker-from-scratch-${GITHUB_REF_NAME#v}-offline.zip" book/target/broker-from-scratch.pdf book/target/small-broker.pdf
         env:
           GH_TOKEN: ${{ github.token }}

@@ -1,4 +1,4 @@
-# The PDF. Colours as in book.css; all fonts come with the program that makes it, and may be used freely.
+# The PDFs. Colours as in book.css; all fonts come with the program that makes it, and may be used freely.
 extends: default
 font:
   catalog:
@@ -24,6 +24,8 @@ base:
   border_color: dddcd3
   font_size_min: 6
 role:
+  guided:
+    font_color: 0b6470
   subtitle:
     font_color: 5d646b
 link:

@@ -27,7 +27,7 @@ final class Epub {
         var pictures = Files.createDirectories(work.resolve("pictures"));
         var sources = Sources.of(root);
         Pictures.copy(sources, pictures);
-        var manuscript = new Manuscript(sources).writeTo(work, "");
+        var manuscript = new Manuscript(sources, Volume.ALL).writeTo(work, "");
 
         var problems = new Problems();
         var colours = PaperPictures.of(pictures.resolve("picture.css"), "sans-serif", "monospace");
@@ -36,6 +36,6 @@ final class Epub {
             press.book("epub3", manuscript, ATTRIBUTES, draft, () -> colours.prepare(pictures));
         }
         problems.exitIfAny();
-        Files.move(draft, work.resolveSibling("broker-from-scratch.epub"), StandardCopyOption.REPLACE_EXISTING);
+        Files.move(draft, work.resolveSibling(Volume.ALL.fileName() + ".epub"), StandardCopyOption.REPLACE_EXISTING);
     }
 }

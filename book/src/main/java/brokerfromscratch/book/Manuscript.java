@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * All pages of the book as one document, for the PDF and the EPUB. It does not contain the README files of labs.
+ * The pages of a volume as one document, for the PDF and the EPUB. It does not contain the README files of labs.
  *
  * <pre>
  *   Before you start        the preface, the front page, the playground, the outline, the pages before the start
@@ -20,20 +20,22 @@ import java.util.stream.Stream;
  */
 final class Manuscript {
     private final Sources sources;
+    private final Volume volume;
     private final Set<Path> pages;
 
-    Manuscript(Sources sources) throws IOException {
+    Manuscript(Sources sources, Volume volume) throws IOException {
         this.sources = sources;
+        this.volume = volume;
         this.pages = sources.pages().stream().filter(page -> page.startsWith("book")).collect(Collectors.toSet());
     }
 
     /** Copies the adapted pages to {@code work}, and returns the file that includes all of them, and then {@code end}. */
     Path writeTo(Path work, String end) throws IOException {
         var glossary = Glossary.read(sources.root());
-        for (var page : pages) {
+        for (var page : inThisVolume(List.copyOf(pages))) {
             var copy = work.resolve(page);
             Files.createDirectories(copy.getParent());
-            var paper = new PaperPage(page, pages, sources, glossary);
+            var paper = new PaperPage(page, pages, volume, sources, glossary);
             Files.writeString(copy, paper.of(Files.readString(sources.root().resolve(page))));
         }
         return Files.writeString(work.resolve("book.adoc"), wholeBook() + end);
@@ -41,22 +43,23 @@ final class Manuscript {
 
     private String wholeBook() throws IOException {
         var front = Stream.of("preface.adoc", "index.adoc", "playground.adoc", "outline.adoc").map(Path.of("book")::resolve);
-        var whole = new StringBuilder("= Broker from Scratch: Build a broker that Kafka's own clients can use\n\n");
+        var whole = new StringBuilder("= " + volume.title() + "\n\n");
         whole.append(part("front", "Before you start", Stream.concat(front, sources.beforeYouStart().stream()).toList()));
         for (var part : sources.course().parts()) {
-            whole.append(part(part.key(), part.title(), pagesOf(part)));
+            whole.append(part(part.key(), part.title(), Sources.pagesOf(part).toList()));
         }
         whole.append(part("ending", Sources.ENDING, sources.ending()));
         whole.append(part("back", "At the back", sources.appendices()));
         return whole.toString();
     }
 
-    private List<Path> pagesOf(Course.Part part) {
-        return Sources.pagesOf(part).filter(pages::contains).toList();
+    private List<Path> inThisVolume(List<Path> candidates) {
+        return candidates.stream().filter(page -> pages.contains(page) && volume.has(page, sources.course())).toList();
     }
 
-    private static String part(String key, String title, List<Path> pages) {
-        return pages.isEmpty() ? "" : "[#part-%s]\n= %s\n\n".formatted(key, title) + pages.stream()
+    private String part(String key, String title, List<Path> candidates) {
+        var included = inThisVolume(candidates);
+        return included.isEmpty() ? "" : "[#part-%s]\n= %s\n\n".formatted(key, title) + included.stream()
             .map(page -> "[#%s]\ninclude::%s[leveloffset=1]\n\n".formatted(PaperPage.anchor(page), Sources.slashes(page)))
             .collect(Collectors.joining());
     }

@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Builds a PDF with all chapters: {@code Paper ROOT TARGET}. All pages are one document for Asciidoctor, so that links can have
- * page numbers. A character that is missing in all fonts is a problem, like a wrong link.
+ * Builds the PDFs: {@code Paper ROOT TARGET thin,large}. The pages of a volume are one document for Asciidoctor, so that links
+ * can have page numbers. A character that is missing in all fonts is a problem, like a wrong link.
  */
 final class Paper {
     private static final Map<String, Object> ATTRIBUTES = Map.ofEntries(
@@ -33,16 +33,23 @@ final class Paper {
     }
 
     public static void main(String[] arguments) throws IOException {
-        new Paper(Path.of(arguments[0]).toRealPath(), Path.of(arguments[1])).make();
+        var paper = new Paper(Path.of(arguments[0]).toRealPath(), Path.of(arguments[1]));
+        for (var name : arguments[2].split(",")) {
+            paper.make(switch (name) {
+                case "thin" -> Volume.THIN;
+                case "large" -> Volume.LARGE;
+                default -> throw new IllegalArgumentException("the volumes are thin and large, but not " + name);
+            });
+        }
     }
 
-    private void make() throws IOException {
+    private void make(Volume volume) throws IOException {
         var work = target.resolve("paper");
         Trees.delete(work);
         var pictures = Files.createDirectories(work.resolve("pictures"));
         var sources = Sources.of(root);
         Pictures.copy(sources, pictures);
-        var manuscript = new Manuscript(sources).writeTo(work, "[index]\n== Index\n");
+        var manuscript = new Manuscript(sources, volume).writeTo(work, "[index]\n== Index\n");
 
         var colours = PaperPictures.of(pictures.resolve("picture.css"), "Noto Sans", "M+ 1mn");
         var draft = work.resolve("draft.pdf");
@@ -50,7 +57,7 @@ final class Paper {
             press.book("pdf", manuscript, attributes(), draft, () -> colours.prepare(pictures));
         }
         problems.exitIfAny();
-        Files.move(draft, target.resolve("broker-from-scratch.pdf"), StandardCopyOption.REPLACE_EXISTING);
+        Files.move(draft, target.resolve(volume.fileName() + ".pdf"), StandardCopyOption.REPLACE_EXISTING);
     }
 
     private Map<String, Object> attributes() {

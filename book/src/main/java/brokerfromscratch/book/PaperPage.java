@@ -15,14 +15,17 @@ import java.util.regex.Pattern;
  * that warnings name the right line.
  *
  * @param page     relative to the repository
- * @param pages    those of the book
+ * @param pages    those of the book, in all volumes
  * @param glossary a link to one of its terms creates an index entry
  */
-record PaperPage(Path page, Set<Path> pages, Sources sources, Glossary glossary) {
+record PaperPage(Path page, Set<Path> pages, Volume volume, Sources sources, Glossary glossary) {
     private static final Pattern FENCE = Pattern.compile("-{4,}|\\.{4,}");
-    private static final Pattern ANCHOR = Pattern.compile("\\[\\[([a-z][^]]*)]]|^\\[#([a-z][a-z0-9-]*)");
-    private static final Pattern WITHIN = Pattern.compile("<<([a-z][a-z0-9-]*)(,[^>]*)?>>");
+    private static final Pattern ANCHOR = Pattern.compile("\\[\\[([a-z][^]]*)]]|^\\[#([a-zA-Z][a-zA-Z0-9-]*)");
+    private static final Pattern WITHIN = Pattern.compile("<<([a-zA-Z][a-zA-Z0-9-]*)(,[^>]*)?>>");
     private static final Pattern LINK = Pattern.compile("(xref|link):([^\\[\\s]+)\\[([^]]*)]");
+    private static final Pattern GUIDED_WAY =
+        Pattern.compile("(?ms)^\\[%collapsible(?:%open)?\\.guided]\\R\\.(\\V+)\\R=====$(.*?)^=====$");
+    private static final Pattern PIECE = Pattern.compile("(?m)^(piece::[\\w-]+)\\[]");
 
     private static final Map<String, String> LABELS = Map.of("[.in-kafka]", "In Kafka", "[.then-and-now]", "Then and now",
         "[.predict]", "Predict", "[.opinion]", "Opinion");
@@ -32,7 +35,7 @@ record PaperPage(Path page, Set<Path> pages, Sources sources, Glossary glossary)
     }
 
     String of(String source) {
-        var lines = source.lines().toList();
+        var lines = withOpenGuidedWays(source).lines().toList();
         var text = new StringBuilder();
         String fence = null;
         for (int i = 0; i < lines.size(); i++) {
@@ -48,6 +51,12 @@ record PaperPage(Path page, Set<Path> pages, Sources sources, Glossary glossary)
             text.append(line.startsWith("= ") ? "\n:idprefix: " + anchor(page) + "-\n" : "\n");
         }
         return text.toString();
+    }
+
+    /** A guided way is too long for a box, so it becomes normal text. Its pieces name their lab, as outside of a chapter. */
+    private String withOpenGuidedWays(String source) {
+        var open = GUIDED_WAY.matcher(source).replaceAll("[discrete]\n=== [.guided]#$1#\n$2");
+        return PIECE.matcher(open).replaceAll("$1[lab=" + page.getFileName().toString().substring(0, 2) + "]");
     }
 
     private static String line(List<String> lines, int at) {
@@ -78,6 +87,9 @@ record PaperPage(Path page, Set<Path> pages, Sources sources, Glossary glossary)
         var path = hash < 0 ? found.group(2) : found.group(2).substring(0, hash);
         var anchor = hash < 0 ? "" : found.group(2).substring(hash + 1);
         var file = path.isEmpty() ? page : sources.pageFor(page.resolveSibling(path).normalize());
+        if (pages.contains(file) && !volume.has(file, sources.course())) {
+            return found.group(3) + volume.markOfTheOther();
+        }
         var indexed = file.equals(Glossary.PAGE) ? glossary.indexEntry(anchor) : "";
         return pages.contains(file) ? "xref:" + inPage(file, anchor) + "[" + found.group(3) + "]" + indexed
             : unwritten(file).map(anchored -> "xref:" + anchored + "[" + found.group(3) + "]").orElse(found.group(3));
@@ -90,7 +102,9 @@ record PaperPage(Path page, Set<Path> pages, Sources sources, Glossary glossary)
             .map(chapter -> inPage(Path.of("book", "outline.adoc"), chapter.anchor())).findFirst();
     }
 
+    /** A listing on paper has no anchors, so a link to a method of the finished program leads to its file. */
     private static String inPage(Path page, String anchor) {
-        return anchor(page) + (anchor.isEmpty() ? "" : "-" + anchor);
+        var onPaper = page.equals(ProgramFiles.PAGE) ? anchor.replaceFirst("^([A-Z]\\w*)-.*", "$1") : anchor;
+        return anchor(page) + (onPaper.isEmpty() ? "" : "-" + onPaper);
     }
 }

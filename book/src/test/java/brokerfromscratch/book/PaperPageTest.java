@@ -11,11 +11,13 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A page that is put into the one document for paper")
 class PaperPageTest {
     private static final Path WIRE = Path.of("book/chapters/04-wire.adoc");
+    private static final Path OWN_TOPICS = Path.of("book/chapters/31-own-topics.adoc");
     private static final Path ANSWERS = Path.of("book/answers.adoc");
     private static final Path OUTLINE = Path.of("book/outline.adoc");
     private static final Path GLOSSARY = Glossary.PAGE;
     private static final Course COURSE = new Course(List.of(new Course.Part("II. A broker", List.of(
-        new Course.Chapter("04", "wire", "You take frames."), new Course.Chapter("05", "produce", "You check.")))));
+        new Course.Chapter("04", "wire", "You take frames."), new Course.Chapter("05", "produce", "You check."))),
+        new Course.Part("VIII. Your own", List.of(new Course.Chapter("31", "own-topics", "You listen.")))));
 
     @Test
     @DisplayName("gets its own names for anchors, because two pages may use the same")
@@ -58,8 +60,30 @@ class PaperPageTest {
         assertThat(paper(listing)).isEqualTo(listing);
     }
 
+    @Test
+    @DisplayName("names the other volume after the text of a link into it")
+    void otherVolume() {
+        var links = "xref:04-wire.adoc[04], xref:31-own-topics.adoc[31]";
+
+        assertThat(paper(WIRE, Volume.LARGE, links)).isEqualTo("xref:p-04-wire[04], 31^vol.{nbsp}2^\n");
+        assertThat(paper(OWN_TOPICS, Volume.THIN, links)).isEqualTo("04^vol.{nbsp}1^, xref:p-31-own-topics[31]\n");
+        assertThat(paper(WIRE, Volume.ALL, links)).isEqualTo("xref:p-04-wire[04], xref:p-31-own-topics[31]\n");
+    }
+
+    @Test
+    @DisplayName("has its guided way as normal text, on the same lines")
+    void guidedWay() {
+        assertThat(paper(OWN_TOPICS, Volume.THIN, "[%collapsible.guided]\n.The guided way\n=====\npiece::lock[]\n=====\nNext"))
+            .isEqualTo("[discrete]\n=== [.guided]#The guided way#\n\npiece::lock[lab=31]\n\nNext\n");
+    }
+
     private static String paper(String source) {
-        return new PaperPage(WIRE, Set.of(WIRE, ANSWERS, OUTLINE, GLOSSARY), new Sources(Path.of("."), COURSE),
+        return paper(WIRE, Volume.LARGE, source);
+    }
+
+    private static String paper(Path page, Volume volume, String source) {
+        var pages = Set.of(WIRE, OWN_TOPICS, ANSWERS, OUTLINE, GLOSSARY);
+        return new PaperPage(page, pages, volume, new Sources(Path.of("."), COURSE),
             Glossary.of("[[crc]]((CRC-32C)):: A checksum. 01\n")).of(source);
     }
 }

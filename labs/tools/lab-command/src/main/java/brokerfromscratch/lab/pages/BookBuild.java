@@ -47,7 +47,7 @@ final class BookBuild {
             terminal.say("So you get the %s without that change.", reading.title());
             return;
         }
-        stamp.save(List.of(reading.frontPage(repository)));
+        stamp.save(reading.results(repository));
         terminal.say("Built in %d s.", (System.nanoTime() - began) / 1_000_000_000);
         terminal.say("");
     }

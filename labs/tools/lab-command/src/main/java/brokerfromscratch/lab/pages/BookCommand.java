@@ -9,14 +9,14 @@ import picocli.CommandLine.Parameters;
 @Command(name = "book", description = {
     "Shows the book in your browser. With NN, it opens the chapter of that lab.",
     "It is built again if a page has changed. Only this machine can open it, and it needs no network.",
-    "With --all, it is also built as a PDF, and with --epub for an e-book reader."})
+    "With --all, it is also built as two PDFs, and with --epub for an e-book reader."})
 public final class BookCommand extends ReadCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "NN",
         description = "The chapter, for example 02.")
     private String typed;
 
     @Option(names = "--all",
-        description = "Build the PDF, too, and show where it is (some minutes).")
+        description = "Build the PDFs, too, and show where they are (some minutes).")
     private boolean all;
 
     @Option(names = "--epub", description = "Build the EPUB, too, and show where it is.")

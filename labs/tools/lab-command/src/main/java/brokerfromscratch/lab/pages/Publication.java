@@ -2,24 +2,25 @@ package brokerfromscratch.lab.pages;
 
 import brokerfromscratch.lab.Repository;
 import java.nio.file.Path;
+import java.util.List;
 
 /** The book, its PDF or EPUB, or the slides, and where they are. */
 enum Publication {
     BOOK("book", "book/target/site", "index.html"),
-    /** All chapters as one PDF. */
-    PAPER("book", "book/target", "broker-from-scratch.pdf"),
-    /** The same for an e-book reader. */
+    /** All chapters as two PDFs. The second, thin one has Part VIII. */
+    PAPER("book", "book/target", "broker-from-scratch.pdf", "small-broker.pdf"),
+    /** The same in one file for an e-book reader. */
     EPUB("book", "book/target", "broker-from-scratch.epub"),
     SLIDES("slides", "slides/target/decks", "index.html");
 
     private final String module;
     private final String made;
-    private final String first;
+    private final List<String> results;
 
-    Publication(String module, String made, String first) {
+    Publication(String module, String made, String... results) {
         this.module = module;
         this.made = made;
-        this.first = first;
+        this.results = List.of(results);
     }
 
     String module() {
@@ -40,8 +41,13 @@ enum Publication {
         return repository.root().resolve(made);
     }
 
-    /** The first page, or the only file. It exists after a build. */
+    /** The first page, or the first file. It exists after a build. */
     Path frontPage(Repository repository) {
-        return folder(repository).resolve(first);
+        return results(repository).get(0);
+    }
+
+    /** The files that a reader opens. */
+    List<Path> results(Repository repository) {
+        return results.stream().map(folder(repository)::resolve).toList();
     }
 }

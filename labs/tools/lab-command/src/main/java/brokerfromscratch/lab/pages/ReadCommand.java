@@ -69,7 +69,7 @@ abstract class ReadCommand {
         var terminal = Terminal.ofThisProcess();
         requirePossiblePort();
         new BookBuild(repository, terminal).print(reading);
-        terminal.say("The %s: %s", reading.title(), repository.show(reading.frontPage(repository)));
+        reading.results(repository).forEach(file -> terminal.say("The %s: %s", reading.title(), repository.show(file)));
     }
 
     private void serve(Path folder, String page, PlaygroundHandler playground, Terminal terminal)

@@ -1,0 +1,48 @@
+package brokerfromscratch.book;
+
+import java.nio.file.Path;
+import java.util.Set;
+
+/** The pages that go into one file. The EPUB has all, and on paper the small broker is a book of its own. */
+enum Volume {
+    ALL("broker-from-scratch", "Build a broker that Kafka's own clients can use", ""),
+    LARGE("broker-from-scratch", "Volume 1. Build a broker that Kafka's own clients can use", "^vol.{nbsp}2^"),
+    THIN("small-broker", "Volume 2. The small broker, line by line", "^vol.{nbsp}1^");
+
+    private static final Path PROTOCOL = Path.of("book", "protocol.adoc");
+    private static final Set<Path> IN_BOTH =
+        Set.of(Path.of("book", "index.adoc"), Path.of("book", "parts", "viii-opening.adoc"), Glossary.PAGE);
+
+    private final String fileName;
+    private final String subtitle;
+    private final String markOfTheOther;
+
+    Volume(String fileName, String subtitle, String markOfTheOther) {
+        this.fileName = fileName;
+        this.subtitle = subtitle;
+        this.markOfTheOther = markOfTheOther;
+    }
+
+    /** Returns the name without its extension. */
+    String fileName() {
+        return fileName;
+    }
+
+    String title() {
+        return "Broker from Scratch: " + subtitle;
+    }
+
+    /** Returns the AsciiDoc that follows the text of a link into the other volume. */
+    String markOfTheOther() {
+        return markOfTheOther;
+    }
+
+    boolean has(Path page, Course course) {
+        if (this == ALL || IN_BOTH.contains(page) || page.startsWith(Path.of("book", "before-you-start"))) {
+            return true;
+        }
+        var isOfTheSmallBroker = page.equals(PROTOCOL)
+            || course.parts().stream().filter(Course.Part::buildsTheSmallBroker).flatMap(Sources::pagesOf).anyMatch(page::equals);
+        return this == (isOfTheSmallBroker ? THIN : LARGE);
+    }
+}
