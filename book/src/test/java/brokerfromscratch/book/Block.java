@@ -13,11 +13,12 @@ import java.util.regex.Pattern;
  *
  * @param file   of the page, relative to the repository
  * @param line   of its first line, from 1
+ * @param title  such as {@code Terminal 2}, or empty
  * @param options the words after {@code %} in its head; book/README.adoc explains them
  * @param tied    the labels of numbers that may differ from the page only by the same amount
  */
-record Block(Path file, int line, Kind kind, List<String> options, List<String> tied, List<String> lines) {
-    /** A line of a session that stops the command that was left running last. */
+record Block(Path file, int line, String title, Kind kind, List<String> options, List<String> tied, List<String> lines) {
+    /** A line of a session that stops a command that was left running. */
     static final String CTRL_C = "^C";
 
     enum Kind {
@@ -54,7 +55,7 @@ record Block(Path file, int line, Kind kind, List<String> options, List<String> 
     private static final Map<String, Kind> MARKDOWN = Map.of("```console", Kind.session, "```jshell", Kind.transcript);
     private static final Pattern CALLOUT = Pattern.compile("( <\\d+>)+$");
 
-    /** One thing that was typed. @param line where, from 1 */
+    /** One thing that was typed, or nothing if a running command prints more. @param line where, from 1 */
     record Exchange(int line, List<String> typed, List<String> answer) {}
 
     /** @param page relative to {@code root} */
@@ -65,12 +66,14 @@ record Block(Path file, int line, Kind kind, List<String> options, List<String> 
             var head = HEAD.matcher(lines.get(i));
             if (head.matches()) {
                 var open = i + lines.subList(i, lines.size()).indexOf("----");
-                var block = new Block(page, open + 2, Kind.valueOf(head.group(1)), List.of(head.group(2).split("%")),
+                var title = lines.subList(Math.max(0, i - 1), open).stream().filter(text -> text.startsWith("."))
+                    .map(text -> text.substring(1)).findFirst().orElse("");
+                var block = new Block(page, open + 2, title, Kind.valueOf(head.group(1)), List.of(head.group(2).split("%")),
                     head.group(3) == null ? List.of() : List.of(head.group(3).split(" ")), linesUpTo("----", lines, open + 1));
                 blocks.add(block);
                 i = open + 1 + block.lines().size();
             } else if (MARKDOWN.containsKey(lines.get(i))) {
-                var block = new Block(page, i + 2, MARKDOWN.get(lines.get(i)), List.of("varies"), List.of(),
+                var block = new Block(page, i + 2, "", MARKDOWN.get(lines.get(i)), List.of("varies"), List.of(),
                     linesUpTo("```", lines, i + 1));
                 blocks.add(block);
                 i += 1 + block.lines().size();
@@ -89,6 +92,8 @@ record Block(Path file, int line, Kind kind, List<String> options, List<String> 
             var text = CALLOUT.matcher(lines.get(i)).replaceFirst("");
             if (kind.isTyped(text)) {
                 exchanges.add(new Exchange(line + i, new ArrayList<>(List.of(kind.typed(text))), new ArrayList<>()));
+            } else if (exchanges.isEmpty() && kind == Kind.session) {
+                exchanges.add(new Exchange(line, List.of(), new ArrayList<>(List.of(text))));
             } else if (exchanges.isEmpty()) {
                 throw new IllegalStateException(where(line + i)
                     + ": a block begins with what is typed, after '" + kind.prompt + "'");
@@ -108,7 +113,7 @@ record Block(Path file, int line, Kind kind, List<String> options, List<String> 
         for (int i = 0; i < exchanges.size(); i++) {
             var typed = exchanges.get(i).typed();
             for (int j = 0; j < typed.size(); j++) {
-                all.add((j == 0 ? kind.prompt : kind.continued) + typed.get(j));
+                all.add(typed.get(j).equals(CTRL_C) ? CTRL_C : (j == 0 ? kind.prompt : kind.continued) + typed.get(j));
             }
             all.addAll(answers.get(i));
         }

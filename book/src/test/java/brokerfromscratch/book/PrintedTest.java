@@ -50,14 +50,20 @@ class PrintedTest {
     static void begin() throws IOException {
         forTranscripts = Executors.newSingleThreadExecutor();
         transcripts = submit(pagesWith(Block.Kind.transcript), forTranscripts,
-            page -> new Shell(ROOT, WORK, labOf(page)).answers(exchanges(page, Block.Kind.transcript)));
+            page -> OwnBrokerPage.isOne(page) ? onOwnBroker(page, Block.Kind.transcript)
+                : new Shell(ROOT, WORK, labOf(page)).answers(exchanges(page, Block.Kind.transcript)));
         forExplorations = Executors.newSingleThreadExecutor();
         explorations = submit(explorationFiles(), forExplorations,
             file -> new Shell(ROOT, WORK, labOf(file)).play(Files.readString(ROOT.resolve(file))));
         forLab = Executors.newSingleThreadExecutor();
         var sandbox = forLab.submit(() -> SandboxRepository.copyOf(ROOT, WORK.resolve("sandbox"), chosenLabs()));
         sessions = submit(pagesWith(Block.Kind.session), forLab,
-            page -> Terminals.answers(sandbox.get(), blocks(page, Block.Kind.session)));
+            page -> OwnBrokerPage.isOne(page) ? onOwnBroker(page, Block.Kind.session)
+                : Terminals.answers(sandbox.get(), blocks(page, Block.Kind.session)));
+    }
+
+    private static List<List<String>> onOwnBroker(Path page, Block.Kind kind) throws IOException, InterruptedException {
+        return new OwnBrokerPage(ROOT, page, WORK.resolve("own-" + kind)).answers(blocks(page, kind));
     }
 
     private static List<String> chosenLabs() throws IOException {

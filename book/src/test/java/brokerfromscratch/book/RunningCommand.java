@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** A command of a page, and what it has printed so far. */
 final class RunningCommand implements AutoCloseable {
@@ -28,8 +29,12 @@ final class RunningCommand implements AutoCloseable {
         process.getOutputStream().close();
     }
 
+    String text() throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    }
+
     List<String> output() throws IOException {
-        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().toList();
+        return text().lines().toList();
     }
 
     /** Returns the exit code. */
@@ -42,15 +47,27 @@ final class RunningCommand implements AutoCloseable {
 
     /** Returns the output as soon as it is as wanted, or else when the command ends or the time is over. */
     List<String> awaitOutput(Predicate<List<String>> isWanted, int seconds) throws IOException, InterruptedException {
+        return awaitText(text -> isWanted.test(text.lines().toList()), seconds).lines().toList();
+    }
+
+    /** Returns the first complete line that has this beginning. */
+    String awaitLine(String beginning, int seconds) throws IOException, InterruptedException {
+        var line = Pattern.compile("(?m)^" + Pattern.quote(beginning) + ".*\\R");
+        var text = awaitText(line.asPredicate(), seconds);
+        return line.matcher(text).results().findFirst()
+            .orElseThrow(() -> new IllegalStateException("no line begins with '" + beginning + "':\n" + text)).group();
+    }
+
+    private String awaitText(Predicate<String> isWanted, int seconds) throws IOException, InterruptedException {
         var deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        var output = output();
-        while (!isWanted.test(output) && System.nanoTime() < deadline) {
+        var text = text();
+        while (!isWanted.test(text) && System.nanoTime() < deadline) {
             if (process.waitFor(POLL_MS, TimeUnit.MILLISECONDS)) {
-                return output();
+                return text();
             }
-            output = output();
+            text = text();
         }
-        return output;
+        return text;
     }
 
     /** Has the effect of Ctrl-C: after SIGTERM, too, a JVM runs its shutdown hooks. */

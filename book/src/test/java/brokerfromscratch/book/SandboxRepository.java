@@ -9,6 +9,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -31,17 +32,32 @@ final class SandboxRepository {
 
     /** @param labs the numbers of the labs that get fresh starters; all if it is empty */
     static SandboxRepository copyOf(Path repository, Path into, List<String> labs) throws IOException, InterruptedException {
-        Trees.delete(into);
-        for (var part : List.of("solutions", "mini-broker", "labs", "book/chapters")) {
-            copy(repository.resolve(part), into.resolve(part));
-        }
-        Files.createDirectories(into.resolve("target/lab"));
-        var sandbox = new SandboxRepository(repository, into);
+        var sandbox = plainCopyOf(repository, into);
         var starters = sandbox.lab(Stream.concat(Stream.of("author", "starters"), labs.stream()).toList());
         if (starters.exitCode() != 0) {
             throw new IllegalStateException("lab author starters: " + String.join("\n", starters.output()));
         }
         return sandbox;
+    }
+
+    /** Leaves the labs as they are. */
+    static SandboxRepository plainCopyOf(Path repository, Path into) throws IOException {
+        Trees.delete(into);
+        for (var part : List.of("solutions", "mini-broker", "labs", "book/chapters")) {
+            copy(repository.resolve(part), into.resolve(part));
+        }
+        Files.createDirectories(into.resolve("target/lab"));
+        return new SandboxRepository(repository, into);
+    }
+
+    /** Replaces the sources of the learner's small broker with these texts, by path. */
+    void setOwnBroker(Map<String, String> program) throws IOException {
+        var sources = root.resolve(LabSteps.OWN_BROKER).resolve("src/main/java");
+        Trees.delete(sources);
+        for (var file : program.entrySet()) {
+            Files.createDirectories(sources.resolve(file.getKey()).getParent());
+            Files.writeString(sources.resolve(file.getKey()), file.getValue());
+        }
     }
 
     private static void copy(Path from, Path to) throws IOException {
@@ -114,7 +130,7 @@ final class SandboxRepository {
 
     /** Starts one {@code lab} command as the script does. */
     RunningCommand startLab(List<String> arguments) throws IOException {
-        var command = Processes.java("-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8",
+        var command = Processes.java("-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8", "-Duser.language=en",
             "-Dlab.root=" + root, "-jar", root.resolve("labs/tools/lab-command/target/lab-command.jar").toString());
         command.addAll(arguments);
         return start(command);

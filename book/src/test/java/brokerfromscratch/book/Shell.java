@@ -71,15 +71,21 @@ final class Shell {
             .in(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), InputStream.nullInputStream())
             .out(out).err(out).persistence(nothingKept).locale(Locale.ROOT)
             .start(options.toArray(String[]::new));
-        return ERASED.matcher(said.toString(StandardCharsets.UTF_8)).replaceAll("");
+        return said.toString(StandardCharsets.UTF_8);
     }
 
     /** What JShell answers to each thing that is typed. */
     List<List<String>> answers(List<Block.Exchange> exchanges) throws Exception {
-        var text = new StringBuilder();
-        exchanges.forEach(exchange -> exchange.typed().forEach(line -> text.append(line).append('\n')));
-        var said = play(text.toString());
-        var pieces = said.split("(?m)^" + PROMPT, -1);
+        return answersIn(play(typed(exchanges)), exchanges);
+    }
+
+    static String typed(List<Block.Exchange> exchanges) {
+        return exchanges.stream().flatMap(exchange -> exchange.typed().stream()).collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    /** Divides all that a shell has printed at its prompts. */
+    static List<List<String>> answersIn(String said, List<Block.Exchange> exchanges) {
+        var pieces = ERASED.matcher(said).replaceAll("").split("(?m)^" + PROMPT, -1);
         if (pieces.length != exchanges.size() + 2) {            // a welcome before the first prompt, nothing behind the last
             throw new IllegalStateException("%d snippets were typed, and JShell asked %d times. Its words:%n%s"
                 .formatted(exchanges.size(), pieces.length - 2, said));

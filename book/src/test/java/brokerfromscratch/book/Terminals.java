@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Types the sessions of one page, as a reader does in several terminals. A cluster that the page leaves running gets free ports,
@@ -21,12 +23,39 @@ final class Terminals implements AutoCloseable {
     private static final int USUAL_PORT = 9092;
     private static final int WAIT_SECONDS = 120;
     private static final String READY = "ready: ";
-    private static final Pattern ADDRESS = Pattern.compile("127\\.0\\.0\\.1:\\d+");
+    /** The small broker may print anything, so there we wait for this line of {@code lab}. */
+    private static final String OWN_BROKER_READY = "Clients can connect to ";
+    private static final Pattern PORT = Pattern.compile("(?<=127\\.0\\.0\\.1:|\\bport )\\d+");
 
     private final SandboxRepository sandbox;
-    private final Deque<RunningCommand> leftRunning = new ArrayDeque<>();
-    private final Map<String, String> realAddresses = new LinkedHashMap<>();
-    private final Map<String, String> printedAddresses = new LinkedHashMap<>();
+    private final Deque<Terminal> leftRunning = new ArrayDeque<>();
+    private final Map<String, String> realPorts = new LinkedHashMap<>();
+    private final Map<String, String> printedPorts = new LinkedHashMap<>();
+
+    /** A command that was left running by a block with this title. */
+    private static final class Terminal {
+        private final String title;
+        private final RunningCommand command;
+        private int shownLines;
+
+        Terminal(String title, RunningCommand command) {
+            this.title = title;
+            this.command = command;
+        }
+
+        /** Returns the output after the lines that earlier blocks have shown. */
+        List<String> awaitMore(Predicate<List<String>> agrees) throws IOException, InterruptedException {
+            var more = notShown(command.awaitOutput(output -> agrees.test(notShown(output)), WAIT_SECONDS));
+            // A final `...` must not use up lines that happen to come early.
+            shownLines += IntStream.range(0, more.size()).filter(count -> agrees.test(more.subList(0, count))).findFirst()
+                .orElse(more.size());
+            return more;
+        }
+
+        private List<String> notShown(List<String> output) {
+            return output.subList(shownLines, output.size());
+        }
+    }
 
     private Terminals(SandboxRepository sandbox) {
         this.sandbox = sandbox;
@@ -46,17 +75,22 @@ final class Terminals implements AutoCloseable {
     }
 
     private List<String> type(Block block, Block.Exchange exchange) throws IOException, InterruptedException {
-        var typed = exchange.typed().get(0).strip();
-        var words = new ArrayList<>(List.of(translated(typed, realAddresses).split("\\s+")));
         Predicate<List<String>> agrees = output -> block.agrees(exchange.answer(), asPrinted(output));
+        if (exchange.typed().isEmpty()) {
+            return asPrinted(terminalOf(block).awaitMore(agrees));
+        }
+        var typed = exchange.typed().get(0).strip();
+        var words = new ArrayList<>(List.of(translated(typed, realPorts).split("\\s+")));
         if (typed.equals(Block.CTRL_C)) {
-            try (var command = leftRunning.pop()) {
+            var terminal = terminalOf(block);
+            leftRunning.remove(terminal);
+            try (var command = terminal.command) {
                 command.stop();
                 return asPrinted(command.output());
             }
         }
         if (block.has("running") && exchange.equals(block.exchanges().get(block.exchanges().size() - 1))) {
-            return asPrinted(leaveRunning(words, agrees));
+            return asPrinted(leaveRunning(block.title(), words).awaitMore(agrees));
         }
         var mayRepeat = block.has("settles") && (words.contains("--describe") || words.contains("--verify"));
         return asPrinted(run(words, mayRepeat ? agrees : output -> true));
@@ -74,32 +108,33 @@ final class Terminals implements AutoCloseable {
         }
     }
 
-    private List<String> leaveRunning(List<String> words, Predicate<List<String>> agrees)
-            throws IOException, InterruptedException {
-        if (words.get(1).equals("run")) {
+    private Terminal terminalOf(Block block) {
+        return leftRunning.stream().filter(terminal -> terminal.title.equals(block.title())).findFirst()
+            .orElseThrow(() -> new IllegalStateException("%s: no command is running in a session with the title '%s'"
+                .formatted(block.where(block.line()), block.title())));
+    }
+
+    private Terminal leaveRunning(String title, List<String> words) throws IOException, InterruptedException {
+        var startsBrokers = words.get(1).equals("run");
+        if (startsBrokers) {
             sandbox.deleteCluster();
             words.addAll(List.of("--port", "0"));
-            leftRunning.push(start(words));
-            learnAddresses(leftRunning.peek().awaitOutput(Terminals::isReady, WAIT_SECONDS));
-        } else {
-            leftRunning.push(start(words));
         }
-        return leftRunning.peek().awaitOutput(agrees, WAIT_SECONDS);
+        var command = start(words);
+        leftRunning.push(new Terminal(title, command));
+        if (startsBrokers) {
+            learnPorts(command, words.get(2).matches("\\d\\d") ? OWN_BROKER_READY : READY);
+        }
+        return leftRunning.peek();
     }
 
-    /** The line with the addresses is complete when another one follows it. */
-    private static boolean isReady(List<String> output) {
-        return output.stream().dropWhile(line -> !line.startsWith(READY)).count() > 1;
-    }
-
-    private void learnAddresses(List<String> output) {
-        var ready = output.stream().filter(line -> line.startsWith(READY)).findFirst()
-            .orElseThrow(() -> new IllegalStateException("the cluster has not started:\n" + String.join("\n", output)));
-        var addresses = ready.substring(READY.length()).split(",");
-        for (int id = 1; id <= addresses.length; id++) {
-            var printed = "127.0.0.1:" + BrokerCluster.port(USUAL_PORT, id);
-            realAddresses.put(printed, addresses[id - 1]);
-            printedAddresses.put(addresses[id - 1], printed);
+    private void learnPorts(RunningCommand command, String beginning) throws IOException, InterruptedException {
+        var ready = command.awaitLine(beginning, WAIT_SECONDS);
+        var ports = PORT.matcher(ready).results().map(MatchResult::group).toList();
+        for (int id = 1; id <= ports.size(); id++) {
+            var printed = String.valueOf(BrokerCluster.port(USUAL_PORT, id));
+            realPorts.put(printed, ports.get(id - 1));
+            printedPorts.put(ports.get(id - 1), printed);
         }
     }
 
@@ -112,26 +147,28 @@ final class Terminals implements AutoCloseable {
         if (!List.of("lab", "./lab").contains(words.get(0))) {
             throw new IllegalStateException("a session in a page calls only `lab` and `keytool`, but this is typed: " + words);
         }
-        if (arguments.indexOf("kafka") == 0 && !realAddresses.isEmpty()) {
+        if (arguments.indexOf("kafka") == 0 && !realPorts.isEmpty()) {
             sandbox.addKafkasTools();
-            arguments.addAll(2, List.of("--bootstrap-server", realAddresses.values().iterator().next()));
+            if (!arguments.contains("--bootstrap-server")) {
+                arguments.addAll(2, List.of("--bootstrap-server", "127.0.0.1:" + realPorts.values().iterator().next()));
+            }
         }
         return sandbox.startLab(arguments);
     }
 
     /** Kafka's tools separate their columns with tabs, for which a page has two blanks. */
     private List<String> asPrinted(List<String> output) {
-        return Answer.tidy(output.stream().map(line -> translated(line, printedAddresses).replace("\t", "  ")).toList());
+        return Answer.tidy(output.stream().map(line -> translated(line, printedPorts).replace("\t", "  ")).toList());
     }
 
-    private static String translated(String text, Map<String, String> addresses) {
-        return ADDRESS.matcher(text).replaceAll(address -> addresses.getOrDefault(address.group(), address.group()));
+    private static String translated(String text, Map<String, String> ports) {
+        return PORT.matcher(text).replaceAll(port -> ports.getOrDefault(port.group(), port.group()));
     }
 
     @Override
     public void close() throws IOException {
         while (!leftRunning.isEmpty()) {
-            leftRunning.pop().close();
+            leftRunning.pop().command.close();
         }
     }
 }
