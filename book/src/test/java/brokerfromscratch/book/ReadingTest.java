@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import brokerfromscratch.browser.Browser;
+import brokerfromscratch.lab.pieces.Pieces;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import org.openqa.selenium.WebElement;
 class ReadingTest {
     private static final Path SITE = Path.of(System.getProperty("book.root"), "book/target/site").toAbsolutePath().normalize();
     private static final Path CHAPTER_02 = SITE.resolve("chapters/02-segments.html");
+    private static final Path CHAPTER_31 = SITE.resolve("chapters/31-own-topics.html");
     private static final Path CHAPTER_38 = SITE.resolve("chapters/38-own-failures.html");
 
     @TempDir
@@ -76,6 +78,48 @@ class ReadingTest {
 
         assertThat(last.findElement(By.className("content")).isDisplayed()).isTrue();
         assertThat(visibleRequirements()).isEmpty();
+    }
+
+    @Test
+    @DisplayName("opens a guided way and its folded step for a heading that the search has found")
+    void guidedWay() {
+        browser.open(CHAPTER_38, ".fold-steps").get(0).click();
+        var field = browser.open(CHAPTER_31, "#search").get(0);
+        assertThat(browser.run("return document.querySelector('.folded .guided').checkVisibility()")).isEqualTo(false);
+
+        field.sendKeys("A client from the future");
+        eventually(() -> assertThat(strings("return [...document.querySelectorAll('#found a')].map(a => a.hash)"))
+            .startsWith("#a-client-from-the-future"));
+        field.sendKeys(Keys.ENTER);
+
+        eventually(() -> assertThat(browser.run("""
+            const heading = document.querySelector('.guided :target');
+            return heading?.checkVisibility() && Math.abs(heading.getBoundingClientRect().top) < innerHeight / 2;"""))
+            .isEqualTo(true));
+    }
+
+    @Test
+    @DisplayName("remembers that the reader has opened a guided way, and fits all pieces into its width")
+    void guidedChoice() {
+        browser.open(CHAPTER_31, ".guided:not([open]) > summary").get(0).sendKeys(Keys.ENTER);
+        browser.open(CHAPTER_02, "h1");
+
+        assertThat(browser.open(CHAPTER_31, ".guided")).hasSizeGreaterThan(2)
+            .allMatch(way -> way.getDomAttribute("open") != null);
+        assertThat(browser.run("return document.documentElement.scrollWidth")).isEqualTo(390L);
+    }
+
+    @Test
+    @DisplayName("copies the imports of a piece, or only its new lines")
+    void copying() {
+        var piece = Pieces.read(Path.of(System.getProperty("book.root"), PieceBlocks.MODULE)).named(31, "listen");
+        var buttons = browser.open(CHAPTER_31, "#piece-listen .copy");
+        browser.run("window.copied = []; navigator.clipboard.writeText = async text => copied.push(text)");
+
+        buttons.forEach(button -> button.sendKeys(Keys.ENTER));
+
+        assertThat(strings("return copied")).map(text -> text.lines().toList())
+            .containsExactly(piece.addedImports(), piece.added());
     }
 
     @Test
