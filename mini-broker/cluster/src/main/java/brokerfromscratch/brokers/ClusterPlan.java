@@ -156,13 +156,22 @@ public final class ClusterPlan {
 
     /** Returns the running cluster, or else leaves nothing behind. Its processes are killed at the latest when this JVM ends. */
     public BrokerCluster start() {
+        return start(security == null);
+    }
+
+    /** The same without asking the nodes whether they know each other, because a half-built broker cannot answer. */
+    public BrokerCluster startWithoutRequests() {
+        return start(false);
+    }
+
+    private BrokerCluster start(boolean canAsk) {
         BrokerCluster cluster;
         try {
             cluster = build();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        cluster.startOrClose(latecomers, security == null);
+        cluster.startOrClose(latecomers, canAsk);
         return cluster;
     }
 

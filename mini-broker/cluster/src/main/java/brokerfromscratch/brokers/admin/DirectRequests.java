@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntUnaryOperator;
+import java.util.function.ToIntFunction;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -21,14 +22,20 @@ import org.apache.kafka.common.requests.AbstractResponse;
  *
  * @param portOf returns 0 for a broker that cannot answer
  * @param login  the message of PLAIN, which is a user and a password with a zero before each; null without logins
+ * @param highestVersion limits the version of each request; it may throw an exception if the brokers offer none
  */
-public record DirectRequests(List<Integer> ids, IntUnaryOperator portOf, String login) {
+public record DirectRequests(List<Integer> ids, IntUnaryOperator portOf, String login, ToIntFunction<ApiKeys> highestVersion) {
     public static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration INTERVAL = Duration.ofMillis(10);
 
     /** Returns nothing, or throws, if it has to be asked again. */
     public interface Question<T> {
         Optional<T> ask() throws IOException;
+    }
+
+    /** For brokers that offer all versions. */
+    public DirectRequests(List<Integer> ids, IntUnaryOperator portOf, String login) {
+        this(ids, portOf, login, ApiKeys::latestVersion);
     }
 
     /** Returns the brokers that can answer; at least one. */
@@ -49,13 +56,15 @@ public record DirectRequests(List<Integer> ids, IntUnaryOperator portOf, String 
         if (port == 0) {
             throw new IOException("broker " + brokerId + " is not ready");
         }
+        var kind = ApiKeys.forId(request.apiKey());
+        var offered = (short) Math.min(version, highestVersion.applyAsInt(kind));
         try (var connection = RawConnection.to(port, TIMEOUT)) {
             if (login != null) {
                 connection.ask(ApiKeys.SASL_HANDSHAKE, (short) 1, new SaslHandshakeRequestData().setMechanism("PLAIN"));
                 withoutErrors(connection.ask(ApiKeys.SASL_AUTHENTICATE, (short) 1,
                     new SaslAuthenticateRequestData().setAuthBytes(login.getBytes(StandardCharsets.UTF_8))));
             }
-            return connection.ask(ApiKeys.forId(request.apiKey()), (short) version, request);
+            return connection.ask(kind, offered, request);
         }
     }
 

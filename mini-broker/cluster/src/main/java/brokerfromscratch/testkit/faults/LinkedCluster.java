@@ -21,11 +21,13 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import minibroker.testing.Fault;
 import minibroker.testing.NextRequests;
 import minibroker.testing.StoredRecord;
 import minibroker.testing.TestCluster;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +44,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
     private final BrokerCluster brokers;
     private final Cuts cuts = new Cuts();
     private final Access access;
+    private final ToIntFunction<ApiKeys> highestVersion;
     private final TopicNames topicNames = new TopicNames(this);
     private final List<Rule> rules = new CopyOnWriteArrayList<>();
     private final List<Observer> observers = new CopyOnWriteArrayList<>();
@@ -55,6 +58,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
 
     private LinkedCluster(ClusterPlan plan, int port, boolean isInThisJvm, Access access) {
         this.access = access;
+        this.highestVersion = ApiKeys::latestVersion;
         plan.link(Listener.CLIENTS, id -> new RuleTap(id, rules, observers, access.tls(), isInThisJvm ? null : topicNames))
             .withMovingPorts().at(IntStream.rangeClosed(1, plan.size())
                 .flatMap(id -> IntStream.of(0, BrokerCluster.port(port, id))).boxed().toList());
@@ -65,6 +69,13 @@ public final class LinkedCluster implements Cluster, TestCluster {
             plan.link(Listener.BROKERS);
         }
         brokers = plan.start();
+        Runtime.getRuntime().addShutdownHook(atExit);
+    }
+
+    private LinkedCluster(ClusterPlan plan, ToIntFunction<ApiKeys> highestVersion) {
+        this.access = Access.open();
+        this.highestVersion = highestVersion;
+        brokers = plan.link(Listener.CLIENTS, id -> new RuleTap(id, rules, observers, access.tls(), null)).startWithoutRequests();
         Runtime.getRuntime().addShutdownHook(atExit);
     }
 
@@ -97,9 +108,15 @@ public final class LinkedCluster implements Cluster, TestCluster {
         return new LinkedCluster(plan, port, false, Access.open());
     }
 
+    /** The same for a learner's own program, which may offer only old versions of a request; see {@link DirectRequests}. */
+    public static LinkedCluster ofOwnBroker(ClusterPlan plan, ToIntFunction<ApiKeys> highestVersion) {
+        return new LinkedCluster(plan, highestVersion);
+    }
+
     /** Returns a way to ask the brokers that no rule and no observer sees. */
     public DirectRequests direct() {
-        return new DirectRequests(cuts.bestConnectedFirst(brokerIds()), this::portForDirectRequests, access.loginOfNodes());
+        return new DirectRequests(cuts.bestConnectedFirst(brokerIds()), this::portForDirectRequests, access.loginOfNodes(),
+            highestVersion);
     }
 
     private Topics topics() {

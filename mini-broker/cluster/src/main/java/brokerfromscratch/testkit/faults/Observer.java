@@ -11,4 +11,7 @@ public interface Observer {
 
     /** Learns what a rule does to a request, in words that can follow its name: "is delayed by 2000 ms". */
     default void fault(Call call, String what) {}
+
+    /** Notes that the broker has closed the connection while this request was waiting for its response. */
+    default void unanswered(Call call) {}
 }

@@ -160,6 +160,11 @@ final class RuleTap implements Link.Tap {
     }
 
     @Override
+    public void closedByBroker() {
+        open.values().stream().findFirst().ifPresent(request -> tell(observer -> observer.unanswered(request.call())));
+    }
+
+    @Override
     public void closed() {
         open.keySet().stream().map(open::remove).filter(request -> request != null && request.rule() != null)
             .forEach(request -> request.rule().giveBack());

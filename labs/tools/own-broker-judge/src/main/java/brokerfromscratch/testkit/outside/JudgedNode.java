@@ -1,16 +1,12 @@
 package brokerfromscratch.testkit.outside;
 
-import brokerfromscratch.brokers.Node;
 import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.brokers.Pause;
+import brokerfromscratch.brokers.ProgramNode;
 import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.testkit.Patience;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,42 +19,32 @@ import org.junit.jupiter.api.Assumptions;
 import org.opentest4j.TestAbortedException;
 
 /** One node of the program that is judged. Its command line gets one more word: the file with its settings. */
-final class JudgedNode implements Node {
+final class JudgedNode extends ProgramNode {
     /** The words of the command, one in each line. Without it, the class {@code ownbroker.Main} on this class path is judged. */
     static final String COMMAND = "own.command";
     private static final long MAX_PRINTED_BYTES = 20_000_000;
     private static final int CHUNK_BYTES = 8_000;
-    private static final int CONNECT_TIMEOUT_MS = 200;
 
-    private final Path folder;
-    private final IntFunction<NodeSettings> settings;
     private final Predicate<BooleanSupplier> becomesTrue;
     private final NodeOutput output;
     private volatile long printedBytes;
-    private volatile Process process;               // null while it is meant to be down
-    private volatile int port;
     private Thread reader;
-    private Pause pause;
 
     /** @param becomesTrue waits for a condition, and returns false if that takes too long */
     JudgedNode(Path folder, IntFunction<NodeSettings> settings, Predicate<BooleanSupplier> becomesTrue) {
-        this.folder = folder;
-        this.settings = settings;
+        super(folder, settings);
         this.becomesTrue = becomesTrue;
         this.output = new NodeOutput(folder.resolve("output.txt"));
     }
 
     @Override
-    public void launch() throws IOException {
-        var own = settings.apply(port).data(Files.createDirectories(data()));
-        port = own.port();
-        var command = command(own.write(folder.resolve("server.properties")));
+    protected Process start(Path settingsFile) {
         try {
-            var builder = new ProcessBuilder(command).redirectErrorStream(true);
+            var builder = new ProcessBuilder(command(settingsFile)).redirectErrorStream(true);
             var started = builder.directory(new File(System.getProperty("own.directory", "."))).start();
             printedBytes = 0;
-            process = started;
             reader = Processes.readInBackground(() -> read(started));
+            return started;
         } catch (IOException e) {
             throw new AssertionError("The command cannot be started: " + e.getMessage());
         }
@@ -71,7 +57,7 @@ final class JudgedNode implements Node {
             return words;
         }
         return Pause.allowedIn(file -> Processes.java("-Xmx256m", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
-            "-cp", System.getProperty("own.classpath", System.getProperty("java.class.path")), "ownbroker.Main",
+            "-cp", System.getProperty("own.classpath", System.getProperty("java.class.path")), MAIN_CLASS,
             file.toString())).apply(settings);
     }
 
@@ -96,39 +82,12 @@ final class JudgedNode implements Node {
 
     @Override
     public boolean isRunning() {
-        return process != null;
-    }
-
-    @Override
-    public int port() {
-        return port;
-    }
-
-    @Override
-    public Path data() {
-        return folder.resolve("data");
-    }
-
-    private boolean isListening() {
-        try (var probe = new Socket()) {
-            probe.connect(new InetSocketAddress("127.0.0.1", port), CONNECT_TIMEOUT_MS);
-            return probe.getLocalPort() != port;    // a socket can get this very port, and then connects to itself
-        } catch (IOException notYet) {
-            return false;
-        }
-    }
-
-    /** Returns the process that is meant to run, or null. Any thread may call it. */
-    Process process() {
-        return process;
-    }
-
-    boolean isAwake() {
-        return process != null && pause == null;
+        return process() != null;
     }
 
     /** Fails if the program has ended by itself, or does not stop printing. */
     void watch() {
+        var process = process();
         if (process != null && !process.isAlive()) {
             throw new AssertionError("Your program has ended with exit code %d, but a broker runs until it is stopped."
                 .formatted(process.exitValue()));
@@ -140,7 +99,7 @@ final class JudgedNode implements Node {
 
     /** Skips the check if the system does not tell the time. On macOS, Java knows only that of its own process. */
     Duration cpuTime() {
-        var time = process.info().totalCpuDuration();
+        var time = process().info().totalCpuDuration();
         watch();                                    // a program that has ended has no time either
         return time.orElseThrow(() -> new TestAbortedException(
             "not judged, because Java cannot read the CPU time of another process on this system"));
@@ -151,40 +110,19 @@ final class JudgedNode implements Node {
     public void pause() {
         Assumptions.assumeTrue(File.separatorChar == '/' || Pause.isPossible() && System.getProperty(COMMAND) == null,
             "on Windows, only a Java program that this command has built can be paused");
-        Assumptions.assumeTrue(File.separatorChar != '/' || process.children().findAny().isEmpty(),
+        Assumptions.assumeTrue(File.separatorChar != '/' || process().children().findAny().isEmpty(),
             "the command has started another process, and only the first one can be paused. In a script, use exec");
-        try {
-            pause = Pause.of(process);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    @Override
-    public void resume() {
-        pause.end();
-        pause = null;
-    }
-
-    /** No lab asks for a clean stop. */
-    @Override
-    public void stop() {
-        kill();
+        super.pause();
     }
 
     /** Kills the process and all that it has started, and waits until they have ended. */
     @Override
     public synchronized void kill() {
-        var running = process;
-        process = null;
+        var running = process();
         if (running != null) {
             var hadChildren = running.children().findAny().isPresent();
-            Processes.kill(running);
+            super.kill();
             Patience.atMost(Duration.ofSeconds(2), () -> !reader.isAlive() && !(hadChildren && isListening()));
-        }
-        if (pause != null) {
-            pause.kill();
-            pause = null;
         }
     }
 
