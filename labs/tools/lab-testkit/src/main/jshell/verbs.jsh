@@ -35,6 +35,7 @@ import static brokerfromscratch.testkit.shell.ConsoleCommands.*
 import static brokerfromscratch.testkit.shell.FaultCommands.*
 import static brokerfromscratch.testkit.shell.LogCommands.*
 import static brokerfromscratch.testkit.shell.MetricCommands.*
+import static brokerfromscratch.testkit.shell.OwnBrokerCommands.*
 import static brokerfromscratch.testkit.shell.ShellCommands.*
 import static brokerfromscratch.testkit.shell.SiteCommands.*
 import static brokerfromscratch.testkit.shell.StateCommands.*
@@ -44,8 +45,8 @@ import static brokerfromscratch.testkit.shell.TraceCommands.*
 
 java.util.Locale.setDefault(Locale.ROOT)
 Warnings.holdBack()
-System.out.print("""
+if (OwnBroker.isInUse()) OwnBroker.open(); else System.out.print("""
     Commands: cluster(1)  produce(topic, value)  consume(topic)  log(topic)  help()
     Unlike Kafka's defaults, these brokers clean up twice a second, keep records
     forever, and time out members of the new protocol sooner: help("defaults")
-    """)
+    """);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.utils.Utils;
 
 /** The clients that commands have started for one cluster. They end with it. One command at a time uses this class. */
@@ -43,6 +44,7 @@ final class Background {
     }
 
     private void awaitGroup(String group) {
+        OwnBroker.prepareFor(ApiKeys.METADATA);
         var own = members.stream().filter(member -> member.group().equals(group)).toList();
         ClusterView.awaitMarkers();
         own.forEach(member -> member.partitions().forEach(ClusterView::awaitReplication));

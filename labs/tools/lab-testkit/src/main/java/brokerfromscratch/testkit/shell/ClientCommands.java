@@ -13,6 +13,7 @@ import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * The commands of JShell that start Kafka's own clients. They have Kafka's defaults, and strings as keys and values. Each setting
@@ -32,6 +33,7 @@ public final class ClientCommands {
     /** Returns a new producer after {@code initTransactions} and {@code beginTransaction}. */
     public static KafkaProducer<String, String> transaction(String transactionalId, String... settings) {
         return Command.call(() -> {
+            OwnBroker.require(ApiKeys.END_TXN);
             if (Settings.looksLikeOne(transactionalId)) {
                 Screen.say("\"%s\" is used as the transactional.id; settings come after the id", transactionalId);
             }
@@ -64,6 +66,7 @@ public final class ClientCommands {
 
     /** Returns a new consumer for a share group, which you poll yourself. */
     public static KafkaShareConsumer<String, String> shareConsumer(String... settings) {
+        Command.run(() -> OwnBroker.require(ApiKeys.SHARE_FETCH));
         return Command.call(() -> ShellCommands.background()
             .own(new KafkaShareConsumer<String, String>(Settings.ofConsumer(settings)), worker -> worker.close(Duration.ZERO)));
     }
@@ -91,13 +94,17 @@ public final class ClientCommands {
         var subscription = List.of(topics.strip().split("\\s*,\\s*"));
         subscription.forEach(Topic::validate);
         var all = Settings.ofConsumer(settings);
+        var hasNewProtocol = "consumer".equalsIgnoreCase((String) all.get("group.protocol"));
+        OwnBroker.prepareFor(ApiKeys.FIND_COORDINATOR, hasNewProtocol ? ApiKeys.CONSUMER_GROUP_HEARTBEAT : ApiKeys.JOIN_GROUP,
+            ApiKeys.SYNC_GROUP, ApiKeys.OFFSET_FETCH);
         all.putIfAbsent("client.id", name);
         all.putIfAbsent("group.id", group);
         all.computeIfPresent(STRATEGY, (same, classes) ->                   // Kafka's assignors need no package here
             classes.toString().replaceAll("(?<![\\w.$])\\w+Assignor\\b", RangeAssignor.class.getPackageName() + ".$0"));
         background.members.stream().filter(earlier -> earlier.name().equals(name)).findFirst().ifPresent(GroupConsumer::leave);
         subscription.stream().filter(topic -> ClusterView.partitions(topic).isEmpty()).forEach(topic ->
-            Screen.say("%s; by default, a consumer that asks for it creates it", ClusterView.noSuchTopic(topic)));
+            Screen.say("%s%s", ClusterView.noSuchTopic(topic),
+                OwnBroker.isInUse() ? "" : "; by default, a consumer that asks for it creates it"));
         var member = new GroupConsumer(name, subscription, all, background);
         background.members.add(member);
         background.report();

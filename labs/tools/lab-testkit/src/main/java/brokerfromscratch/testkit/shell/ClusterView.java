@@ -78,6 +78,12 @@ final class ClusterView {
         return healthy().size() > ShellCommands.cluster().brokerIds().size() / 2;
     }
 
+    static void requireMajority() {
+        if (!hasMajority()) {
+            throw new IllegalStateException("no leader can be elected: " + Screen.list(faults()));
+        }
+    }
+
     /** Leaves out brokers with a fault, from which a new client would get old metadata or none. */
     static String bootstrapServers() {
         return healthy().isEmpty() ? ShellCommands.cluster().bootstrapServers()
@@ -112,6 +118,9 @@ final class ClusterView {
         var newest = new TreeMap<Integer, MetadataResponsePartition>();
         askEach(id -> new Topics(direct()).partitions(id, topic)).forEach(partition -> newest.merge(partition.partitionIndex(),
             partition, (one, other) -> other.leaderEpoch() > one.leaderEpoch() ? other : one));
+        if (newest.isEmpty() && OwnBroker.isInUse() && !Topic.isInternal(topic)) {
+            requireMajority();                              // without a leader, it may list no partitions of a topic that exists
+        }
         return List.copyOf(newest.values());
     }
 
@@ -186,7 +195,8 @@ final class ClusterView {
         try {
             int leader = leader(partition).orElseThrow(IOException::new);
             var end = offset(leader, partition, ListOffsetsRequest.LATEST_TIMESTAMP, IsolationLevel.READ_UNCOMMITTED);
-            var stable = offset(leader, partition, ListOffsetsRequest.LATEST_TIMESTAMP, IsolationLevel.READ_COMMITTED);
+            var stable = !OwnBroker.offers(ApiKeys.END_TXN) ? end
+                : offset(leader, partition, ListOffsetsRequest.LATEST_TIMESTAMP, IsolationLevel.READ_COMMITTED);
             var start = offset(leader, partition, ListOffsetsRequest.EARLIEST_TIMESTAMP, IsolationLevel.READ_UNCOMMITTED);
             return Optional.of(new Offsets(start, Math.min(stable, end), end));
         } catch (IOException noLeader) {
@@ -213,7 +223,7 @@ final class ClusterView {
 
     /** Returns a sentence if the leader has records above its high watermark. */
     static Optional<String> unreplicated(TopicPartition partition) {
-        if (ShellCommands.cluster().brokerIds().size() == 1) {
+        if (ShellCommands.cluster().brokerIds().size() == 1 || OwnBroker.isInUse()) {
             return Optional.empty();
         }
         long logEndOffset = leader(partition)

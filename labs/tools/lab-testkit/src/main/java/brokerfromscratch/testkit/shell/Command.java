@@ -9,6 +9,7 @@ package brokerfromscratch.testkit.shell;
  */
 final class Command<T> {
     private static final long INTERRUPT_INTERVAL_MS = 500;
+    private static final long WATCH_INTERVAL_MS = 100;
     /** A thread holds this monitor while it is inside a command. A flag could stay set after Ctrl-C. */
     private static final ThreadLocal<Object> INSIDE = ThreadLocal.withInitial(Object::new);
     /** The caller's last command, which may still run after a second Ctrl-C. */
@@ -94,8 +95,13 @@ final class Command<T> {
             LAST.get().end();
         }
         LAST.set(this);
+        OwnBroker.watcher().beginCommand();
         try {
             thread.start();
+            while (isInterruptible && OwnBroker.isInUse() && thread.isAlive()) {
+                OwnBroker.watcher().requireNoFailure();
+                thread.join(WATCH_INTERVAL_MS);
+            }
             thread.join();
         } finally {
             end();

@@ -114,6 +114,8 @@ final class Delivery {
             return false;
         } else if (!ClusterView.hasMajority()) {
             return isLate;
+        } else if (OwnBroker.isInUse()) {
+            return false;                                   // it needs only a majority, and has none of the settings below
         }
         var healthy = ClusterView.healthy();
         var needed = lastError == Errors.NOT_ENOUGH_REPLICAS ? Integer.parseInt(setting(MIN_ISR)) : 1;
@@ -144,12 +146,13 @@ final class Delivery {
         if (lastError != Errors.NONE) {
             lines.add("the broker answers " + lastError.name() + ", and a producer retries that until delivery.timeout.ms");
         }
-        if (!ClusterView.healthy().isEmpty()) {
+        if (!OwnBroker.isInUse() && !ClusterView.healthy().isEmpty()) {
             ClusterView.partitions(topic).forEach(each -> lines.add(topic + "-" + each.partitionIndex() + " " + state(each)));
         }
         lines.addAll(ClusterView.faults());
         if (!ClusterView.hasMajority() && !ClusterView.healthy().isEmpty()) {
-            lines.add("one broker of three cannot elect a controller, so leaders and in-sync replicas stay as they were");
+            lines.add(OwnBroker.isInUse() ? "one node of three is no majority"
+                : "one broker of three cannot elect a controller, so leaders and in-sync replicas stay as they were");
         }
         lines.add(lastLine);
         return new TimeoutException(String.join("\n", lines));

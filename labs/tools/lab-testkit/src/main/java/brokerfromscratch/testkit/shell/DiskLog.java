@@ -108,8 +108,13 @@ record DiskLog(List<Segment> segments) {
         }
     }
 
+    private static Path dataOf(int brokerId) {
+        OwnBroker.requireLarge("it reads segment files. This broker's files are in cluster().dataOf(" + brokerId + ")");
+        return ShellCommands.cluster().dataOf(brokerId);
+    }
+
     private static Path folder(int brokerId, TopicPartition partition) {
-        return ShellCommands.cluster().dataOf(brokerId).resolve(partition.toString());
+        return dataOf(brokerId).resolve(partition.toString());
     }
 
     /** Returns the partitions of a topic with the brokers whose disks have them. This needs no running broker. */
@@ -117,7 +122,7 @@ record DiskLog(List<Segment> segments) {
         var folder = Pattern.compile(Pattern.quote(topic) + "-(\\d+)");
         var replicas = new TreeMap<TopicPartition, List<Integer>>(ClusterView.BY_NAME);
         for (var id : ShellCommands.cluster().brokerIds()) {
-            names(ShellCommands.cluster().dataOf(id)).map(folder::matcher).filter(Matcher::matches)
+            names(dataOf(id)).map(folder::matcher).filter(Matcher::matches)
                 .map(name -> new TopicPartition(topic, Integer.parseInt(name.group(1))))
                 .forEach(partition -> replicas.computeIfAbsent(partition, any -> new ArrayList<>()).add(id));
         }

@@ -3,6 +3,7 @@ package brokerfromscratch.testkit.shell;
 import brokerfromscratch.testkit.faults.LinkedCluster;
 import minibroker.testing.NextRequests;
 import minibroker.testing.TestCluster;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** The commands of JShell that make the session's cluster fail. A test has the same ones in {@link TestCluster}. */
 public final class FaultCommands {
@@ -10,12 +11,16 @@ public final class FaultCommands {
 
     /** Returns the broker that leads a partition. If that one is down, paused or cut off, this waits for the next. */
     public static int leader(String topic, int partition) {
-        return Command.call(() -> Wait.during("a leader of " + topic + "-" + partition, () -> linked().leader(topic, partition)));
+        return Command.call(() -> {
+            OwnBroker.prepareFor(ApiKeys.METADATA);
+            return Wait.during("a leader of " + topic + "-" + partition, () -> linked().leader(topic, partition));
+        });
     }
 
     /** Lets this broker lead a partition, and returns when it does. If it has no replica, it takes the place of another. */
     public static void moveLeader(String topic, int partition, int brokerId) {
         Command.run(() -> {
+            OwnBroker.require(ApiKeys.ALTER_PARTITION_REASSIGNMENTS);
             Wait.running("broker " + brokerId + " to be in sync, and lead",
                 () -> linked().moveLeader(topic, partition, brokerId));
             System.out.printf("broker %d leads %s-%d%n", brokerId, topic, partition);
@@ -30,6 +35,7 @@ public final class FaultCommands {
     /** Waits until a group has committed all records. After 30 seconds, it throws an error with each partition's lag. */
     public static void awaitNoLag(String group) {
         Command.run(() -> {
+            OwnBroker.require(ApiKeys.CONSUMER_GROUP_DESCRIBE);
             Wait.running(group + " to commit all records", () -> linked().awaitNoLag(group));
             System.out.printf("%s has no lag%n", group);
         });
@@ -62,6 +68,7 @@ public final class FaultCommands {
     /** Lets nothing pass between two brokers until {@link #heal}. Clients still reach both. */
     public static void cut(int oneBrokerId, int otherBrokerId) {
         Command.runToEnd(() -> {
+            requireLinks();
             linked().cut(oneBrokerId, otherBrokerId);
             System.out.printf("nothing passes between brokers %d and %d%n", oneBrokerId, otherBrokerId);
         });
@@ -70,6 +77,7 @@ public final class FaultCommands {
     /** Cuts a broker off from both others, and waits until they lead its partitions. Clients still reach it. */
     public static void isolate(int brokerId) {
         Command.run(() -> {
+            requireLinks();
             ShellCommands.requireBroker(brokerId);
             if (linked().brokerIds().size() == 1) {
                 throw new IllegalStateException("there is no other broker. Start three: cluster(3)");
@@ -79,6 +87,10 @@ public final class FaultCommands {
             ShellCommands.background().producer.forget();
             ClusterView.topics().forEach(ClusterView::awaitElections);
         });
+    }
+
+    private static void requireLinks() {
+        OwnBroker.requireLarge("these nodes reach each other directly. Try pause(id)");
     }
 
     /** Restores the links that {@link #cut} or {@link #isolate} has cut. */

@@ -162,7 +162,8 @@ public final class GroupConsumer {
             Screen.say("a static member keeps its partitions for %s; watch(seconds) lets time pass", sessionTimeout());
         } else if (ClusterView.hasMajority()) {
             try (var clients = Clients.of(ClusterView.bootstrapServers())) {
-                var progress = new GroupProgress(clients.admin(ShellCommands.OBSERVER), group(), List.of());
+                var others = background.members.stream().filter(each -> each != this && each.group().equals(group())).toList();
+                var progress = new GroupProgress(clients.admin(ShellCommands.OBSERVER), group(), others);
                 Wait.upTo(LONGEST_TIMEOUT_AWAITED.plus(Wait.LIMIT), () -> Wait.unless(!progress.has(id), what));
             }
         }
@@ -186,6 +187,10 @@ public final class GroupConsumer {
 
     String id() {
         return call(same -> same.groupMetadata().memberId());
+    }
+
+    int generation() {
+        return call(same -> same.groupMetadata().generationId());
     }
 
     String setting(String key) {

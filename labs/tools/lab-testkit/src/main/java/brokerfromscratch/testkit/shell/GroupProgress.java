@@ -14,6 +14,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * Finds out whether a group has come to rest: its rebalance is over, and the members that poll have read all they can.
@@ -27,8 +28,9 @@ record GroupProgress(Admin admin, String group, List<GroupConsumer> own) {
         if (polling.isEmpty()) {
             return Optional.empty();
         }
-        var described = describe();
-        if (described.isEmpty() || !isBalanced(described.get(), polling)) {
+        var isBalanced = OwnBroker.offers(ApiKeys.DESCRIBE_GROUPS)
+            ? describe().filter(described -> isBalanced(described, polling)).isPresent() : membersAgree(polling);
+        if (!isBalanced) {
             var stalled = own.stream().filter(member -> !member.isPolling()).map(GroupConsumer::name).toList();
             return Optional.of("the rebalance of " + group
                 + (stalled.isEmpty() ? "" : " (not polling: " + Screen.list(stalled) + ")"));
@@ -37,8 +39,11 @@ record GroupProgress(Admin admin, String group, List<GroupConsumer> own) {
             .map(partition -> member.name() + " to read " + partition)).findFirst();
     }
 
-    /** Returns true if the coordinator lists this member. */
+    /** Returns true if the coordinator lists this member. If it cannot be asked, true until the others have taken over. */
     boolean has(String memberId) throws ExecutionException, InterruptedException {
+        if (!OwnBroker.offers(ApiKeys.DESCRIBE_GROUPS)) {
+            return missing().isPresent();
+        }
         return describe().filter(described -> assignments(described).containsKey(memberId)).isPresent();
     }
 
@@ -59,6 +64,15 @@ record GroupProgress(Admin admin, String group, List<GroupConsumer> own) {
         var owned = assignments.values().stream().flatMap(Set::stream).toList();
         return described.groupState() == GroupState.STABLE && polling.stream().allMatch(member ->
             Set.copyOf(member.partitions()).equals(assignments.get(member.id())) && owned.containsAll(subscribed(member)));
+    }
+
+    /** Judges without the coordinator: the members that poll are in one generation, and that one owns all partitions. */
+    private boolean membersAgree(List<GroupConsumer> polling) {
+        var generation = polling.get(0).generation();
+        var current = own.stream().filter(member -> member.generation() == generation).toList();
+        var owned = current.stream().flatMap(member -> member.partitions().stream()).toList();
+        return generation >= 0 && current.containsAll(polling)
+            && polling.stream().allMatch(member -> owned.containsAll(subscribed(member)));
     }
 
     private static Map<String, Set<TopicPartition>> assignments(ConsumerGroupDescription described) {

@@ -15,18 +15,23 @@ import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Makes the table of {@code group(id)}, for a consumer group or a share group. */
 record GroupTable(Admin admin, String id) {
     private record Member(String clientId, Set<TopicPartition> partitions) {}
 
     static Rows<GroupRow> of(String id) throws Exception {
+        OwnBroker.prepareFor(ApiKeys.DESCRIBE_GROUPS);
         ClusterView.awaitMarkers();
         try (var clients = Clients.of(ClusterView.bootstrapServers())) {
             var table = new GroupTable(clients.admin(ShellCommands.OBSERVER), id);
             try {
                 return table.ofConsumerGroup();
             } catch (IllegalArgumentException noConsumerGroup) {
+                if (!OwnBroker.offers(ApiKeys.SHARE_GROUP_DESCRIBE)) {
+                    throw noConsumerGroup;
+                }
                 return table.ofShareGroup();
             }
         }

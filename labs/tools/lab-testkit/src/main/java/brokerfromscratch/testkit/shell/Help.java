@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /**
  * Prints the parts of help.txt. The overview comes first, and each subject begins with a line {@code == name}. A subject is valid
  * input for JShell: comments that explain its commands, and then an example. Its lines need semicolons, because a terminal
- * can paste them as one input.
+ * can paste them as one input. A session with the small broker has a file of its own.
  */
 final class Help {
     /** A comment that begins with a command, and its indented lines. */
@@ -56,7 +56,7 @@ final class Help {
     }
 
     static List<String> parts() {
-        try (var text = Help.class.getResourceAsStream("help.txt")) {
+        try (var text = Help.class.getResourceAsStream(OwnBroker.isInUse() ? "help-own-broker.txt" : "help.txt")) {
             return List.of(new String(text.readAllBytes(), StandardCharsets.UTF_8).split("(?m)^== "));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

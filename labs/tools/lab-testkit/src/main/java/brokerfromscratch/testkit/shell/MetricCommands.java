@@ -42,6 +42,7 @@ public final class MetricCommands {
     }
 
     private static Table table(String... words) {
+        OwnBroker.requireLarge("it reads the metrics of brokers in this JVM");
         var cluster = ShellCommands.cluster();
         var ids = cluster.brokerIds();
         var table = new Table();

@@ -9,7 +9,6 @@ import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +20,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.utils.Utils;
@@ -84,7 +84,7 @@ public final class ShellCommands {
         Command.runToEnd(() -> {
             var typed = Settings.parse(settings);
             cluster(brokers, typed);
-            if (!typed.containsKey("listeners")) {            // others may need a login
+            if (!OwnBroker.isInUse() && !typed.containsKey("listeners")) {       // others may need a login
                 typed.keySet().removeAll(ClusterView.settings(ConfigResource.Type.BROKER, "1").get(0).keySet());
                 typed.keySet().forEach(name -> Screen.say("the broker does not list a setting %s; SETTINGS.md has all", name));
             }
@@ -98,8 +98,8 @@ public final class ShellCommands {
                 throw new IllegalArgumentException("a cluster has one broker or three: cluster(1) or cluster(3)");
             }
             close();
-            var all = Settings.ofBrokers(settings);
-            use(Wait.during("the brokers to start", () -> LinkedCluster.inThisJvm(brokers, 0, all)));
+            use(Wait.during("the brokers to start", () -> OwnBroker.isInUse() ? OwnBroker.start(brokers, settings)
+                : LinkedCluster.inThisJvm(brokers, 0, Settings.ofBrokers(settings))));
             cluster.brokerIds().forEach(id -> out.printf("broker %d serves at %s%n", id, address(id)));
             Settings.explainSlowChecks(settings);
         });
@@ -239,6 +239,7 @@ public final class ShellCommands {
     /** Sends one record with a producer of your own, and waits until it is acknowledged. */
     public static void produce(Producer<String, String> producer, String topic, String key, String value) {
         Command.run(() -> {
+            OwnBroker.prepareFor(ApiKeys.PRODUCE);
             var events = background().events;
             new Delivery(producer, List.of(new ProducerRecord<>(topic, key, value))).send(outcome -> {
                 outcome.thenAccept(words -> events.add("in the end, " + words));
@@ -249,6 +250,7 @@ public final class ShellCommands {
     }
 
     private static void send(List<ProducerRecord<String, String>> records) {
+        OwnBroker.prepareFor(ApiKeys.PRODUCE, ApiKeys.INIT_PRODUCER_ID);
         background().producer.send(records);
         background.report();
     }
@@ -266,6 +268,7 @@ public final class ShellCommands {
     /** Returns all records of a topic, partition by partition. */
     public static List<ConsumerRecord<String, String>> records(String topic) {
         return Command.call(() -> {
+            OwnBroker.prepareFor(ApiKeys.FETCH, ApiKeys.LIST_OFFSETS);
             background().awaitTopologies();
             if (ClusterView.partitions(topic).isEmpty()) {
                 Screen.say("%s", ClusterView.noSuchTopic(topic));
@@ -280,6 +283,7 @@ public final class ShellCommands {
     }
 
     private static void printCounts(String topic, int count) {
+        OwnBroker.prepareFor(ApiKeys.FETCH, ApiKeys.LIST_OFFSETS);
         var settings = Map.<String, Object>of("bootstrap.servers", cluster().bootstrapServers(), "auto.offset.reset", "earliest");
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new LongDeserializer())) {
             consumer.assign(List.of(new TopicPartition(topic, 0)));

@@ -35,7 +35,8 @@ final class ShellProducer {
         }
         new Delivery(producer, records).send(outcome -> {
             forget();
-            return "the shell has stopped trying; log(topic) shows whether a broker has stored the record";
+            return "the shell has stopped trying; " + (OwnBroker.isInUse() ? "a broker may have stored the record all the same"
+                : "log(topic) shows whether a broker has stored the record");
         });
     }
 
@@ -45,7 +46,7 @@ final class ShellProducer {
                 throw new IllegalArgumentException("only brokers write to " + topic);
             }
             TopicCommands.define(topic, OptionalInt.empty(), Map.of());
-            if ("false".equals(ClusterView.brokerSetting("auto.create.topics.enable"))) {
+            if (!OwnBroker.isInUse() && "false".equals(ClusterView.brokerSetting("auto.create.topics.enable"))) {
                 Screen.say("the shell has created it; with auto.create.topics.enable=false, your own producer would time out");
             }
         }

@@ -54,6 +54,7 @@ public final class StateCommands {
     }
 
     private static Rows<ReplicaRow> replicaRows(String topic) throws Exception {
+        OwnBroker.prepareFor(ApiKeys.METADATA, ApiKeys.LIST_OFFSETS);
         ClusterView.awaitElections(topic);
         try (var clients = Clients.of(ClusterView.bootstrapServers())) {
             var admin = clients.admin(ShellCommands.OBSERVER);
@@ -89,6 +90,7 @@ public final class StateCommands {
     }
 
     private static Rows<TransactionRow> transactionRows() throws Exception {
+        OwnBroker.require(ApiKeys.LIST_TRANSACTIONS);
         ClusterView.awaitMarkers();
         try (var clients = Clients.of(ClusterView.bootstrapServers())) {
             var admin = clients.admin(ShellCommands.OBSERVER);
@@ -136,8 +138,9 @@ public final class StateCommands {
         var request = new ListOffsetsRequestData().setReplicaId(replicaId)
             .setTopics(ListOffsetsRequest.toListOffsetsTopics(latest));
         var ends = new HashMap<TopicPartition, Long>();
+        var version = (short) Math.min(LIST_OFFSETS_VERSION, OwnBroker.highestVersion(ApiKeys.LIST_OFFSETS));
         try (var connection = RawConnection.to(ClusterView.port(brokerId), SILENT_AFTER)) {
-            var response = (ListOffsetsResponse) connection.ask(ApiKeys.LIST_OFFSETS, LIST_OFFSETS_VERSION, request);
+            var response = (ListOffsetsResponse) connection.ask(ApiKeys.LIST_OFFSETS, version, request);
             response.topics().forEach(topic -> topic.partitions().stream().filter(each -> each.errorCode() == Errors.NONE.code())
                 .forEach(each -> ends.put(new TopicPartition(topic.name(), each.partitionIndex()), each.offset())));
             return ends;

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StoreQueryParameters;
@@ -52,6 +53,7 @@ public final class StreamsCommands {
     }
 
     private static KafkaStreams start(Topology topology, String... settings) {
+        OwnBroker.prepareFor(ApiKeys.JOIN_GROUP, ApiKeys.DESCRIBE_GROUPS);
         var background = ShellCommands.background();
         var name = "app-" + (background.instances.size() + 1);
         var all = new HashMap<>(CHANGED_DEFAULTS);

@@ -21,6 +21,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** The commands of JShell that show topics, and the work behind {@code topic(...)}. */
 public final class TopicCommands {
@@ -40,12 +41,13 @@ public final class TopicCommands {
     }
 
     private static Rows<PartitionRow> partitionRows() {
+        OwnBroker.prepareFor(ApiKeys.METADATA);
         var rows = new ArrayList<PartitionRow>();
         for (var topic : ClusterView.topics()) {
             ClusterView.awaitElections(topic);
             for (var each : ClusterView.partitions(topic)) {
                 var partition = new TopicPartition(topic, each.partitionIndex());
-                var offsets = ClusterView.offsets(partition).orElse(UNKNOWN);
+                var offsets = OwnBroker.offers(ApiKeys.LIST_OFFSETS) ? ClusterView.offsets(partition).orElse(UNKNOWN) : UNKNOWN;
                 rows.add(new PartitionRow(partition.toString(), each.leaderId(), each.isrNodes().stream().sorted().toList(),
                     offsets.start(), offsets.end()));
             }
@@ -60,8 +62,11 @@ public final class TopicCommands {
     /** Prints the settings that apply to a topic. */
     public static void settings(String topic) {
         Command.run(() -> {
+            OwnBroker.prepareFor(ApiKeys.DESCRIBE_CONFIGS);
             if (ClusterView.partitions(topic).isEmpty()) {
                 Screen.say("%s", ClusterView.noSuchTopic(topic));
+            } else if (valuesOf(topic).isEmpty()) {
+                Screen.say("the broker lists no settings for %s", topic);
             } else {
                 valuesOf(topic).forEach((name, value) -> Screen.say("%s=%s", name, value));
             }
@@ -74,6 +79,7 @@ public final class TopicCommands {
 
     /** Creates a topic, or changes the one that exists. Without a number of partitions, a new one gets the default. */
     static void define(String name, OptionalInt partitions, Map<String, String> typed) {
+        OwnBroker.prepareFor(ApiKeys.METADATA, ApiKeys.CREATE_TOPICS);
         var before = ClusterView.partitions(name).size();
         var count = partitions.orElseGet(() -> before > 0 ? before : defaultPartitions());
         if (!ClusterView.hasMajority()) {
@@ -90,7 +96,7 @@ public final class TopicCommands {
             }
         }
         ClusterView.awaitPartitions(name, count);
-        Wait.upTo(Wait.LIMIT, () -> Wait.unless(Set.copyOf(ClusterView.settings(TOPIC, name)).size() == 1,
+        Wait.upTo(Wait.LIMIT, () -> Wait.unless(OwnBroker.isInUse() || Set.copyOf(ClusterView.settings(TOPIC, name)).size() == 1,
             "all brokers to learn that"));
         Screen.say("topic %s has %s%s", name, Screen.count(ClusterView.partitions(name).size(), "partition"),
             typed.isEmpty() ? "" : ", " + Screen.list(typed.entrySet()));
@@ -102,7 +108,7 @@ public final class TopicCommands {
     }
 
     private static int defaultPartitions() {
-        return Integer.parseInt(ClusterView.brokerSetting("num.partitions"));
+        return OwnBroker.isInUse() ? 1 : Integer.parseInt(ClusterView.brokerSetting("num.partitions"));
     }
 
     private static NewTopic newTopic(String name, int partitions, Map<String, String> typed) {
@@ -118,8 +124,13 @@ public final class TopicCommands {
 
     private static void change(Admin admin, String name, int before, int count, Map<String, String> settings) {
         if (count != before) {
+            OwnBroker.require(ApiKeys.CREATE_PARTITIONS);
             Wait.answer(admin.createPartitions(Map.of(name, NewPartitions.increaseTo(count))).all());
         }
+        if (settings.isEmpty()) {
+            return;
+        }
+        OwnBroker.require(ApiKeys.INCREMENTAL_ALTER_CONFIGS);
         var changes = settings.entrySet().stream()
             .map(each -> new AlterConfigOp(new ConfigEntry(each.getKey(), each.getValue()), AlterConfigOp.OpType.SET)).toList();
         Wait.answer(admin.incrementalAlterConfigs(Map.of(new ConfigResource(TOPIC, name), changes)).all());
