@@ -19,15 +19,24 @@ public final class Layers {
      * @throws LabException with the first compile error
      */
     public static List<Path> compile(Repository repository, List<Path> sources, Path classes) {
+        return compile(repository, sources, classPath(repository), classes, "this");
+    }
+
+    /** The same for a broker of labs 31 to 38, which gets only the jars that its checks allow. */
+    public static List<Path> compileOwnBroker(Repository repository, Path sources, Path classes) {
+        return compile(repository, List.of(sources), LabClassPath.of(repository).forOwnBroker(), classes, "your code");
+    }
+
+    private static List<Path> compile(Repository repository, List<Path> sources, List<Path> jars, Path classes, String what) {
         try (var compilation = new Compilation()) {
-            var errors = compilation.compile(sources, classPath(repository), classes);
+            var errors = compilation.compile(sources, jars, classes);
             if (!errors.isEmpty()) {
-                throw new LabException("this does not compile yet" + System.lineSeparator() + "  "
+                throw new LabException(what + " does not compile yet" + System.lineSeparator() + "  "
                     + String.join(System.lineSeparator() + "  ", CompileError.show(errors, repository.root())));
             }
         }
         var all = new ArrayList<>(List.of(classes));
-        all.addAll(classPath(repository));
+        all.addAll(jars);
         return all;
     }
 

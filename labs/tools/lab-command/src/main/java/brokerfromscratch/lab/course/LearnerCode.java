@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -170,9 +171,22 @@ public final class LearnerCode {
         if (!hasAny()) {
             var why = problems().stream()
                 .map(problem -> System.lineSeparator() + problem).collect(Collectors.joining());
+            var own = greenOwnBrokerLab();
+            if (own.isPresent()) {
+                throw new LabException(("this command uses the large broker, which has no code of yours yet. "
+                    + "To start your own small broker: %s run %s%s").formatted(OperatingSystem.labCommand(), own.get(), why));
+            }
             throw new LabException(("there is no code of yours to run yet: no step that you have written is green. "
                 + "%s check finds green steps%s").formatted(OperatingSystem.labCommand(), why));
         }
+    }
+
+    /** Returns the last of labs 31 to 38 that has a green step. */
+    private Optional<String> greenOwnBrokerLab() {
+        var progress = Progress.of(repository);
+        return Course.of(repository).ownBrokerLabs().stream().filter(CourseLab::exists)
+            .filter(lab -> lab.file().steps().stream().anyMatch(step -> progress.lab(lab.lab()).isGreen(step.number())))
+            .map(CourseLab::lab).reduce((earlier, later) -> later);
     }
 
     /** Returns the learner's classes and methods: {@code HeaderScan}, {@code SegmentIndexes.add}. */

@@ -1,13 +1,16 @@
 package brokerfromscratch.lab.explore;
 
 import brokerfromscratch.lab.ChildProcess;
+import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.Layers;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LayerLab;
 import brokerfromscratch.lab.course.LearnerCode;
+import brokerfromscratch.lab.course.OwnBrokerLab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +27,7 @@ import picocli.CommandLine.Parameters;
     "Opens JShell with the broker's classes and short commands: cluster(1), produce(topic, value), consume(topic); "
         + "help() lists all.",
     "With the number of a lab, it uses your code as soon as it compiles, even while a step is red.",
+    "With a lab from 31 to 38, it starts your own small broker with empty data, and the commands use that.",
     "It can also read from a pipe: cat labs/02-segments/explore.jsh | ./lab jshell 02"})
 public final class JShellCommand implements Callable<Integer> {
     private static final List<String> FAST_START = List.of("-R-XX:TieredStopAtLevel=1", "-R-XX:+UseSerialGC");
@@ -35,6 +39,9 @@ public final class JShellCommand implements Callable<Integer> {
     @Option(names = "--finished", description = "Use the finished code of the lab, not yours.")
     private boolean finished;
 
+    @Option(names = "--brokers", paramLabel = "N", description = "Labs 36 to 38: begin with 3 nodes instead of 1.")
+    private Integer brokers;
+
     @Option(names = "--script", paramLabel = "FILE",
         description = "Run this file, show JShell's output, and exit, with code 1 if a line has failed.")
     private Path script;
@@ -42,7 +49,14 @@ public final class JShellCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         var repository = Repository.ofThisCommand();
-        var lab = typed == null ? null : Course.of(repository).lab(typed).layerFor("jshell");
+        var named = typed == null ? null : Course.of(repository).lab(typed);
+        if (named instanceof OwnBrokerLab own) {
+            return openOn(new OwnBrokerChoice(repository, own, finished, brokers == null ? 1 : brokers));
+        }
+        if (brokers != null) {
+            throw new WrongUse("--brokers is for labs 36 to 38. For three large brokers, type cluster(3) in JShell");
+        }
+        var lab = named == null ? null : named.layerFor("jshell");
         if (lab != null && !lab.hasSolution()) {
             lab.rejectChapterOnly();
             throw new LabException("lab " + lab.folder() + " is planned, but has no layer yet");
@@ -53,7 +67,24 @@ public final class JShellCommand implements Callable<Integer> {
             Stream.of(lab.home().resolve("target/lab/checks"), lab.home().resolve("target/test-classes"))
                 .filter(Files::isDirectory).findFirst().ifPresent(classPath::add);
         }
-        var options = options(classPath, startup(repository, lab, work));
+        return open(repository, options(classPath, startup(repository, lab, work)));
+    }
+
+    /** Each session has its own classes, so that a second one can compile while the first still runs. */
+    private int openOn(OwnBrokerChoice choice) throws Exception {
+        var repository = choice.repository();
+        var work = Files.createTempDirectory(Files.createDirectories(repository.root().resolve("target/lab")), "jshell-own-");
+        try {
+            var options = options(Layers.classPath(repository), startup(repository, null, work));
+            options.addAll(List.of("-R-Dlab.own.classpath=" + choice.compile(work), "-R-Dlab.own.brokers=" + choice.nodes()));
+            Terminal.ofThisProcess().say("Starting %s, with empty data.", choice.inWords());
+            return open(repository, options);
+        } finally {
+            Folders.deleteIfPossible(work);
+        }
+    }
+
+    private int open(Repository repository, List<String> options) throws Exception {
         options.add("-R-Dlab.root=" + repository.root());
         if (script != null) {
             requireScript();

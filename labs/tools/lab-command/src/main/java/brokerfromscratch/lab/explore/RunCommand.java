@@ -6,12 +6,15 @@ import brokerfromscratch.brokers.NodeSettings;
 import brokerfromscratch.brokers.TwoSites;
 import brokerfromscratch.brokers.machine.CleanStop;
 import brokerfromscratch.brokers.machine.Ports;
+import brokerfromscratch.brokers.machine.Processes;
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerCode;
+import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.sites.ControlPort;
 import brokerfromscratch.lab.sites.SitesRun;
 import java.io.IOException;
@@ -40,7 +43,9 @@ import picocli.CommandLine.Spec;
     "  stop ID      stops it cleanly",
     "  start ID     starts it again; with --override, it keeps those settings until the cluster ends",
     "  restart ID   does both",
-    "  wipe ID      deletes all data of a stopped broker, as if its disk were replaced"})
+    "  wipe ID      deletes all data of a stopped broker, as if its disk were replaced",
+    "With the number of a lab from 31 to 38, it compiles and starts your own small broker instead, and shows its output. "
+        + "From lab 36 on, that can be three nodes. The orders are the same, but stop kills the node."})
 public final class RunCommand implements Callable<Integer> {
     /** Tells the script to replace itself with the command line that was printed. */
     static final int EXEC_OUTPUT = 100;
@@ -53,8 +58,8 @@ public final class RunCommand implements Callable<Integer> {
     private int port;
 
     @Option(names = "--data", paramLabel = "DIR",
-        description = "The folder for the data (default: target/run in the repository, or target/cluster; `mvn clean` "
-            + "deletes it).")
+        description = "The folder for the data (default: target/run in the repository, target/cluster, or one in "
+            + "target/own-broker; `mvn clean` deletes it).")
     private Path data;
 
     @Option(names = "--brokers", paramLabel = "N", defaultValue = "1",
@@ -66,7 +71,13 @@ public final class RunCommand implements Callable<Integer> {
         description = "Use your code of all steps that are green, in each broker, and the finished code for everything else.")
     private boolean mine;
 
-    @Parameters(arity = "0..2", paramLabel = "ORDER", description = "For example: restart 2")
+    @Option(names = "--finished", description = "With NN: start our small broker as it is after that lab, not yours.")
+    private boolean finished;
+
+    @Option(names = "--empty", description = "With NN: delete the data of earlier starts first.")
+    private boolean empty;
+
+    @Parameters(arity = "0..2", paramLabel = "NN|ORDER", description = "For example: 33, or restart 2")
     private List<String> order = List.of();
 
     @Mixin
@@ -89,11 +100,19 @@ public final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (!order.isEmpty()) {
+        var namesLab = order.size() == 1 && order.get(0).matches("(\\d|own-).*");
+        if (!order.isEmpty() && !namesLab) {
             return sendOrder();
         }
         if (port < 0 || port > 65_535) {
             throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, but was " + port);
+        }
+        if (namesLab) {
+            return runOwnBroker(Repository.ofThisCommand());
+        }
+        if (finished || empty) {
+            throw new WrongUse("--finished and --empty need a lab from 31 to 38, as in %s run 33 --finished"
+                .formatted(OperatingSystem.labCommand()));
         }
         brokers = coordination.brokers(brokers, spec.commandLine().getParseResult().hasMatchedOption("--brokers"));
         if (brokers != 1 && brokers != BrokerCluster.THREE) {
@@ -143,20 +162,48 @@ public final class RunCommand implements Callable<Integer> {
         return start(command.apply(properties));
     }
 
+    private int runOwnBroker(Repository repository) throws IOException, InterruptedException {
+        if (!(Course.of(repository).lab(order.get(0)) instanceof OwnBrokerLab lab)) {
+            throw new WrongUse("only labs 31 to 38 have a program of their own. To run your layers in the large broker: "
+                + OperatingSystem.labCommand() + " run --mine");
+        }
+        allowOnly(List.of("--port", "--data", "--brokers", "--finished", "--empty"),
+            "is for the large broker, and not for lab " + lab.lab());
+        var choice = new OwnBrokerChoice(repository, lab, finished, brokers);
+        if (Boolean.getBoolean("lab.become")) {           // the script holds our output back, so let it start this command again
+            var again = Processes.java("-Dlab.root=" + repository.root(), "-jar", repository.commandJar().toString());
+            again.addAll(spec.root().commandLine().getParseResult().originalArgs());
+            return start(again);
+        }
+        ports().forEach(RunCommand::requireFreePort);
+        var folder = directory(data != null ? data : choice.usualFolder());
+        return new OwnBrokerRun(choice, folder, Terminal.ofThisProcess()).run(port, empty);
+    }
+
+    private void allowOnly(List<String> allowed, String whyNot) {
+        for (var option : spec.commandLine().getParseResult().matchedOptions()) {
+            if (!allowed.contains(option.longestName())) {
+                throw new WrongUse(option.longestName() + " " + whyNot);
+            }
+        }
+    }
+
     private int sendOrder() throws IOException {
         var repository = Repository.ofThisCommand();
         overrides.check(repository, false);
         var wanted = BrokerOrder.of(String.join(" ", order), overrides.settings());
-        for (var option : spec.commandLine().getParseResult().matchedOptions()) {
-            if (!List.of("--data", "--override").contains(option.longestName())) {
-                throw new WrongUse(option.longestName() + " is for the start of a cluster, and not for an order");
-            }
-        }
-        var folder = data != null ? data : repository.clusterData();
+        allowOnly(List.of("--data", "--override"), "is for the start of a cluster, and not for an order");
+        var folder = data != null ? data : runningFolder(repository);
         Terminal.ofThisProcess().say("%s", ControlPort.send(folder, wanted.text()).orElseThrow(() -> new LabException(
             "no cluster is running in %s. Start one in another terminal with %s run --brokers 3, or name its folder with --data"
                 .formatted(repository.show(folder), OperatingSystem.labCommand()))));
         return 0;
+    }
+
+    /** Returns the folder of the large broker's cluster, unless only a small broker is running. */
+    private static Path runningFolder(Repository repository) throws IOException {
+        var large = repository.clusterData();
+        return ControlPort.isOpen(large) ? large : OwnBrokerChoice.runningFolder(repository).orElse(large);
     }
 
     private List<Integer> ports() throws IOException {
@@ -179,7 +226,7 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     /** Tests the port before the start, because here the message can say what helps. */
-    private static void requireFreePort(int port) {
+    static void requireFreePort(int port) {
         if (port > 65_535) {
             throw new WrongUse("the other brokers need ports up to " + port + ", which is above 65535; choose a lower --port");
         }

@@ -113,6 +113,11 @@ public final class ControlPort implements AutoCloseable {
         }
     }
 
+    /** Returns true if a process takes orders for this folder. */
+    public static boolean isOpen(Path folder) throws IOException {
+        return portOf(folder.resolve(FILE)).isPresent();
+    }
+
     private static Optional<Integer> portOf(Path path) throws IOException {
         if (!Files.exists(path)) {
             return Optional.empty();

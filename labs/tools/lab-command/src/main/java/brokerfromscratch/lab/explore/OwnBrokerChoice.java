@@ -1,0 +1,66 @@
+package brokerfromscratch.lab.explore;
+
+import brokerfromscratch.brokers.BrokerCluster;
+import brokerfromscratch.lab.ChildProcess;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.check.Layers;
+import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.sites.ControlPort;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The small broker that {@code lab run NN} or {@code lab jshell NN} starts.
+ *
+ * @param isFinished true for our code as it is after the lab, false for the learner's project as it is now
+ */
+record OwnBrokerChoice(Repository repository, OwnBrokerLab lab, boolean isFinished, int nodes) {
+    private static final int FIRST_LAB_WITH_THREE = 36;
+    private static final String DATA = "target/own-broker";
+
+    OwnBrokerChoice {
+        if (nodes != 1 && nodes != BrokerCluster.THREE) {
+            throw new WrongUse("--brokers must be 1 or 3, but was " + nodes);
+        }
+        if (nodes > 1 && Integer.parseInt(lab.lab()) < FIRST_LAB_WITH_THREE) {
+            throw new WrongUse("in lab %s, the broker is a single node. --brokers 3 works from lab %d on"
+                .formatted(lab.lab(), FIRST_LAB_WITH_THREE));
+        }
+    }
+
+    /** Compiles the program below a folder that no other command uses, and returns its class path. */
+    String compile(Path work) throws IOException {
+        var sources = isFinished ? lab.oursAfter().writeTo(work.resolve("sources")) : lab.sourceRoot();
+        return ChildProcess.joined(Layers.compileOwnBroker(repository, sources, work.resolve("classes")));
+    }
+
+    String inWords() {
+        return (nodes == 1 ? "" : "three nodes of ") + (isFinished ? "our broker after lab " + lab.lab() : "your broker");
+    }
+
+    /** Returns the folder for the data. Ours has one for each lab, because it cannot read what a later lab has stored. */
+    Path usualFolder() {
+        var name = (isFinished ? "finished-" + lab.lab() + "-" : "") + (nodes == 1 ? "one" : "three");
+        return repository.root().resolve(DATA).resolve(name);
+    }
+
+    /** Returns the usual folder in which a small broker is running. Fails if there are several. */
+    static Optional<Path> runningFolder(Repository repository) throws IOException {
+        var running = new ArrayList<Path>();
+        for (var folder : Stream.ofNullable(repository.root().resolve(DATA).toFile().listFiles()).flatMap(Stream::of).toList()) {
+            if (ControlPort.isOpen(folder.toPath())) {
+                running.add(folder.toPath());
+            }
+        }
+        if (running.size() > 1) {
+            throw new WrongUse("brokers are running in several folders. Choose one with --data: "
+                + running.stream().map(repository::show).sorted().collect(Collectors.joining(", ")));
+        }
+        return running.stream().findFirst();
+    }
+}

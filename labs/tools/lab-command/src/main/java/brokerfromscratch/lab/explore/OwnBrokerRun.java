@@ -1,0 +1,123 @@
+package brokerfromscratch.lab.explore;
+
+import brokerfromscratch.brokers.BrokerCluster;
+import brokerfromscratch.brokers.ClusterPlan;
+import brokerfromscratch.brokers.LiveNode;
+import brokerfromscratch.brokers.machine.Ports;
+import brokerfromscratch.brokers.machine.Processes;
+import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.OperatingSystem;
+import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.sites.ControlPort;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Runs the small broker for {@code lab run NN}, shows its output, and performs orders from another terminal. */
+final class OwnBrokerRun implements LiveNode.Watcher {
+    /** Ctrl-C reaches the nodes, too, and a JVM then ends with this code. */
+    private static final int INTERRUPTED = 130;
+
+    private final OwnBrokerChoice choice;
+    private final Path folder;
+    private final Terminal terminal;
+    private ControlPort control;                    // both are set before the first node starts
+    private BrokerCluster cluster;
+
+    OwnBrokerRun(OwnBrokerChoice choice, Path folder, Terminal terminal) {
+        this.choice = choice;
+        this.folder = folder;
+        this.terminal = terminal;
+    }
+
+    /** Returns when the last node has ended without an order, which is an error: Ctrl-C ends this process before. */
+    int run(int port, boolean beginsEmpty) throws IOException, InterruptedException {
+        try (var locked = new ControlPort(folder); var nodes = plan(port).build()) {
+            control = locked;
+            cluster = nodes;
+            Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "ending"));
+            if (beginsEmpty) {
+                for (var id : cluster.brokerIds()) {
+                    Folders.empty(cluster.dataOf(id));
+                }
+            }
+            start();
+            control.serve(text -> perform(BrokerOrder.parse(text)));
+        }
+        return 1;
+    }
+
+    private ClusterPlan plan(int port) throws IOException {
+        var classPath = choice.compile(folder.resolve("lab-run-program"));
+        var ports = choice.nodes() > 1 ? BrokerCluster.ports(port) : port == 0 ? Ports.take(1) : List.of(port);
+        return LiveNode.plan(choice.nodes(), file -> Processes.java("-cp", classPath, LiveNode.MAIN_CLASS, file.toString()), this)
+            .in(folder).at(ports);
+    }
+
+    private void start() throws IOException {
+        terminal.say("Starting %s. Ctrl-C stops %s.", choice.inWords(), cluster.isReplicated() ? "them" : "it");
+        terminal.say("The data stays in %s; --empty deletes it.", choice.repository().show(cluster.data()));
+        if (cluster.isReplicated()) {
+            terminal.say("In another terminal, you can kill one: %s", order("stop", 2));
+        }
+        cluster.start();
+        terminal.say("Clients can connect to %s", cluster.bootstrapServers());
+    }
+
+    private String perform(BrokerOrder order) throws IOException {
+        var id = order.brokerId();
+        if (!cluster.brokerIds().contains(id)) {
+            throw new LabException("there is no broker " + id + ", only broker 1");
+        }
+        if (!order.settings().isEmpty()) {
+            throw new LabException("--override is for the large broker");
+        }
+        if (order.action() == BrokerOrder.Action.STOP || order.action() == BrokerOrder.Action.RESTART) {
+            cluster.kill(id);
+        }
+        if (cluster.node(id).isRunning()) {
+            throw new LabException("broker " + id + " is running. Stop it first");
+        }
+        return "broker " + id + switch (order.action()) {
+            case STOP -> " has stopped";
+            case WIPE -> {
+                Folders.empty(cluster.dataOf(id));
+                yield " has an empty disk";
+            }
+            case START, RESTART -> {
+                RunCommand.requireFreePort(cluster.node(id).port());
+                cluster.start(List.of(id));
+                yield " is ready at 127.0.0.1:" + cluster.node(id).port();
+            }
+        };
+    }
+
+    @Override
+    public void printed(int id, String line) {
+        terminal.say("%s", cluster.isReplicated() ? "[" + id + "] " + line : line);
+    }
+
+    @Override
+    public void ended(int id, int exitCode) {
+        var othersRun = cluster.brokerIds().stream().anyMatch(other -> cluster.node(other).isRunning());
+        if (exitCode == INTERRUPTED) {
+            return;
+        } else if (othersRun) {
+            terminal.say("Broker %d has ended with exit code %d. To start it again: %s", id, exitCode, order("start", id));
+            return;
+        }
+        terminal.say("Broker %d has ended with exit code %d, but a broker should run until you stop it.", id, exitCode);
+        try {
+            control.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private String order(String action, int id) {
+        return "%s run %s %d%s".formatted(OperatingSystem.labCommand(), action, id,
+            folder.equals(choice.usualFolder()) ? "" : " --data " + OperatingSystem.typed(choice.repository().show(folder)));
+    }
+}
