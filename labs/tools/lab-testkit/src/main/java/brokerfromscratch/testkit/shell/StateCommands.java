@@ -54,11 +54,12 @@ public final class StateCommands {
     }
 
     private static Rows<ReplicaRow> replicaRows(String topic) throws Exception {
+        OwnBroker.prepareFor(ApiKeys.METADATA, ApiKeys.LIST_OFFSETS);
         ClusterView.awaitElections(topic);
         try (var clients = Clients.of(ClusterView.bootstrapServers())) {
             var admin = clients.admin(ShellCommands.OBSERVER);
             var described = admin.describeTopics(List.of(topic)).topicNameValues().get(topic);
-            var partitions = found(described, "topic " + topic).partitions();
+            var partitions = found(described, "topic " + topic, "the brokers").partitions();
             var names = partitions.stream().map(each -> new TopicPartition(topic, each.partition())).toList();
             var logEnds = new HashMap<Integer, Map<TopicPartition, Long>>();
             ShellCommands.cluster().brokerIds().forEach(id -> logEnds.put(id, ends(id, DEBUGGING_REPLICA_ID, names)));
@@ -89,11 +90,13 @@ public final class StateCommands {
     }
 
     private static Rows<TransactionRow> transactionRows() throws Exception {
+        OwnBroker.require(ApiKeys.LIST_TRANSACTIONS);
         ClusterView.awaitMarkers();
         try (var clients = Clients.of(ClusterView.bootstrapServers())) {
             var admin = clients.admin(ShellCommands.OBSERVER);
-            var ids = admin.listTransactions().all().get().stream().map(TransactionListing::transactionalId).sorted().toList();
-            var described = admin.describeTransactions(ids).all().get();
+            var ids = found(admin.listTransactions().all(), "transactions", "the coordinators").stream()
+                .map(TransactionListing::transactionalId).sorted().toList();
+            var described = found(admin.describeTransactions(ids).all(), "transactions", "the coordinators");
             return new Rows<>("transactions", ids.stream().map(id -> {
                 var each = described.get(id);
                 return new TransactionRow(id, each.state().toString(), each.producerId(), each.producerEpoch(),
@@ -102,17 +105,16 @@ public final class StateCommands {
         }
     }
 
-    /** Waits for a description, and explains if there is none. */
-    static <T> T found(KafkaFuture<T> description, String what) throws Exception {
-        Wait.quietly(Wait.LIMIT, () -> Wait.unless(description.isDone(), "a broker to describe the " + what));
+    /** Waits for a description, and explains if there is none. The source is who was asked, such as "the coordinator". */
+    static <T> T found(KafkaFuture<T> description, String what, String source) throws Exception {
+        Wait.quietly(Wait.LIMIT, () -> Wait.unless(description.isDone(), source + " to describe the " + what));
         try {
             return description.get();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof UnknownTopicOrPartitionException || e.getCause() instanceof GroupIdNotFoundException) {
                 throw new IllegalArgumentException("there is no " + what);
             }
-            throw new IllegalStateException("cannot describe the " + what + ": " + e.getCause().getMessage() + " "
-                + Screen.list(ClusterView.faults()));
+            throw new IllegalStateException("cannot get the " + what + " from " + source + ": " + Wait.reason(e.getCause()));
         }
     }
 
@@ -136,8 +138,9 @@ public final class StateCommands {
         var request = new ListOffsetsRequestData().setReplicaId(replicaId)
             .setTopics(ListOffsetsRequest.toListOffsetsTopics(latest));
         var ends = new HashMap<TopicPartition, Long>();
+        var version = (short) Math.min(LIST_OFFSETS_VERSION, OwnBroker.highestVersion(ApiKeys.LIST_OFFSETS));
         try (var connection = RawConnection.to(ClusterView.port(brokerId), SILENT_AFTER)) {
-            var response = (ListOffsetsResponse) connection.ask(ApiKeys.LIST_OFFSETS, LIST_OFFSETS_VERSION, request);
+            var response = (ListOffsetsResponse) connection.ask(ApiKeys.LIST_OFFSETS, version, request);
             response.topics().forEach(topic -> topic.partitions().stream().filter(each -> each.errorCode() == Errors.NONE.code())
                 .forEach(each -> ends.put(new TopicPartition(topic.name(), each.partitionIndex()), each.offset())));
             return ends;
