@@ -13,7 +13,7 @@ import java.util.function.IntFunction;
 
 /** A learner's program for trying by hand. Each line of its output is passed on as soon as it is printed. */
 public final class LiveNode extends ProgramNode {
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(20);
 
     /** Receives what the nodes do, on one thread for each node. */

@@ -1,8 +1,10 @@
+package brokerfromscratch.brokers;
+
 /**
  * Clusters on one machine, for JUnit, JShell, the checks, incidents, the console, two sites and Part VIII.
  *
  * <pre>
- *   ClusterPlan ──▶ BrokerCluster ──▶ Node: ThreadNode, Broker (a process), ContainerNode, a learner's Program
+ *   ClusterPlan ──▶ BrokerCluster ──▶ Node: ThreadNode, Broker (a process), ContainerNode, a learner's ProgramNode
  *        │                │
  *        │                └─────────▶ Link: a piece of network in front of a Listener, if the plan asks for it
  *        └────────▶ NodeSettings ◀─── Security, if the plan asks for it
@@ -17,4 +19,3 @@
  *   <li>Faults of requests are in {@code brokerfromscratch.testkit.faults}.
  * </ul>
  */
-package brokerfromscratch.brokers;

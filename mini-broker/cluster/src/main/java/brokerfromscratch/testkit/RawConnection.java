@@ -105,6 +105,15 @@ public final class RawConnection implements AutoCloseable {
         return response;
     }
 
+    /** Returns true if bytes have arrived that are not read yet. */
+    public boolean hasInput() {
+        try {
+            return in.available() > 0;
+        } catch (IOException closed) {
+            return false;
+        }
+    }
+
     /** Reads one frame without its length prefix. */
     public ByteBuffer receiveFrame() throws IOException {
         return ByteBuffer.wrap(in.readNBytes(in.readInt()));

@@ -14,11 +14,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Runs the small broker for {@code lab run NN}, shows its output, and performs orders from another terminal. */
 final class OwnBrokerRun implements LiveNode.Watcher {
     /** Ctrl-C reaches the nodes, too, and a JVM then ends with this code. */
     private static final int INTERRUPTED = 130;
+    private static final int SLOW_START_SECONDS = 10;
 
     private final OwnBrokerChoice choice;
     private final Path folder;
@@ -62,7 +65,11 @@ final class OwnBrokerRun implements LiveNode.Watcher {
         if (cluster.isReplicated()) {
             terminal.say("In another terminal, you can kill one: %s", order("stop", 2));
         }
+        var reminder = CompletableFuture.runAsync(() -> terminal.say("Still waiting for the program to listen at %s. "
+            + "Does it use its setting listeners?", cluster.bootstrapServers()),
+            CompletableFuture.delayedExecutor(SLOW_START_SECONDS, TimeUnit.SECONDS));
         cluster.start();
+        reminder.cancel(false);
         terminal.say("Clients can connect to %s", cluster.bootstrapServers());
     }
 

@@ -53,6 +53,9 @@ public final class FaultCommands {
     public static void pause(int brokerId) {
         Command.runToEnd(() -> {
             linked().pause(brokerId);
+            if (OwnBroker.isInUse()) {
+                ShellCommands.background().producer.forget();       // it would wait for this node until its delivery times out
+            }
             System.out.printf("broker %d is paused%n", brokerId);
         });
     }

@@ -5,13 +5,16 @@ import brokerfromscratch.brokers.Pause;
 import brokerfromscratch.brokers.admin.DirectRequests;
 import brokerfromscratch.brokers.machine.BrokerFailure;
 import brokerfromscratch.brokers.machine.Processes;
+import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.RawConnection;
 import brokerfromscratch.testkit.faults.LinkedCluster;
 import brokerfromscratch.testkit.outside.Needed;
 import java.io.File;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
@@ -24,8 +27,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
  */
 public final class OwnBroker {
     /** {@code lab jshell NN} sets these system properties: the program's class path, and the number of nodes to begin with. */
-    static final String CLASS_PATH = "lab.own.classpath";
+    private static final String CLASS_PATH = "lab.own.classpath";
     private static final String NODES = "lab.own.brokers";
+    private static final Duration SILENT_AFTER = Duration.ofSeconds(3);
 
     private static volatile OwnBrokerWatcher watcher = new OwnBrokerWatcher(false);
     private static volatile ApiVersionsResponseData offer;      // null until a command needs it; the same for all nodes
@@ -113,11 +117,15 @@ public final class OwnBroker {
             var brokers = FaultCommands.linked().direct();
             var port = brokers.portOf().applyAsInt(brokers.working().get(0));
             try (var connection = RawConnection.to(port)) {
-                var response = connection.ask(ApiKeys.API_VERSIONS, (short) 0, new ApiVersionsRequestData());
+                var request = connection.send(ApiKeys.API_VERSIONS, (short) 0, new ApiVersionsRequestData());
+                if (!Patience.atMost(SILENT_AFTER, connection::hasInput)) {
+                    throw new SocketTimeoutException("nothing arrives");
+                }
+                var response = connection.receive(request);
                 offer = (ApiVersionsResponseData) DirectRequests.withoutErrors(response);
             } catch (IOException | RuntimeException e) {
                 throw new IllegalStateException("this command needs the request ApiVersions, to which this broker gives no "
-                    + "valid response yet (lab 31): " + e);
+                    + "valid response yet (lab 31): " + e.getMessage());
             }
         }
         return offer;
