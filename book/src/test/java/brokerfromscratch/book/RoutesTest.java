@@ -23,7 +23,7 @@ class RoutesTest {
     @Test
     @DisplayName("are on the first page, each with its labs and its end")
     void firstPage() throws IOException {
-        var entries = section("index.adoc", "Three routes").split("\n\n");
+        var entries = section("index.adoc", "Four routes").split("\n\n");
         var routes = List.of(entries).stream().filter(entry -> entry.contains("::\n")).toList();
 
         assertThat(routes).zipSatisfy(COURSE.routes(), (entry, route) -> {
