@@ -3,11 +3,9 @@ package minibroker.group;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import minibroker.group.GroupEffect.Answer;
@@ -36,7 +34,7 @@ public final class CoordinatedGroup {
     private static final long NEVER = Long.MAX_VALUE;
 
     /** A member as LeaveGroup names it. */
-    record Leaving(String memberId, String groupInstanceId) {}
+    record Leaving(String memberId, String groupInstanceId, String reasonOrNull) {}
 
     private final String groupId;
     private final EventLoop loop;
@@ -44,6 +42,7 @@ public final class CoordinatedGroup {
     private final Environment env;
     private final Settings settings;
     private final GroupStore store;
+    private final Consumer<String> log;
     private final Map<String, Consumer<Answer>> waiting = new LinkedHashMap<>();     // requests, by member id
     private final Map<String, Long> newIds = new LinkedHashMap<>();                  // given to new members, and when they expire
     private final List<Consumer<Errors>> waitingForSave = new ArrayList<>();
@@ -53,13 +52,15 @@ public final class CoordinatedGroup {
     private long timerMs = NEVER;
     private boolean stopped;
 
-    CoordinatedGroup(String groupId, EventLoop loop, Pacer pacer, Environment env, Settings settings, GroupStore store) {
+    CoordinatedGroup(String groupId, EventLoop loop, Pacer pacer, Environment env, Settings settings, GroupStore store,
+            CoordinatorEvents events) {
         this.groupId = groupId;
         this.loop = loop;
         this.pacer = pacer;
         this.env = env;
         this.settings = settings;
         this.store = store;
+        this.log = event -> events.log("group " + groupId, event);
         restore();
     }
 
@@ -82,6 +83,11 @@ public final class CoordinatedGroup {
      *     does not become a member for which the others wait (KIP-394)
      */
     public void join(GroupMember joining, boolean idRequired, Consumer<Answer> then) {
+        join(joining, idRequired, null, then);
+    }
+
+    /** The same with the client's reason, for the broker's log. */
+    void join(GroupMember joining, boolean idRequired, String reasonOrNull, Consumer<Answer> then) {
         var members = group.metadata().members();
         newIds.values().removeIf(validUntilMs -> validUntilMs <= nowMs());
         if (joining.memberId().isEmpty()) {
@@ -94,7 +100,7 @@ public final class CoordinatedGroup {
             error = Errors.GROUP_MAX_SIZE_REACHED;
         }
         if (error == Errors.NONE) {
-            joinNow(joining, then);
+            joinNow(joining, members.containsKey(joining.memberId()) ? reasonOrNull : null, then);    // a new one needs none
         } else {
             then.accept(new Answer(joining.memberId(), error, group.metadata()));
         }
@@ -113,24 +119,26 @@ public final class CoordinatedGroup {
             newIds.put(joining.memberId(), nowMs() + joining.sessionTimeoutMs());
             then.accept(new Answer(joining.memberId(), Errors.MEMBER_ID_REQUIRED, group.metadata()));
         } else {
-            joinNow(joining, then);
+            joinNow(joining, null, then);
         }
     }
 
-    private void joinNow(GroupMember joining, Consumer<Answer> then) {
+    private void joinNow(GroupMember joining, String reasonOrNull, Consumer<Answer> then) {
         waitFor(joining.memberId(), then);
-        perform(group.join(nowMs(), joining));
+        perform(group.join(nowMs(), joining, reasonOrNull));
     }
 
     /** Replaces a static member after its restart. A stable group needs no rebalance if the member supports its protocol. */
     private void replace(GroupMember former, GroupMember returning, Consumer<Answer> then) {
         var now = group.metadata();
         if (now.state() != State.STABLE || !returning.protocols().containsKey(now.protocol())) {
-            joinNow(returning, then);
+            joinNow(returning, null, then);
             return;
         }
         var replaced = now.replacing(former, returning);
-        group = new TimedGroup(nowMs(), replaced, initialDelayMs());
+        group = new TimedGroup(nowMs(), replaced, initialDelayMs(), log);
+        log.accept(CoordinatorEvents.member(returning.memberId(), returning.clientId(), returning.clientHost())
+                + " has joined without a rebalance");
         waitFor(returning.memberId(), then);
         perform(List.of(new Save(replaced), new Answer(returning.memberId(), Errors.NONE, replaced)));
     }
@@ -158,26 +166,33 @@ public final class CoordinatedGroup {
 
     /** A static member may be removed by its instance id alone, with an empty member id. */
     public Errors leave(String memberId, String groupInstanceId) {
-        return leave(List.of(new Leaving(memberId, groupInstanceId))).get(0);
+        return leave(List.of(new Leaving(memberId, groupInstanceId, null))).get(0);
     }
 
     /** Removes several members in one step, and returns the result for each. */
     List<Errors> leave(List<Leaving> members) {
-        var accepted = new LinkedHashSet<String>();
+        var accepted = new LinkedHashMap<String, String>();                          // the reasons, by member id
         var errors = new ArrayList<Errors>();
-        members.forEach(each -> errors.add(acceptLeave(each.memberId(), each.groupInstanceId(), accepted)));
-        perform(group.leave(nowMs(), accepted.toArray(String[]::new)));
+        members.forEach(each -> errors.add(acceptLeave(each, accepted)));
+        perform(group.leave(nowMs(), accepted.keySet(), accepted::get));
         return errors;
     }
 
-    private Errors acceptLeave(String memberId, String groupInstanceId, Set<String> accepted) {
+    private Errors acceptLeave(Leaving asked, Map<String, String> accepted) {
+        var memberId = asked.memberId();
+        var groupInstanceId = asked.groupInstanceId();
         if (newIds.remove(memberId) != null) {
             return Errors.NONE;
         }
         var leaving = memberId.isEmpty() && groupInstanceId != null
                 ? memberWithInstance(groupInstanceId).map(GroupMember::memberId).orElse("") : memberId;
         var error = memberError(leaving, groupInstanceId);
-        return error != Errors.NONE || accepted.add(leaving) ? error : Errors.UNKNOWN_MEMBER_ID;
+        if (error != Errors.NONE) {
+            return error;
+        }
+        var isRepeated = accepted.containsKey(leaving);
+        accepted.putIfAbsent(leaving, asked.reasonOrNull());
+        return isRepeated ? Errors.UNKNOWN_MEMBER_ID : Errors.NONE;
     }
 
     /** Calls {@code then} once: with the result of the running save, or immediately if there is none. */
@@ -255,13 +270,14 @@ public final class CoordinatedGroup {
         if (error == Errors.NONE) {
             perform(afterwards);
         } else {
+            log.accept("returns to its last stored generation, because storing it has failed with " + error);
             answerAll(error);
             restore();                          // the members will be refused, and join again
         }
     }
 
     private void restore() {
-        group = new TimedGroup(nowMs(), store.saved(groupId), initialDelayMs());
+        group = new TimedGroup(nowMs(), store.saved(groupId), initialDelayMs(), log);
         scheduleTick();
     }
 

@@ -28,6 +28,7 @@ public final class GroupCoordinator {
     private final Settings settings;
     private final GroupStore store;
     private final Pacer pacer;
+    private final CoordinatorEvents events;
     private final Map<String, CoordinatedGroup> groups = new TreeMap<>();
     private final List<Map<String, ? extends Group>> otherKinds = new ArrayList<>();
 
@@ -37,6 +38,12 @@ public final class GroupCoordinator {
         this.settings = settings;
         this.store = store;
         this.pacer = newPacer();
+        this.events = new CoordinatorEvents(loop, env.clock());
+    }
+
+    /** Returns where groups of all kinds log their rebalances. */
+    public CoordinatorEvents events() {
+        return events;
     }
 
     /** Returns the pacer for the requests and deadlines of all members. So a session does not end while its heartbeat waits. */
@@ -72,7 +79,7 @@ public final class GroupCoordinator {
 
     /** A group that was saved continues where it was. Its members have a full session timeout for their next heartbeat. */
     public CoordinatedGroup findOrCreate(String groupId) {
-        return groups.computeIfAbsent(groupId, id -> new CoordinatedGroup(id, loop, pacer, env, settings, store));
+        return groups.computeIfAbsent(groupId, id -> new CoordinatedGroup(id, loop, pacer, env, settings, store, events));
     }
 
     /** All classic groups by id: a live view. */

@@ -73,7 +73,7 @@ public final class MembershipHandler {
             return;
         }
         group.get().join(member(context, request), JoinGroupRequest.requiresKnownMemberId(context.apiVersion()),
-                answer -> reply.reply(joined(context, answer)));
+                request.reason(), answer -> reply.reply(joined(context, answer)));
     }
 
     /** Returns why a JoinGroup request is refused, whatever the group is like. */
@@ -190,7 +190,8 @@ public final class MembershipHandler {
         var groupId = request.data().groupId();
         var error = error(context, groupId);
         var group = groups.find(groupId).filter(known -> error == Errors.NONE);
-        var asked = request.members().stream().map(each -> new Leaving(each.memberId(), each.groupInstanceId())).toList();
+        var asked = request.members().stream()
+                .map(each -> new Leaving(each.memberId(), each.groupInstanceId(), each.reason())).toList();
         var errors = group.map(known -> known.leave(asked)).orElse(Collections.nCopies(asked.size(), Errors.UNKNOWN_MEMBER_ID));
         var members = IntStream.range(0, asked.size()).mapToObj(i -> new MemberResponse().setMemberId(asked.get(i).memberId())
                 .setGroupInstanceId(asked.get(i).groupInstanceId()).setErrorCode(errors.get(i).code())).toList();

@@ -2,12 +2,14 @@ package minibroker.group;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import minibroker.group.GroupEffect.Answer;
 import minibroker.group.GroupEffect.Save;
 import minibroker.group.GroupMetadata.State;
@@ -27,6 +29,7 @@ final class TimedGroup {
     private static final long NEVER = Long.MAX_VALUE;
 
     private final int initialDelayMs;
+    private final Consumer<String> log;
     private final ClassicGroup group;
     private final Sessions sessions = new Sessions();
     private final Set<String> waiting = new LinkedHashSet<>();          // members whose JoinGroup or SyncGroup has no answer yet
@@ -38,8 +41,10 @@ final class TimedGroup {
      * Continues a group that is {@code EMPTY} or {@code STABLE}.
      *
      * @param initialDelayMs how long an empty group waits for more members after the first one has joined
+     * @param log            receives a sentence when a rebalance begins or ends, and for each member that is removed
      */
-    TimedGroup(long nowMs, GroupMetadata saved, int initialDelayMs) {
+    TimedGroup(long nowMs, GroupMetadata saved, int initialDelayMs, Consumer<String> log) {
+        this.log = log;
         this.initialDelayMs = initialDelayMs;
         group = new ClassicGroup(saved);
         now = saved;
@@ -50,6 +55,11 @@ final class TimedGroup {
 
     /** A member joins. It is answered when the next generation begins. */
     List<GroupEffect> join(long nowMs, GroupMember joining) {
+        return join(nowMs, joining, null);
+    }
+
+    /** The same with the reason that the client has sent (KIP-800). */
+    List<GroupEffect> join(long nowMs, GroupMember joining, String reasonOrNull) {
         var memberId = joining.memberId();
         if (!ProtocolVote.canJoin(now, joining)) {
             return List.of(new Answer(memberId, Errors.INCONSISTENT_GROUP_PROTOCOL, now));
@@ -59,6 +69,9 @@ final class TimedGroup {
         }
         var former = !joining.isStatic() ? List.<String>of()
                 : now.members().values().stream().filter(each -> each.isReplacedBy(joining)).map(GroupMember::memberId).toList();
+        if (now.state() != State.PREPARING_REBALANCE) {
+            explain(joining, withReason(hasMember(memberId) ? "has joined again" : "has joined", reasonOrNull));
+        }
         startWaiting(memberId);
         var answers = new LinkedHashMap<>(group.join(joining));
         answers.remove(memberId, Errors.REBALANCE_IN_PROGRESS);           // meant for an earlier request of the same member
@@ -66,7 +79,7 @@ final class TimedGroup {
         if (now.state() == State.PREPARING_REBALANCE) {
             missing.remove(memberId);
         }
-        effects.addAll(remove(nowMs, former));
+        effects.addAll(remove(nowMs, former, id -> "is removed: another process has its group.instance.id"));
         return effects;
     }
 
@@ -113,7 +126,13 @@ final class TimedGroup {
 
     /** Members leave, or are removed. */
     List<GroupEffect> leave(long nowMs, String... memberIds) {
-        return remove(nowMs, Stream.of(memberIds).filter(this::hasMember).toList());
+        return leave(nowMs, List.of(memberIds), id -> null);
+    }
+
+    /** The same with the reason that the client has sent for each member, or null. */
+    List<GroupEffect> leave(long nowMs, Collection<String> memberIds, UnaryOperator<String> reasons) {
+        var known = memberIds.stream().filter(this::hasMember).toList();
+        return remove(nowMs, known, id -> withReason("has left", reasons.apply(id)));
     }
 
     /** Time has passed: removes members that are silent or late. Due at {@link #nextTickMs}; harmless at any other time. */
@@ -123,7 +142,7 @@ final class TimedGroup {
 
     /** The same for a tick that has waited since {@code dueMs}. It ignores later deadlines, because requests have waited, too. */
     List<GroupEffect> tick(long nowMs, long dueMs) {
-        var effects = remove(nowMs, sessions.ended(dueMs));
+        var effects = remove(nowMs, sessions.ended(dueMs), id -> "is removed: its session has timed out");
         if (dueMs >= phaseEndsMs) {
             phaseEndsMs = NEVER;
             effects.addAll(endPhase(nowMs));
@@ -136,7 +155,8 @@ final class TimedGroup {
     /** Goes on without the missing members. A static member that has not joined keeps its place while its session lasts. */
     private List<GroupEffect> endPhase(long nowMs) {
         var wasJoining = now.state() == State.PREPARING_REBALANCE;
-        var effects = remove(nowMs, missing.stream().filter(id -> !wasJoining || !now.members().get(id).isStatic()).toList());
+        var late = missing.stream().filter(id -> !wasJoining || !now.members().get(id).isStatic()).toList();
+        var effects = remove(nowMs, late, id -> "is removed: it has not followed a rebalance in time");
         if (wasJoining && now.state() == State.PREPARING_REBALANCE) {
             effects.addAll(beginGeneration(nowMs));
         }
@@ -152,10 +172,13 @@ final class TimedGroup {
     }
 
     /** Calls {@link #after}, which copies all members, only for the last removal and for those that can begin a phase. */
-    private List<GroupEffect> remove(long nowMs, List<String> memberIds) {
+    private List<GroupEffect> remove(long nowMs, List<String> memberIds, UnaryOperator<String> whatHappened) {
         var effects = new ArrayList<GroupEffect>();
         for (var left = memberIds.iterator(); left.hasNext();) {
             var memberId = left.next();
+            if (hasMember(memberId)) {
+                explain(now.members().get(memberId), whatHappened.apply(memberId));
+            }
             if (waiting.remove(memberId)) {
                 effects.add(new Answer(memberId, Errors.UNKNOWN_MEMBER_ID, now));
             }
@@ -180,6 +203,7 @@ final class TimedGroup {
             beginPhase(nowMs, before);
             if (now.state() == State.STABLE || now.state() == State.EMPTY) {
                 effects.add(new Save(now));
+                logResult();
             }
         }
         now.members().keySet().stream().filter(answers::containsKey).filter(waiting::remove).forEach(memberId -> {
@@ -218,6 +242,25 @@ final class TimedGroup {
         return known != null && known.protocols().equals(joining.protocols())
                 && (now.state() == State.COMPLETING_REBALANCE
                         || now.state() == State.STABLE && !joining.memberId().equals(now.leader()));
+    }
+
+    // ---- the broker's log ----
+
+    /** Call this before the group changes: a member that comes or goes begins a rebalance, unless one is being prepared. */
+    private void explain(GroupMember member, String whatHappened) {
+        var event = CoordinatorEvents.member(member.memberId(), member.clientId(), member.clientHost()) + " " + whatHappened;
+        log.accept(now.state() == State.PREPARING_REBALANCE ? event : "rebalances, because " + event);
+    }
+
+    private static String withReason(String event, String reasonOrNull) {
+        return reasonOrNull == null || reasonOrNull.isEmpty() ? event
+                : event + "; its reason: " + CoordinatorEvents.printable(reasonOrNull);
+    }
+
+    private void logResult() {
+        var size = now.members().size();
+        log.accept(size == 0 ? "is empty in generation " + now.generation()
+                : "is stable in generation " + now.generation() + ", with " + size + (size == 1 ? " member" : " members"));
     }
 
     // ---- sessions ----

@@ -27,7 +27,7 @@ class LargeGroupTest {
     private static TimedGroup groupOf(int size) {
         var members = IntStream.range(0, size).mapToObj(i -> new GroupMember("m" + i, null, "client", "/host", 60_000, SESSION_MS,
                 "consumer", Map.of("range", GroupMember.NOTHING), GroupMember.NOTHING)).toList();
-        return new TimedGroup(0, new GroupMetadata("consumer", 1, "range", "m0", members), 0);
+        return new TimedGroup(0, new GroupMetadata("consumer", 1, "range", "m0", members), 0, line -> {});
     }
 
     /** Allocated bytes stand for the work, because they do not depend on the load of the machine. */

@@ -19,7 +19,7 @@ class TimedGroupTest {
     private static final int REBALANCE_TIMEOUT_MS = 60_000;
     private static final int SESSION_TIMEOUT_MS = 10_000;
 
-    private final TimedGroup group = new TimedGroup(0, GroupMetadata.NEW, INITIAL_DELAY_MS);
+    private final TimedGroup group = new TimedGroup(0, GroupMetadata.NEW, INITIAL_DELAY_MS, line -> {});
     private long nowMs;
 
     @Test
@@ -188,7 +188,7 @@ class TimedGroupTest {
     void continues() {
         givenStable("a", "b");
 
-        var next = new TimedGroup(500_000, group.metadata(), INITIAL_DELAY_MS);
+        var next = new TimedGroup(500_000, group.metadata(), INITIAL_DELAY_MS, line -> {});
 
         assertThat(next.heartbeat(500_000, "a", 1)).isEqualTo(Errors.NONE);
         assertThat(next.nextTickMs()).isEqualTo(500_000 + SESSION_TIMEOUT_MS);

@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import minibroker.group.CoordinatorEvents;
 import minibroker.idempotence.ProducerIds;
 import minibroker.offset.CoordinatorLog;
 import minibroker.record.BatchBuilder;
@@ -32,7 +33,8 @@ final class CoordinatedTransaction {
     private static final long RETRY_MS = 100;
 
     /** What all transactional ids of a broker use. */
-    record Shared(EventLoop loop, Clock clock, CoordinatorLog log, ProducerIds ids, MarkerSender markers) {}
+    record Shared(EventLoop loop, Clock clock, CoordinatorLog log, ProducerIds ids, MarkerSender markers,
+            CoordinatorEvents events) {}
 
     private record Request(Function<StoredTransaction, Decision> decide, OptionalInt newTimeoutMs,
             BiConsumer<Errors, ProducerIdAndEpoch> then) {}
@@ -169,10 +171,20 @@ final class CoordinatedTransaction {
             return;
         }
         if (stored.isTimedOut(nowMs)) {
-            write(stored.with(TransactionStateMachine.timedOut(stored.transaction()), stored.timeoutMs(), nowMs), error -> {});
+            abortAfterTimeout(nowMs);
         } else if (stored.state() != TransactionState.ONGOING && nowMs - stored.updatedMs() >= expirationMs) {
             append(null, error -> {});
         }
+    }
+
+    private void abortAfterTimeout(long nowMs) {
+        var event = "is aborted, because it has timed out after " + (nowMs - stored.startedMs()) + " ms (transaction.timeout.ms="
+                + stored.timeoutMs() + ", producer id " + stored.producerId() + ", epoch " + stored.transaction().epoch() + ")";
+        write(stored.with(TransactionStateMachine.timedOut(stored.transaction()), stored.timeoutMs(), nowMs), error -> {
+            if (stored.state().isAborted()) {                  // otherwise the log has rejected it, and it times out again
+                shared.events().log("transaction " + transactionalId, event);
+            }
+        });
     }
 
     private void append(byte[] valueOrNull, Consumer<Errors> then) {

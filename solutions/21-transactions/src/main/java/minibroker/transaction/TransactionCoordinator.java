@@ -12,6 +12,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import minibroker.group.CoordinatorEvents;
 import minibroker.idempotence.ProducerIds;
 import minibroker.offset.CoordinatorLog;
 import minibroker.record.Record;
@@ -41,7 +42,7 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
 
     public TransactionCoordinator(EventLoop loop, Clock clock, Settings settings, CoordinatorLog log, ProducerIds ids,
             MarkerSender markers) {
-        this.shared = new CoordinatedTransaction.Shared(loop, clock, log, ids, markers);
+        this.shared = new CoordinatedTransaction.Shared(loop, clock, log, ids, markers, new CoordinatorEvents(loop, clock));
         this.settings = settings;
         this.pacer = new Pacer(clock::nanos, loop::submit);
         log.begin(this);

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import minibroker.group.CoordinatedGroup;
+import minibroker.group.CoordinatorEvents;
 import minibroker.group.GroupCoordinator;
 import minibroker.group.GroupMetadata;
 import minibroker.metadata.MetadataImage;
@@ -114,7 +115,7 @@ public final class ConsumerGroupCoordinator implements CoordinatorLog.State {
             var upgrade = new Migration(settings).upgrade(classic.get(), below.offsets().saved(groupId), image());
             change(groupId, group -> group.heartbeat(upgrade, heartbeat, matching, then));
             coordinated(groupId).ifPresent(group -> {
-                LOG.info("group {}: changes its protocol from classic to consumer", groupId);
+                LOG.info("group {}: changes its protocol from classic to consumer", CoordinatorEvents.printable(groupId));
                 group.start();
             });
         } else if (!groups.containsKey(groupId) && below.classic().hasMembers(groupId)) {
@@ -170,7 +171,7 @@ public final class ConsumerGroupCoordinator implements CoordinatorLog.State {
         append(groupId, List.of(new GroupState(groupId, classic, clock.wallMs())),
                 new GroupChange(find(groupId).orElseThrow(), image()).delete().records(), then);
         if (!groups.containsKey(groupId)) {
-            LOG.info("group {}: changes its protocol from consumer to classic", groupId);
+            LOG.info("group {}: changes its protocol from consumer to classic", CoordinatorEvents.printable(groupId));
             below.classic().findOrCreate(groupId).leave(Migration.PLACEHOLDER, null);
         }
     }

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import minibroker.group.CoordinatorEvents;
 import minibroker.reconciliation.CoordinatedConsumerGroup.Answer;
 import minibroker.transaction.ClientPatterns;
 import minibroker.wire.ApiContext;
@@ -52,7 +53,8 @@ public final class ConsumerGroupHeartbeatHandler implements ApiHandler {
                     answer.error() == Errors.NONE ? accepted(request.groupId(), heartbeat, answer)
                             : failed(new ApiError(answer.error()))));
         } catch (Migration.Refusal e) {
-            LOG.warn("group {}: a member is rejected. {}", request.groupId(), e.getMessage());
+            LOG.warn("group {}: a member is rejected. {}", CoordinatorEvents.printable(request.groupId()),
+                    CoordinatorEvents.printable(e.getMessage()));
             reply.reply(failed(new ApiError(Errors.GROUP_ID_NOT_FOUND, e.getMessage())));
         }
     }

@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import minibroker.group.CoordinatorEvents;
 import minibroker.group.Group;
 import minibroker.group.GroupMember;
 import minibroker.metadata.MetadataImage;
@@ -45,6 +46,7 @@ final class CoordinatedConsumerGroup implements Group {
     private final Settings settings;
     private final Migration migration;
     private final AssignorBudget budget;
+    private final RebalanceLines rebalances;
     private final Deadlines sessions;
     private final Deadlines steps;                                  // to give up partitions, or for a classic one to join or sync
     private final Set<String> committed = new TreeSet<>();          // members whose assignments are known to be committed
@@ -59,8 +61,9 @@ final class CoordinatedConsumerGroup implements Group {
         this.settings = settings;
         this.migration = new Migration(settings);
         this.budget = new AssignorBudget(clock);
+        this.rebalances = new RebalanceLines(coordinator.allKinds().events(), "group " + groupId);
         var pacer = coordinator.allKinds().pacer();
-        this.sessions = new Deadlines(loop, pacer, memberId -> expel(memberId, "its session has ended"));
+        this.sessions = new Deadlines(loop, pacer, memberId -> expel(memberId, "its session has timed out"));
         this.steps = new Deadlines(loop, pacer, memberId -> expel(memberId, "it has not followed a rebalance in time"));
     }
 
@@ -135,6 +138,7 @@ final class CoordinatedConsumerGroup implements Group {
             change.add(new AssignmentOf(memberId, after));          // after a failed write, or a change of the coordinator
         }
         var assigned = Optional.of(after.assignment().assigned()).filter(partitions -> withPartitions);
+        var before = group;
         write(change, error -> {
             if (error == Errors.NONE && group.members().containsKey(memberId) && group.current(memberId).equals(after)) {
                 committed.add(memberId);
@@ -143,6 +147,7 @@ final class CoordinatedConsumerGroup implements Group {
         });
         if (group.members().containsKey(memberId)) {
             watch(memberId);
+            rebalances.afterHeartbeat(before, group, memberId);
         }
     }
 
@@ -169,7 +174,8 @@ final class CoordinatedConsumerGroup implements Group {
     Errors joinError(GroupMember joining) {
         if (!migration.allowsClassicMembers()) {
             LOG.warn("group {}: a classic member is rejected, because {} is disabled. Stop all members with "
-                    + "group.protocol=consumer first.", groupId, ConsumerGroupSettings.MIGRATION_POLICY.name());
+                    + "group.protocol=consumer first.", CoordinatorEvents.printable(groupId),
+                    ConsumerGroupSettings.MIGRATION_POLICY.name());
             return Errors.INCONSISTENT_GROUP_PROTOCOL;
         }
         return Admission.joinError(group, joining, settings.get(ConsumerGroupSettings.MAX_SIZE));
@@ -220,16 +226,22 @@ final class CoordinatedConsumerGroup implements Group {
 
     /** Calls {@code then} once. If only classic members remain, the group becomes a classic one. */
     void remove(Set<String> memberIds, Consumer<Errors> then) {
+        remove(memberIds, "has left", then);
+    }
+
+    private void remove(Set<String> memberIds, String whatHappened, Consumer<Errors> then) {
         if (memberIds.isEmpty()) {
             then.accept(Errors.NONE);
             return;
         }
+        var before = group;
         var change = change().remove(memberIds);
         if (migration.canDowngrade(change.result())) {
             downgrade(change, true, then);
         } else {
             write(change, then);
         }
+        memberIds.forEach(memberId -> rebalances.afterRemoval(before, group, memberId, whatHappened));
     }
 
     /** A classic group is a single record. If that is too large for the log, the group stays as it is, and only changes. */
@@ -269,11 +281,7 @@ final class CoordinatedConsumerGroup implements Group {
     }
 
     private void expel(String memberId, String why) {
-        remove(Set.of(memberId), error -> {
-            if (error == Errors.NONE) {
-                LOG.info("group {}: member {} is removed, because {}", groupId, memberId, why);
-            }
-        });
+        remove(Set.of(memberId), "is removed: " + why, error -> {});
     }
 
     /** Ends the group on this broker, because it has another coordinator now. */

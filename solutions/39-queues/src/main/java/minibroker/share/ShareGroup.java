@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import minibroker.group.CoordinatorEvents;
 import minibroker.group.Group;
 import minibroker.metadata.MetadataImage.Topic;
 import minibroker.reconciliation.Deadlines;
@@ -27,8 +28,6 @@ import minibroker.share.ShareRecord.MemberOf;
 import minibroker.share.ShareRecord.StateOf;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One share group on its coordinator: its members, its {@link Beginning} with each topic, and its state in each partition.
@@ -44,7 +43,6 @@ final class ShareGroup implements Group {
     /** Kafka has no such limit. Here, each session and each partition of a leader keeps a copy of the id. */
     static final int LONGEST_ID = 1000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ShareGroup.class);
     private static final int HEAP_BYTES_PER_OBJECT = 64;
 
     /** The hash of the subscribed topics, with what it was computed from. */
@@ -63,11 +61,8 @@ final class ShareGroup implements Group {
     ShareGroup(String groupId, ShareGroupCoordinator coordinator, EventLoop loop) {
         this.groupId = groupId;
         this.coordinator = coordinator;
-        this.sessions = new Deadlines(loop, coordinator.allKinds().pacer(), memberId -> remove(memberId, error -> {
-            if (error == Errors.NONE) {
-                LOG.info("share group {}: member {} is removed, because its session has ended", groupId, memberId);
-            }
-        }));
+        this.sessions = new Deadlines(loop, coordinator.allKinds().pacer(),
+                memberId -> remove(memberId, "is removed: its session has timed out", error -> {}));
     }
 
     /** Applies a record of the log, which is the only way in which the group changes. Returns about how much heap that adds. */
@@ -191,24 +186,26 @@ final class ShareGroup implements Group {
         } else if (known == null && memberEpoch != JOIN) {
             then.accept(Errors.UNKNOWN_MEMBER_ID);
         } else if (memberEpoch == LEAVE) {
-            remove(memberId, then);
+            remove(memberId, "has left", then);
         } else if (memberEpoch > epoch()) {
             then.accept(Errors.FENCED_MEMBER_EPOCH);
         } else if (!member.equals(known) && !coordinator.hasRoom()) {
             then.accept(Errors.GROUP_MAX_SIZE_REACHED);
         } else {
-            change(memberId, member, newTopics, then);
+            change(memberId, member, newTopics, known == null ? "has joined" : "has changed its subscription", then);
             if (members.containsKey(memberId)) {
                 watch(memberId);
             }
         }
     }
 
-    private void remove(String memberId, Consumer<Errors> then) {
-        change(memberId, null, List.of(), then);
+    private void remove(String memberId, String whatHappened, Consumer<Errors> then) {
+        change(memberId, null, List.of(), whatHappened, then);
     }
 
-    private void change(String memberId, Member memberOrNull, List<BeginningOf> newTopics, Consumer<Errors> then) {
+    /** @param whatHappened to the member; it is logged if the member is the cause of a new epoch */
+    private void change(String memberId, Member memberOrNull, List<BeginningOf> newTopics, String whatHappened,
+            Consumer<Errors> then) {
         var known = members.get(memberId);
         var records = new ArrayList<ShareRecord>(newTopics);
         if (!Objects.equals(known, memberOrNull)) {
@@ -219,7 +216,17 @@ final class ShareGroup implements Group {
         if (!hasSameTopics || epoch == null || hash != epoch.topicsHash()) {
             records.add(new EpochOf(new Epoch(epoch() + 1, hash)));
         }
+        var epochBefore = epoch();
         coordinator.append(groupId, records, then);
+        if (epoch() != epochBefore) {
+            var member = known == null ? memberOrNull : known;
+            logRebalance(hasSameTopics ? "the subscribed topics or their partitions have changed"
+                    : CoordinatorEvents.member(memberId, member.clientId(), member.clientHost()) + " " + whatHappened);
+        }
+    }
+
+    private void logRebalance(String cause) {
+        coordinator.allKinds().events().log("share group " + groupId, "rebalances in epoch " + epoch() + ", because " + cause);
     }
 
     private long topicsHash(Subscriptions all) {

@@ -11,6 +11,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import minibroker.group.CoordinatorEvents;
 import minibroker.group.GroupCoordinator;
 import minibroker.metadata.MetadataImage;
 import minibroker.metadata.MetadataImage.Topic;
@@ -198,7 +199,7 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
                 .map(beginning -> beginning.firstNewOffset(partition, log)).orElse(Long.MAX_VALUE));
         if (offset > log.startOffset()) {
             LOG.info("share group {} begins at offset {} of {}-{}, and skips {} older records because of share.auto.offset.reset",
-                    groupId, offset, topic, partition.number(), offset - log.startOffset());
+                    CoordinatorEvents.printable(groupId), offset, topic, partition.number(), offset - log.startOffset());
         }
         return offset;
     }
@@ -208,8 +209,8 @@ public final class ShareGroupCoordinator implements CoordinatorLog.State, ShareS
         var state = stateOf(groupId, partition).value().state();
         if (offset < state.endOffset()) {
             LOG.warn("share group {} had reached offset {} of {}-{}, but an unclean election or a crash has removed the records "
-                    + "from offset {} on. It gets the new records that have these offsets", groupId, state.endOffset(),
-                    topicOf(partition).name(), partition.number(), offset);
+                    + "from offset {} on. It gets the new records that have these offsets", CoordinatorEvents.printable(groupId),
+                    state.endOffset(), topicOf(partition).name(), partition.number(), offset);
         }
         return state.truncatedTo(offset);
     }

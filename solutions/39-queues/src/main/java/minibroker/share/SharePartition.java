@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import minibroker.group.CoordinatorEvents;
 import minibroker.log.LogOffsets;
 import minibroker.produce.Partitions;
 import minibroker.reconciliation.Partition;
@@ -214,7 +215,8 @@ final class SharePartition {
 
     private void report(IOException failure) {
         if (!hasReportedDisk) {                                     // workers try again all the time
-            LOG.error("{} cannot be read for the share group {}: {}", hosted.partition(), groupId, failure.toString());
+            LOG.error("{} cannot be read for the share group {}: {}", hosted.partition(), CoordinatorEvents.printable(groupId),
+                    failure.toString());
         }
         hasReportedDisk = true;
     }

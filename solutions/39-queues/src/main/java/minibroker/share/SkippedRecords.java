@@ -2,6 +2,7 @@ package minibroker.share;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import minibroker.group.CoordinatorEvents;
 import minibroker.runtime.EventLoop;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
@@ -63,7 +64,7 @@ final class SkippedRecords {
     }
 
     private void log(String reason, Some skipped) {
-        LOG.warn("share group {} skips {} of the records at offsets {} to {} of {}, because {}", groupId, skipped.count,
-                skipped.first, skipped.end - 1, partition, reason);
+        LOG.warn("share group {} skips {} of the records at offsets {} to {} of {}, because {}",
+                CoordinatorEvents.printable(groupId), skipped.count, skipped.first, skipped.end - 1, partition, reason);
     }
 }

@@ -24,8 +24,13 @@ final class BrokerLines implements AutoCloseable {
 
     /** @param listener receives each line, too */
     BrokerLines(Consumer<String> listener) {
+        this(LOGGERS, listener);
+    }
+
+    /** Collects the lines of other loggers. */
+    BrokerLines(List<String> loggers, Consumer<String> listener) {
         var simulation = Thread.currentThread();
-        LOGGERS.stream().map(LoggerFactory::getLogger)
+        loggers.stream().map(LoggerFactory::getLogger)
                 .forEach(logger -> originalLevels.put(logger, swapLevel(logger, LocationAwareLogger.INFO_INT)));
         System.setErr(new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8) {
             @Override
