@@ -123,7 +123,9 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
     private static Decision endWithNextEpoch(StoredTransaction stored, int epoch, boolean commit) {
         var now = stored.transaction();
         if (stored.hasEnded(epoch)) {
-            return TransactionStateMachine.end(now, now.epoch(), commit);
+            // A commit that comes after a timeout is no bug of the client, but INVALID_TXN_STATE would end it (KAFKA-20785).
+            return commit && now.state().isAborted() ? new Decision(now, Errors.PRODUCER_FENCED)
+                    : TransactionStateMachine.end(now, now.epoch(), commit);
         }
         // The producer may abort without knowing whether one of its batches has begun the transaction, so it is begun here.
         var begun = TransactionStateMachine.add(now, epoch, List.of());

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import brokerfromscratch.testkit.Clients;
 import brokerfromscratch.testkit.Cluster;
 import brokerfromscratch.testkit.ClusterTest;
+import brokerfromscratch.testkit.MiniBrokerOnly;
 import brokerfromscratch.testkit.Patience;
 import brokerfromscratch.testkit.PublicProtocol;
 import brokerfromscratch.testkit.RawConnection;
@@ -150,19 +151,24 @@ class TransactionVersionsCheck {
     @Test
     @DisplayName("cannot continue a transaction that has timed out, but its producer can begin again")
     void timedOut() {
-        var producer = start(1);
-        expect(Errors.NONE, 3, producer.add(partition, 3));
-        var aborted = new ListTransactionsRequestData().setStateFilters(List.of("CompleteAbort"))
-                .setProducerIdFilters(List.of(producer.id()));
-        Patience.await("the transaction is aborted")
-                .until(() -> !((ListTransactionsResponse) expect(Errors.NONE, 0, aborted)).data().transactionStates().isEmpty());
+        var producer = afterTimeout();
 
         expect(Errors.INVALID_PRODUCER_EPOCH, 12, producer.produce(partition, 0, "a"));
         expect(Errors.PRODUCER_FENCED, 4, producer.end(true));
         expect(Errors.PRODUCER_FENCED, 4, producer.end(false));
-        expect(Errors.INVALID_TXN_STATE, 5, producer.end(true));
         expect(Errors.NONE, 5, producer.end(false));
         expect(Errors.NONE, 5, producer.init(TIMEOUT_MS));
+    }
+
+    @Test
+    @MiniBrokerOnly("Kafka 4.4.0 answers INVALID_TXN_STATE, which KAFKA-20785 has corrected")
+    @DisplayName("fence a producer that commits after its timeout, with transaction version 2 as well")
+    void lateCommit() {
+        var producer = afterTimeout();
+
+        expect(Errors.PRODUCER_FENCED, 5, producer.end(true));
+        var next = producer.after(expect(Errors.NONE, 5, producer.end(false)));
+        expect(Errors.INVALID_TXN_STATE, 5, next.end(true));
     }
 
     @Test
@@ -176,6 +182,16 @@ class TransactionVersionsCheck {
         expect(Errors.INVALID_PRODUCER_EPOCH, 2, producer.abortMarker(partition, 7, 2));
         expect(Errors.NONE, 2, producer.abortMarker(partition, 7, 0));
         expect(Errors.TRANSACTION_COORDINATOR_FENCED, 1, producer.abortMarker(partition, 6, 0));
+    }
+
+    private TransactionRequests afterTimeout() {
+        var producer = start(1);
+        expect(Errors.NONE, 3, producer.add(partition, 3));
+        var aborted = new ListTransactionsRequestData().setStateFilters(List.of("CompleteAbort"))
+                .setProducerIdFilters(List.of(producer.id()));
+        Patience.await("the transaction is aborted")
+                .until(() -> !((ListTransactionsResponse) expect(Errors.NONE, 0, aborted)).data().transactionStates().isEmpty());
+        return producer;
     }
 
     private TransactionRequests start(int timeoutMs) {
