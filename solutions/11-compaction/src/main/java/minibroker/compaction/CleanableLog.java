@@ -104,10 +104,17 @@ final class CleanableLog {
         return segment.nextOffset() > firstDirtyOffset;
     }
 
+    /**
+     * Returns true while old segments are being removed, which would end a compaction. One segment before the log start does not
+     * show that: if DeleteRecords has emptied the active segment, it stays until the next retention check.
+     */
+    private boolean isLosingSegments() {
+        return log.segments().size() > 1 && log.segments().get(1).nextOffset() <= log.offsets().logStartOffset();
+    }
+
     /** The share of dirty bytes in what is cleanable; 0 as long as the log need not be compacted. */
     double urgency(long nowMs) {
-        var isLosingSegments = log.segments().get(0).nextOffset() <= log.offsets().logStartOffset();
-        if (nowMs < notBeforeMs || isLosingSegments || !log.settings().compacted()) {
+        if (nowMs < notBeforeMs || isLosingSegments() || !log.settings().compacted()) {
             return 0;
         }
         long bytes = 0;

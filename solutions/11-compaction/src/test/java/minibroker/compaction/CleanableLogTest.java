@@ -60,6 +60,20 @@ class CleanableLogTest {
     }
 
     @Test
+    @DisplayName("is urgent before the next retention check, even if DeleteRecords has emptied the log")
+    void emptied() {
+        var log = started("cleanup.policy", "compact,delete");
+        append(3);
+        world.commit();
+        world.call(() -> world.log.raiseLogStart(3));
+        append(7);
+        world.commit();
+        world.pass(100);
+        assertThat(bases(log)).as("the emptied segment is still there").startsWith(0L);
+        assertThat(log.urgency(world.nowMs())).isEqualTo(1);
+    }
+
+    @Test
     @DisplayName("is dirty again where the log was cut")
     void cut() {
         var log = started();
