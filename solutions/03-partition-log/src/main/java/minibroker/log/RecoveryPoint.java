@@ -1,6 +1,7 @@
 package minibroker.log;
 
 import java.io.IOException;
+import java.util.concurrent.Callable;
 import minibroker.runtime.EventLoop;
 import minibroker.segment.Segment;
 import org.slf4j.Logger;
@@ -107,22 +108,45 @@ final class RecoveryPoint {
         failure = e;
     }
 
-    /** Forces everything and waits for the disk. */
+    /** Forces everything and waits for the disk. If only an index cannot be written, the log stays sound. */
     void forceNow() throws IOException {
         requireSound();
-        try {
-            if (!directoryForced) {
-                files.forceDirectory();
-                directoryForced = true;
-            }
-            for (int i = segments.indexOf(offset); i < segments.size(); i++) {
-                segments.get(i).force();
-            }
-        } catch (IOException e) {
-            failed(e);
-            throw e;
+        if (!directoryForced) {
+            force(files::forceDirectory);
+            directoryForced = true;
+        }
+        for (int i = segments.indexOf(offset); i < segments.size(); i++) {
+            force(segments.get(i).forceJob());
         }
         offset = segments.active().nextOffset();
+    }
+
+    /** Forces at least the records, because a full disk may have had room for a batch, but not for its index entries. */
+    private void forceRecordsNow() throws IOException {
+        try {
+            forceNow();
+        } catch (IOException e) {
+            if (failure != null) {
+                throw e;
+            }
+            force(this::forceWithoutIndexes);         // the offset stays, so a start after a crash rebuilds the indexes
+        }
+    }
+
+    private Void forceWithoutIndexes() throws IOException {
+        for (int i = segments.indexOf(offset); i < segments.size(); i++) {
+            segments.get(i).file().force();
+        }
+        return files.forceNames();
+    }
+
+    private void force(Callable<Void> job) throws IOException {
+        try {
+            job.call();
+        } catch (Exception e) {
+            failed(e);
+            throw e instanceof IOException diskError ? diskError : new IOException(e);
+        }
     }
 
     /**
@@ -131,7 +155,7 @@ final class RecoveryPoint {
      */
     void appended(LogSettings settings) throws IOException {
         if (segments.active().nextOffset() - offset >= settings.flushMessages()) {
-            forceNow();
+            forceRecordsNow();
         } else if (settings.flushMs() != Long.MAX_VALUE && flushTimer == null) {
             flushTimer = background.in(settings.flushMs(), this::flushDue);
         }

@@ -40,6 +40,21 @@ class FullDiskTest {
     }
 
     @Test
+    @DisplayName("with flush.messages=1, forces each batch that fits even if its index entry does not, and continues with room")
+    void forcesWithoutIndexes() {
+        for (int room = 0; room < MOST_BYTES_OF_A_ROLL; room++) {
+            var world = new LogWorld(new Simulation(room)).with("flush.messages", "1", "index.interval.bytes", "100").start();
+            leaveRoom(world.appendSmall(1), room);
+            var acknowledged = isRefused(world) ? 1 : 2;
+            leaveRoom(world, LARGE / 2);
+            if (room % 2 == 0) {
+                world.losePowerAndStart();
+            }
+            assertThat(world.appendSmall(1).offsets()).as("offsets with room for %d bytes", room).hasSize(acknowledged + 1);
+        }
+    }
+
+    @Test
     @DisplayName("can be created as soon as there is room, whatever the first attempts have left")
     void isCreatedLater() {
         for (int room = 0; room < 120; room += 7) {
