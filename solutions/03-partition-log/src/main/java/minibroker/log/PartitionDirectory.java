@@ -85,8 +85,16 @@ record PartitionDirectory(Storage storage, String name) {
 
     /** Creates the directory and writes the id. Does not force them, because a new log has no records that could be lost. */
     void create(Uuid topicId) throws IOException {
+        var isNew = !exists();
         storage.createDirectory(name);
-        metadata().write(metadata().name(), false, "version: 0\ntopic_id: " + topicId + "\n");
+        try {
+            metadata().write(metadata().name(), false, "version: 0\ntopic_id: " + topicId + "\n");
+        } catch (IOException e) {
+            if (isNew) {
+                storage.delete(name);                  // without an id, the next attempt would rename it to a stray
+            }
+            throw e;
+        }
     }
 
     /** Makes the id survive a power loss. The caller forces the names in the directory. */

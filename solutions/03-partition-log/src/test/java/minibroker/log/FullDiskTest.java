@@ -55,7 +55,7 @@ class FullDiskTest {
     }
 
     @Test
-    @DisplayName("can be created as soon as there is room, whatever the first attempts have left")
+    @DisplayName("can be created as soon as there is room, and the first attempts leave no stray folders")
     void isCreatedLater() {
         for (int room = 0; room < 120; room += 7) {
             var world = new LogWorld(new Simulation(1)).boot();
@@ -67,6 +67,7 @@ class FullDiskTest {
             }
             leaveRoom(world, LARGE / 2);
             world.openLog().appendSmall(2);
+            assertThat(world.files("")).noneMatch(name -> name.endsWith(PartitionDirectory.STRAY));
             assertThat(world.killAndStart().offsets()).as("with room for %d bytes at first", room).isEqualTo(List.of(0L, 1L));
         }
     }
