@@ -8,6 +8,7 @@ import java.text.SimpleDateFormat;
 import java.util.Date;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
@@ -16,8 +17,8 @@ import org.apache.kafka.common.config.ConfigException;
  * prints the options of the JVM for a server, and starts nothing. {@code --resend} runs {@link Resend}.
  *
  * <p>Standard output gets a single line, {@code ready: HOST:PORT}, when the broker can answer clients. Everything else goes
- * to standard error. The exit code is 0 after a clean stop, 1 if the broker could not start or had to stop, and 2 for wrong
- * arguments.
+ * to standard error. The exit code is 0 after a clean stop, 1 if the broker could not start, had to stop or could not stop
+ * cleanly, and 2 for wrong arguments.
  *
  * <p>Windows has no SIGTERM. With {@code -Dminibroker.stop.on.input=true}, a byte on standard input has the same effect.
  */
@@ -92,7 +93,11 @@ public final class BrokerMain {
 
     private static void serve(BrokerConfig config) throws IOException {
         var node = new BrokerRunner(config, false);
-        Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "minibroker-stop"));
+        var reported = new CompletableFuture<Void>();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            node.stop();
+            reported.join();                                         // the process ends when this thread does
+        }, "minibroker-stop"));
         if (Boolean.getBoolean("minibroker.stop.on.input")) {
             stopOnInput();
         }
@@ -104,7 +109,22 @@ public final class BrokerMain {
             System.out.println("ready: " + broker.address().getHostString() + ":" + broker.address().getPort());
             System.out.flush();
         });
-        node.run();
+        run(node, reported);
+    }
+
+    /** Runs the broker, and reports a stop that fails, for example on a full disk. */
+    private static void run(BrokerRunner node, CompletableFuture<Void> reported) throws IOException {
+        try {
+            node.run();
+        } catch (IOException e) {
+            if (node.ready().isCompletedExceptionally()) {
+                throw e;
+            }
+            printWithTime("mini-broker could not stop cleanly, so its next start will check the logs: " + e.getMessage());
+            Runtime.getRuntime().halt(1);                            // exit would wait for the shutdown hook
+        } finally {
+            reported.complete(null);
+        }
     }
 
     /** The end of the input has no effect, so the broker can continue when the process that has started it ends. */

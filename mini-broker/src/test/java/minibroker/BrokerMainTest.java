@@ -2,10 +2,12 @@ package minibroker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,19 +26,8 @@ class BrokerMainTest {
     @Test
     @DisplayName("stops cleanly after a byte on its standard input, if it was started so, and logs when")
     void stopsOnInput(@TempDir Path folder) throws Exception {
-        var properties = new Properties();
-        properties.setProperty("node.id", "1");
-        properties.setProperty("listeners", "PLAINTEXT://127.0.0.1:0");
-        properties.setProperty("log.dirs", folder.resolve("data").toString());
-        var file = folder.resolve("server.properties");
-        try (var out = Files.newOutputStream(file)) {
-            properties.store(out, null);
-        }
         var log = folder.resolve("broker.log");
-        var broker = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Dorg.slf4j.simpleLogger.defaultLogLevel=info",
-            "-Dminibroker.stop.on.input=true", "-cp", System.getProperty("java.class.path"), BrokerMain.class.getName(),
-            file.toString()).redirectError(log.toFile()).start();
+        var broker = start(folder, log);
         try (var output = broker.inputReader(); var input = broker.getOutputStream()) {
             assertThat(output.readLine()).startsWith("ready: ");
             input.write('\n');
@@ -48,5 +39,38 @@ class BrokerMainTest {
         } finally {
             broker.destroyForcibly();
         }
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("reports a stop at which the disk rejects a write, and does not call it a start")
+    void stopFails(@TempDir Path folder) throws Exception {
+        var log = folder.resolve("broker.log");
+        var broker = start(folder, log);
+        try (var output = broker.inputReader(); var input = broker.getOutputStream()) {
+            assertThat(output.readLine()).startsWith("ready: ");
+            Files.createDirectories(folder.resolve("data/.kafka_cleanshutdown/in-the-way"));
+            input.write('\n');
+            input.flush();
+            assertThat(broker.waitFor()).isOne();
+            assertThat(log).content().contains("could not stop cleanly").doesNotContain("cannot start");
+        } finally {
+            broker.destroyForcibly();
+        }
+    }
+
+    private static Process start(Path folder, Path log) throws IOException {
+        var properties = new Properties();
+        properties.setProperty("node.id", "1");
+        properties.setProperty("listeners", "PLAINTEXT://127.0.0.1:0");
+        properties.setProperty("log.dirs", folder.resolve("data").toString());
+        var file = folder.resolve("server.properties");
+        try (var out = Files.newOutputStream(file)) {
+            properties.store(out, null);
+        }
+        return new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Dorg.slf4j.simpleLogger.defaultLogLevel=info",
+            "-Dminibroker.stop.on.input=true", "-cp", System.getProperty("java.class.path"), BrokerMain.class.getName(),
+            file.toString()).redirectError(log.toFile()).start();
     }
 }
