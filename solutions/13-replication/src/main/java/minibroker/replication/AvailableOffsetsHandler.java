@@ -1,6 +1,8 @@
 package minibroker.replication;
 
 import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import minibroker.metadata.MetadataImage;
@@ -46,8 +48,14 @@ public final class AvailableOffsetsHandler implements ApiHandler {
         listOffsets.handle(context, body, isConsumer ? new Checked(request, responder) : responder);
     }
 
+    /** Returns the leader epoch of a partition, or empty if it is unknown or this broker is behind its earlier leaders. */
+    private Optional<Integer> epochUnlessBehind(TopicPartition partition) {
+        return image.get().partition(partition.topic(), partition.partition()).filter(known -> !isBehind.test(known))
+                .map(known -> image.get().topicsById().get(known.topicId()).partitions().get(known.partition()).leaderEpoch());
+    }
+
     /** Replaces offsets that are not available by an error. */
-    private void check(ListOffsetsRequest request, ListOffsetsResponse response) {
+    private void check(ListOffsetsRequest request, ListOffsetsResponse response, Predicate<TopicPartition> isAvailable) {
         var isNew = request.version() >= OFFSET_NOT_AVAILABLE_SINCE;
         var error = isNew ? Errors.OFFSET_NOT_AVAILABLE : Errors.LEADER_NOT_AVAILABLE;
         var timestamps = new LinkedHashMap<TopicPartition, Long>();            // a partition that is named twice has an error
@@ -56,7 +64,7 @@ public final class AvailableOffsetsHandler implements ApiHandler {
         response.topics().forEach(topic -> topic.partitions().forEach(found -> {
             var partition = new TopicPartition(topic.name(), found.partitionIndex());
             if (found.errorCode() == Errors.NONE.code() && dependsOnTheEnd(timestamps.get(partition), found.offset())
-                    && image.get().partition(topic.name(), found.partitionIndex()).filter(isBehind).isPresent()) {
+                    && !isAvailable.test(partition)) {
                 found.setErrorCode(error.code()).setOffset(ListOffsetsResponse.UNKNOWN_OFFSET)
                         .setLeaderEpoch(ListOffsetsResponse.UNKNOWN_EPOCH);
             }
@@ -73,21 +81,31 @@ public final class AvailableOffsetsHandler implements ApiHandler {
     private final class Checked implements Responder {
         private final ListOffsetsRequest request;
         private final Responder responder;
+        private final Map<TopicPartition, Integer> epochsAtArrival = new LinkedHashMap<>();
 
         Checked(ListOffsetsRequest request, Responder responder) {
             this.request = request;
             this.responder = responder;
+            request.topics().forEach(topic -> topic.partitions().forEach(asked -> {
+                var partition = new TopicPartition(topic.name(), asked.partitionIndex());
+                epochUnlessBehind(partition).ifPresent(epoch -> epochsAtArrival.put(partition, epoch));
+            }));
+        }
+
+        /** A large request takes several turns, and the offset may have been read in any of them. */
+        private boolean wasAlwaysAvailable(TopicPartition partition) {
+            return epochUnlessBehind(partition).filter(epoch -> epoch.equals(epochsAtArrival.get(partition))).isPresent();
         }
 
         @Override
         public void reply(AbstractResponse response) {
-            check(request, (ListOffsetsResponse) response);
+            check(request, (ListOffsetsResponse) response, this::wasAlwaysAvailable);
             responder.reply(response);
         }
 
         @Override
         public void reply(AbstractResponse response, Runnable whenSent) {
-            check(request, (ListOffsetsResponse) response);
+            check(request, (ListOffsetsResponse) response, this::wasAlwaysAvailable);
             responder.reply(response, whenSent);
         }
 

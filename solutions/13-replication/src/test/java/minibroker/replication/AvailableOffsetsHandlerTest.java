@@ -30,6 +30,8 @@ class AvailableOffsetsHandlerTest {
             .with(new PartitionRecord(Uuid.ONE_UUID, 0, List.of(1, 2), List.of(1, 2), 1, 1, 0));
 
     private boolean isBehind = true;
+    private MetadataImage image = IMAGE;
+    private Runnable beforeResponse = () -> {};
 
     @Test
     @DisplayName("does not tell consumers where the log ends")
@@ -49,6 +51,17 @@ class AvailableOffsetsHandlerTest {
         assertThat(ask(1_000, 7, NOT_FOUND)).as("it may be found later").isEqualTo(Errors.OFFSET_NOT_AVAILABLE);
     }
 
+    @Test
+    @DisplayName("does not return an end that it has read before it caught up, in an earlier turn of the request")
+    void catchesUpMeanwhile() {
+        beforeResponse = () -> isBehind = false;
+        assertThat(ask(ListOffsetsRequest.LATEST_TIMESTAMP, 7, 97)).isEqualTo(Errors.OFFSET_NOT_AVAILABLE);
+
+        beforeResponse = () -> image = IMAGE.with(new PartitionRecord(Uuid.ONE_UUID, 0, List.of(1, 2), List.of(1, 2), 1, 2, 1));
+        assertThat(ask(ListOffsetsRequest.LATEST_TIMESTAMP, 7, 97)).as("elected meanwhile")
+                .isEqualTo(Errors.OFFSET_NOT_AVAILABLE);
+    }
+
     /** Asks for a timestamp, for which the log has this offset. */
     private Errors ask(long timestamp, int version, long offset) {
         var asked = new ListOffsetsPartition().setTimestamp(timestamp);
@@ -57,10 +70,12 @@ class AvailableOffsetsHandlerTest {
                 .build((short) version);
         var found = new ListOffsetsTopicResponse().setName("readings")
                 .setPartitions(List.of(new ListOffsetsPartitionResponse().setOffset(offset)));
-        ApiHandler listOffsets = (context, body, responder) ->
-                responder.reply(new ListOffsetsResponse(new ListOffsetsResponseData().setTopics(List.of(found))));
+        ApiHandler listOffsets = (context, body, responder) -> {
+            beforeResponse.run();
+            responder.reply(new ListOffsetsResponse(new ListOffsetsResponseData().setTopics(List.of(found))));
+        };
         var response = new CapturedResponse();
-        new AvailableOffsetsHandler(() -> IMAGE, partition -> isBehind, listOffsets)
+        new AvailableOffsetsHandler(() -> image, partition -> isBehind, listOffsets)
                 .handle(TestApiContext.of(ApiKeys.LIST_OFFSETS, version), request, response);
         return Errors.forCode(response.<ListOffsetsResponse>response().topics().get(0).partitions().get(0).errorCode());
     }
