@@ -63,13 +63,27 @@ class SimulatedGroupsCheck {
                 Collections.fill(choices, protocol);
                 Collections.rotate(members, run.random().nextInt(MEMBERS));      // so the static one can be first or last
                 for (var member : members) {
-                    member.restartSoon();
-                    cluster.simulation.runFor(RESTART_MS);
+                    restart(cluster, member);
                     assertEven(members);
                 }
                 assertThat(consumerGroups(cluster)).as("groups that are not classic").isEqualTo(protocol == classic ? 0 : 1);
             }
         });
+    }
+
+    /** A classic group is stored only after a rebalance. So a new coordinator may wait one session for a member that has left. */
+    private static void restart(SimulatedCluster cluster, SimulatedMember member) {
+        var before = coordinator(cluster);
+        member.restartSoon();
+        cluster.simulation.runFor(RESTART_MS);
+        if (coordinator(cluster) != before) {
+            cluster.simulation.runFor(SimulatedMember.SESSION_MS + RESTART_MS);
+        }
+    }
+
+    private static int coordinator(SimulatedCluster cluster) {
+        var offsets = cluster.nodes.get(0).broker().image().topic("__consumer_offsets").orElseThrow();
+        return offsets.partition(0).orElseThrow().leader();
     }
 
     /** Lets brokers and members fail, and then gives them time to recover. */
@@ -116,8 +130,7 @@ class SimulatedGroupsCheck {
     /** Waits for longer than a session, so that the new coordinator would remove a member that it does not hear. */
     private static void assertNoRebalanceAfterKill(SimulatedCluster cluster, List<SimulatedMember> members) {
         var before = members.toString();
-        var offsets = cluster.nodes.get(0).broker().image().topic("__consumer_offsets").orElseThrow();
-        cluster.nodes.get(offsets.partition(0).orElseThrow().leader() - 1).machine.kill();
+        cluster.nodes.get(coordinator(cluster) - 1).machine.kill();
         cluster.run(60_000, () -> assertThat(members).hasToString(before));
     }
 }
