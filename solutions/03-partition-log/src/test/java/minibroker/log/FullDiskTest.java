@@ -40,7 +40,22 @@ class FullDiskTest {
     }
 
     @Test
-    @DisplayName("can be created as soon as there is room, whatever the first attempts have left")
+    @DisplayName("with flush.messages=1, forces each batch that fits even if its index entry does not, and continues with room")
+    void forcesWithoutIndexes() {
+        for (int room = 0; room < MOST_BYTES_OF_A_ROLL; room++) {
+            var world = new LogWorld(new Simulation(room)).with("flush.messages", "1", "index.interval.bytes", "100").start();
+            leaveRoom(world.appendSmall(1), room);
+            var acknowledged = isRefused(world) ? 1 : 2;
+            leaveRoom(world, LARGE / 2);
+            if (room % 2 == 0) {
+                world.losePowerAndStart();
+            }
+            assertThat(world.appendSmall(1).offsets()).as("offsets with room for %d bytes", room).hasSize(acknowledged + 1);
+        }
+    }
+
+    @Test
+    @DisplayName("can be created as soon as there is room, and the first attempts leave no stray folders")
     void isCreatedLater() {
         for (int room = 0; room < 120; room += 7) {
             var world = new LogWorld(new Simulation(1)).boot();
@@ -52,6 +67,7 @@ class FullDiskTest {
             }
             leaveRoom(world, LARGE / 2);
             world.openLog().appendSmall(2);
+            assertThat(world.files("")).noneMatch(name -> name.endsWith(PartitionDirectory.STRAY));
             assertThat(world.killAndStart().offsets()).as("with room for %d bytes at first", room).isEqualTo(List.of(0L, 1L));
         }
     }

@@ -12,6 +12,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import minibroker.group.CoordinatorEvents;
 import minibroker.idempotence.ProducerIds;
 import minibroker.offset.CoordinatorLog;
 import minibroker.record.Record;
@@ -41,7 +42,7 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
 
     public TransactionCoordinator(EventLoop loop, Clock clock, Settings settings, CoordinatorLog log, ProducerIds ids,
             MarkerSender markers) {
-        this.shared = new CoordinatedTransaction.Shared(loop, clock, log, ids, markers);
+        this.shared = new CoordinatedTransaction.Shared(loop, clock, log, ids, markers, new CoordinatorEvents(loop, clock));
         this.settings = settings;
         this.pacer = new Pacer(clock::nanos, loop::submit);
         log.begin(this);
@@ -122,7 +123,9 @@ public final class TransactionCoordinator implements CoordinatorLog.State {
     private static Decision endWithNextEpoch(StoredTransaction stored, int epoch, boolean commit) {
         var now = stored.transaction();
         if (stored.hasEnded(epoch)) {
-            return TransactionStateMachine.end(now, now.epoch(), commit);
+            // A commit that comes after a timeout is no bug of the client, but INVALID_TXN_STATE would end it (KAFKA-20785).
+            return commit && now.state().isAborted() ? new Decision(now, Errors.PRODUCER_FENCED)
+                    : TransactionStateMachine.end(now, now.epoch(), commit);
         }
         // The producer may abort without knowing whether one of its batches has begun the transaction, so it is begun here.
         var begun = TransactionStateMachine.add(now, epoch, List.of());
