@@ -40,10 +40,12 @@ final class Queries {
     }
 
     Response here(String container) {
-        var store = StoreQueryParameters.fromNameAndType(Counts.STORE, QueryableStoreTypes.<String, Long>keyValueStore());
+        // Not keyValueStore(): in Kafka Streams 4.4.0, its wrapper around our store ignores READ_COMMITTED.
+        var type = QueryableStoreTypes.<String, Long>timestampedKeyValueStore();
+        var store = StoreQueryParameters.fromNameAndType(Counts.STORE, type);
         // With the partition, this throws if the task has moved. Without it, we would report the container as unknown.
         var count = streams.store(store.withPartition(locate(container).partition())).get(container);
-        return count == null ? new Response(404, "no readings") : Response.ok(count);
+        return count == null ? new Response(404, "no readings") : Response.ok(count.value());
     }
 
     private KeyQueryMetadata locate(String container) {

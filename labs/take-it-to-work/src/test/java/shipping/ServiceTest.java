@@ -11,12 +11,14 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import minibroker.testing.TestCluster;
 import minibroker.testing.WithCluster;
 import org.apache.kafka.clients.admin.Admin;
@@ -32,6 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @WithCluster(topics = {Settings.READINGS, Settings.COUNTS}, partitions = 2)
 @DisplayName("The service")
 class ServiceTest {
+    private static final Pattern VARIABLE = Pattern.compile("\\{name: (\\w+), value: \"?([^\"}]*)");
+
     private final HttpClient client = HttpClient.newHttpClient();
     private final String application = "counts-" + UUID.randomUUID();
     private final List<Service> started = new ArrayList<>();
@@ -90,6 +94,24 @@ class ServiceTest {
     }
 
     @Test
+    @DisplayName("does not show a count before its transaction has committed")
+    void openTransaction() throws Exception {
+        var instance = start("only");
+        send(Settings.READINGS, "c2");
+        awaitAnswer(instance, "/counts/c2", "200 1");
+        cluster.awaitNoLag(application);
+
+        var fault = cluster.next(1_000_000, "EndTxn").failWith("COORDINATOR_LOAD_IN_PROGRESS");
+        send(Settings.READINGS, "c2");
+        eventually().until(() -> fault.hits() > 0);
+        var whileOpen = get(instance, "/counts/c2");
+        fault.cancel();
+
+        assertThat(whileOpen).isEqualTo("200 1");
+        awaitAnswer(instance, "/counts/c2", "200 2");
+    }
+
+    @Test
     @DisplayName("passes the witness, unless a result is wrong")
     void witness() throws Exception {
         start("only");
@@ -130,16 +152,17 @@ class ServiceTest {
         return new Instance(service, variables.get("KAFKA_APPLICATION_SERVER"));
     }
 
-    /** Returns variables like those of kubernetes/counts.yaml. */
+    /** Returns the variables of kubernetes/counts.yaml, so that these tests notice when one is lost there. */
     private Map<String, String> variables(String name) throws IOException {
+        var variables = new HashMap<String, String>();
+        VARIABLE.matcher(Files.readString(Path.of("kubernetes", "counts.yaml"))).results()
+            .forEach(found -> variables.put(found.group(1), found.group(2).replace("$(POD_NAME)", name)));
         try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return new HashMap<>(Map.of("KAFKA_APPLICATION_ID", application, "KAFKA_GROUP_INSTANCE_ID", name,
-                "KAFKA_STATE_DIR", folder.resolve(name).toString(),
-                "KAFKA_APPLICATION_SERVER", "127.0.0.1:" + free.getLocalPort(),
-                "KAFKA_NUM_STANDBY_REPLICAS", "1", "KAFKA_HEARTBEAT_INTERVAL_MS", "200",
-                "KAFKA_ENABLE_TRANSACTIONAL_STATESTORES", "true",
-                "KAFKA_DEFAULT_INTERACTIVE_QUERY_ISOLATION_LEVEL", "READ_COMMITTED"));
+            variables.putAll(Map.of("KAFKA_APPLICATION_ID", application, "KAFKA_STATE_DIR", folder.resolve(name).toString(),
+                "KAFKA_APPLICATION_SERVER", "127.0.0.1:" + free.getLocalPort(), "HTTP_INTERFACE", "127.0.0.1",
+                "KAFKA_HEARTBEAT_INTERVAL_MS", "200"));
         }
+        return variables;
     }
 
     private void send(String topic, String... containers) throws Exception {
