@@ -27,7 +27,7 @@ final class Service implements AutoCloseable {
         RequiredTopics.check(settings, Settings.READINGS, Settings.COUNTS);
 
         http = new Http(new InetSocketAddress(environment.httpInterface(), self.port()));
-        streams = new KafkaStreams(Counts.topology(), settings);
+        streams = new KafkaStreams(Counts.topology(settings), settings);
         streams.setStateListener((now, before) -> System.out.println("Kafka Streams is " + now));
         streams.setUncaughtExceptionHandler(e -> {
             failure.complete(e);

@@ -138,6 +138,15 @@ class ServiceTest {
     }
 
     @Test
+    @DisplayName("refuses a store without a name")
+    void unnamedStore() throws IOException {
+        var builder = Counts.builder(Settings.service(cluster.bootstrapServers(), new Environment(variables("only"))));
+        builder.stream(Settings.READINGS).groupByKey().count();
+
+        assertThatThrownBy(builder::build).hasMessageContaining("KSTREAM-AGGREGATE-STATE-STORE");
+    }
+
+    @Test
     @DisplayName("names a missing topic")
     void missingTopic() {
         assertThatThrownBy(() -> RequiredTopics.check(Settings.producer(cluster.bootstrapServers()), Settings.READINGS, "absent"))
