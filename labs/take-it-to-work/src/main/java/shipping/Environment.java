@@ -1,14 +1,27 @@
 package shipping;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.streams.StreamsConfig;
 
 /** Reads settings from environment variables, so that one image runs everywhere. */
 record Environment(Map<String, String> variables) {
     private static final String PREFIX = "KAFKA_";
+    /** The settings that can follow each prefix. With a prefix, Kafka Streams passes a setting to only one of its clients. */
+    private static final Map<String, Set<String>> CLIENT_SETTINGS = Map.of(
+        "producer.", ProducerConfig.configNames(), "admin.", AdminClientConfig.configNames(),
+        "consumer.", ConsumerConfig.configNames(), "main.consumer.", ConsumerConfig.configNames(),
+        "restore.consumer.", ConsumerConfig.configNames(), "global.consumer.", ConsumerConfig.configNames());
+    /** The clients have no list of the names that can follow these. */
+    private static final List<String> OPEN_PREFIXES = List.of("topic.", "client.tag.", "config.providers.");
 
     /** Returns the settings with the variables on top: {@code KAFKA_STATE_DIR} becomes {@code state.dir}. */
     Properties over(Map<?, ?> defaults) {
@@ -16,11 +29,30 @@ record Environment(Map<String, String> variables) {
         settings.putAll(defaults);
         variables.forEach((name, value) -> {
             if (name.startsWith(PREFIX)) {
-                settings.put(name.substring(PREFIX.length()).toLowerCase(Locale.ROOT).replace('_', '.'), value);
+                settings.put(setting(name), value);
             }
         });
         settings.put("bootstrap.servers", defaults.get("bootstrap.servers"));       // the command line has priority
         return settings;
+    }
+
+    /** Returns the variables that look like settings, but that neither Kafka Streams nor a client knows. */
+    List<String> unknown() {
+        return variables.keySet().stream().filter(name -> name.startsWith(PREFIX) && !isKnown(setting(name))).sorted().toList();
+    }
+
+    private static String setting(String variable) {
+        return variable.substring(PREFIX.length()).toLowerCase(Locale.ROOT).replace('_', '.');
+    }
+
+    private static boolean isKnown(String setting) {
+        for (var client : CLIENT_SETTINGS.entrySet()) {
+            var name = setting.startsWith(client.getKey()) ? setting.substring(client.getKey().length()) : setting;
+            if (client.getValue().contains(name)) {
+                return true;
+            }
+        }
+        return StreamsConfig.configDef().names().contains(setting) || OPEN_PREFIXES.stream().anyMatch(setting::startsWith);
     }
 
     String required(String name, String meaning) {

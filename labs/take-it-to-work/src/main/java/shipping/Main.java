@@ -50,6 +50,8 @@ public final class Main {
         if (words.size() < 2) {
             exitWithUsage();
         }
+        // Only a warning, because other programs have such variables, too: KAFKA_HOME, for example.
+        ENVIRONMENT.unknown().forEach(name -> System.err.println("WARN " + name + " is not a setting of Kafka. Is it misspelt?"));
         run(words.get(0), words.get(1), words.subList(2, words.size()));
     }
 

@@ -147,6 +147,15 @@ class ServiceTest {
     }
 
     @Test
+    @DisplayName("knows each variable of its manifest, but not a misspelt one, or one for the wrong client")
+    void unknownVariables() throws IOException {
+        var variables = variables("only");
+        variables.putAll(Map.of("KAFKA_NUM_STANDBY_REPLICA", "1", "KAFKA_CONSUMER_ACKS", "all", "KAFKA_PRODUCER_ACKS", "all"));
+
+        assertThat(new Environment(variables).unknown()).containsExactly("KAFKA_CONSUMER_ACKS", "KAFKA_NUM_STANDBY_REPLICA");
+    }
+
+    @Test
     @DisplayName("names a missing topic")
     void missingTopic() {
         assertThatThrownBy(() -> RequiredTopics.check(Settings.producer(cluster.bootstrapServers()), Settings.READINGS, "absent"))
