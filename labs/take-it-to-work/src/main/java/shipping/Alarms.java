@@ -23,7 +23,7 @@ final class Alarms {
     // tag::topology[]
     static Topology topology() {
         var builder = new StreamsBuilder();
-        builder.stream(Settings.READINGS, Consumed.with(Serdes.String(), CELSIUS))
+        builder.stream(Settings.READINGS, Consumed.with(ContainerKey.SERDE, CELSIUS))
             .groupByKey()
             .aggregate(() -> 0, (container, celsius, warm) -> celsius > LIMIT_CELSIUS ? warm + 1 : 0,
                 Materialized.<String, Integer, KeyValueStore<Bytes, byte[]>>as("warm-readings")

@@ -21,7 +21,7 @@ final class Counts {
     // tag::topology[]
     static Topology topology(Properties settings) {
         var builder = builder(settings);
-        builder.stream(Settings.READINGS, Consumed.with(Serdes.String(), Serdes.String()))
+        builder.stream(Settings.READINGS, Consumed.with(ContainerKey.SERDE, Serdes.String()))
             .groupByKey()
             .count(Materialized.<String, Long, KeyValueStore<Bytes, byte[]>>as(STORE).withCachingDisabled())
             .toStream()

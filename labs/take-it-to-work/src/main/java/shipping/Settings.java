@@ -7,6 +7,7 @@ import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.errors.LogAndContinueExceptionHandler;
+import org.apache.kafka.streams.processor.LogAndSkipOnInvalidTimestamp;
 import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers;
 
 /** The settings of all clients. The programs and their tests use the same ones. */
@@ -58,6 +59,7 @@ final class Settings {
         settings.put("processing.guarantee", "exactly_once_v2");
         settings.put("dsl.store.suppliers.class", InMemoryDslStoreSuppliers.class);
         settings.put("deserialization.exception.handler", LogAndContinueExceptionHandler.class);
+        settings.put("default.timestamp.extractor", LogAndSkipOnInvalidTimestamp.class);
         return settings;
     }
     // end::streams[]
@@ -72,6 +74,10 @@ final class Settings {
         settings.put("processing.guarantee", "exactly_once_v2");
         settings.put("commit.interval.ms", 500);         // results become visible twice a second
         settings.put("ensure.explicit.internal.resource.naming", true);
+        // tag::bad-records[]
+        settings.put("deserialization.exception.handler", LogAndContinueExceptionHandler.class);
+        settings.put("default.timestamp.extractor", LogAndSkipOnInvalidTimestamp.class);
+        // end::bad-records[]
         settings.put("rocksdb.config.setter", BoundedRocksDb.class);
         settings.put(BoundedRocksDb.BYTES, environment.rocksDbBytes());
         return environment.over(settings);

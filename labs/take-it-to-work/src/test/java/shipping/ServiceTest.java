@@ -1,5 +1,6 @@
 package shipping;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static shipping.Topics.eventually;
@@ -24,14 +25,16 @@ import minibroker.testing.WithCluster;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@WithCluster(topics = {Settings.READINGS, Settings.COUNTS}, partitions = 2)
+@WithCluster
 @DisplayName("The service")
 class ServiceTest {
     private static final Pattern VARIABLE = Pattern.compile("\\{name: (\\w+), value: \"?([^\"}]*)");
@@ -39,10 +42,16 @@ class ServiceTest {
     private final HttpClient client = HttpClient.newHttpClient();
     private final String application = "counts-" + UUID.randomUUID();
     private final List<Service> started = new ArrayList<>();
+    private Topics topics;
     TestCluster cluster;
     @TempDir Path folder;
 
     private record Instance(Service service, String address) {}
+
+    @BeforeEach
+    void createTopics() throws Exception {
+        topics = Topics.empty(cluster);
+    }
 
     @AfterEach
     void closeAll() {
@@ -109,6 +118,36 @@ class ServiceTest {
 
         assertThat(whileOpen).isEqualTo("200 1");
         awaitAnswer(instance, "/counts/c2", "200 2");
+    }
+
+    @Test
+    @DisplayName("skips bad records, and counts the next reading")
+    void badRecords() throws Exception {
+        var c3 = "c3".getBytes(UTF_8);
+        var cold = "-18".getBytes(UTF_8);
+        var withHugeHeader = new ProducerRecord<>(Settings.READINGS, c3, cold);
+        withHugeHeader.headers().add("trace", new byte[2_000_000]);
+        var settings = Settings.producer(cluster.bootstrapServers());
+        settings.putAll(Map.of("compression.type", "gzip", "max.request.size", 3_000_000));     // so the broker accepts it
+        try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+            producer.send(withHugeHeader).get();
+            producer.send(new ProducerRecord<>(Settings.READINGS, new byte[2_000_000], cold)).get();
+            producer.send(new ProducerRecord<>(Settings.READINGS, new byte[] {(byte) 0xff}, cold)).get();
+            producer.send(new ProducerRecord<>(Settings.READINGS, null, cold)).get();
+            producer.send(new ProducerRecord<>(Settings.READINGS, c3, null)).get();
+            producer.send(new ProducerRecord<>(Settings.READINGS, c3, cold) {
+                @Override
+                public Long timestamp() {
+                    return -1L;                          // the constructor refuses this, but other clients send it
+                }
+            }).get();
+        }
+        send(Settings.READINGS, "c3");
+
+        var instance = start("only");
+        awaitAnswer(instance, "/counts/c3", "200 1");
+        cluster.awaitNoLag(application);
+        assertThat(topics.read(Settings.COUNTS)).containsExactly("c3=1");
     }
 
     @Test

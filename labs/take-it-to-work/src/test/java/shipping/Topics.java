@@ -28,7 +28,7 @@ final class Topics {
 
     /** Creates the topics anew, because the tests of a class share a cluster. That also deletes their committed offsets. */
     static Topics empty(TestCluster cluster) throws ExecutionException, InterruptedException {
-        var names = List.of(Settings.READINGS, Settings.DEAD_LETTERS, Settings.ALARMS);
+        var names = List.of(Settings.READINGS, Settings.DEAD_LETTERS, Settings.ALARMS, Settings.COUNTS);
         try (var admin = admin(cluster)) {
             admin.deleteTopics(admin.listTopics().names().get().stream().filter(names::contains).toList()).all().get();
         }
