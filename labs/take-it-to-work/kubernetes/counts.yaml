@@ -41,6 +41,7 @@ spec:
             # end::taking-over[]
             # a broker that falls silent
             - {name: KAFKA_REQUEST_TIMEOUT_MS, value: "10000"}
+            - {name: KAFKA_PRODUCER_TRANSACTION_TIMEOUT_MS, value: "35000"}
             - {name: KAFKA_ADMIN_METADATA_MAX_AGE_MS, value: "10000"}
             # state
             - {name: KAFKA_STATE_DIR, value: /state/streams}

@@ -3,6 +3,7 @@ package shipping;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Timeout.ThreadMode.SEPARATE_THREAD;
 import static shipping.Topics.eventually;
 
 import java.io.IOException;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,7 +77,7 @@ class ServiceTest {
             .map(answer -> answer.substring(0, 3)).containsExactlyInAnyOrder("200", "503");
 
         first.service().close();
-        assertThat(members()).isEqualTo(1);
+        assertThat(members()).containsExactly("second-1");
         send(Settings.READINGS, "c1", "c7");
         awaitAnswer(second, "/counts/c1", "200 2");
         awaitAnswer(second, "/counts/c7", "200 3");
@@ -148,6 +150,35 @@ class ServiceTest {
         awaitAnswer(instance, "/counts/c3", "200 1");
         cluster.awaitNoLag(application);
         assertThat(topics.read(Settings.COUNTS)).containsExactly("c3=1");
+    }
+
+    @Test
+    @DisplayName("continues as the same member when a transaction has expired, and counts its reading once")
+    void expiredTransaction() throws Exception {
+        var instance = start("only");
+        awaitAnswer(instance, "/ready", "200 ready");
+        var before = members();
+        var fault = cluster.next("EndTxn").failWith("INVALID_TXN_STATE");
+        send(Settings.READINGS, "c4");
+
+        awaitAnswer(instance, "/counts/c4", "200 1");
+        eventually().untilAsserted(() -> assertThat(topics.read(Settings.COUNTS)).containsExactly("c4=1"));
+        assertThat(members()).isEqualTo(before);
+        assertThat(fault.hits()).isEqualTo(1);
+    }
+
+    @Test
+    @Timeout(value = 120, threadMode = SEPARATE_THREAD)
+    @DisplayName("ends at an error that a person must correct")
+    void lastingError() throws Exception {
+        var instance = start("only");
+        send(Settings.READINGS, "c5");
+        awaitAnswer(instance, "/counts/c5", "200 1");
+        cluster.next("Produce").forTopic(Settings.COUNTS).failWith("TOPIC_AUTHORIZATION_FAILED");
+        send(Settings.READINGS, "c5");
+
+        assertThat(instance.service().awaitFailure()).hasStackTraceContaining("TopicAuthorizationException");
+        awaitAnswer(instance, "/alive", "503 ERROR");
     }
 
     @Test
@@ -240,9 +271,10 @@ class ServiceTest {
         eventually().untilAsserted(() -> assertThat(get(instance, path)).isEqualTo(expected));
     }
 
-    private int members() throws Exception {
+    private List<String> members() throws Exception {
         try (var admin = Admin.create(cluster.adminSettings())) {
-            return admin.describeConsumerGroups(List.of(application)).all().get().get(application).members().size();
+            return admin.describeConsumerGroups(List.of(application)).all().get().get(application).members().stream()
+                .map(member -> member.groupInstanceId().orElseThrow()).toList();
         }
     }
 }
