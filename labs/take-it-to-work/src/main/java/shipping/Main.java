@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,14 +28,14 @@ public final class Main {
     private static final String USAGE = """
         Usage: java -jar target/shipping.jar [HOST:PORT] COMMAND
           topics [PARTITIONS]       creates the topics that are missing, by default with two partitions
-          send CONTAINER CELSIUS    sends a reading
+          send CONTAINER CELSIUS    sends a reading, in whole degrees
           save CONTAINER CELSIUS    saves a reading in the database target/ship, and sends all that are in its outbox
           monitor                   prints the readings, until Ctrl-C
           alarms                    writes alarms with Kafka Streams, until Ctrl-C
           serve                     counts the readings with Kafka Streams, and answers queries over HTTP, until Ctrl-C
           witness CONTAINERS        sends readings, and checks the results of "serve", until Ctrl-C
         Without HOST:PORT, the address is in KAFKA_BOOTSTRAP_SERVERS.
-        topics, send, serve and witness also read other settings from variables, such as KAFKA_SECURITY_PROTOCOL.""";
+        All commands read further settings from variables, such as KAFKA_SECURITY_PROTOCOL.""";
     private static final List<String> COMMANDS = List.of("topics", "send", "save", "monitor", "alarms", "serve", "witness");
     private static final Environment ENVIRONMENT = new Environment(System.getenv());
 
@@ -43,9 +43,19 @@ public final class Main {
 
     public static void main(String[] arguments) throws Exception {
         Locale.setDefault(Locale.Category.FORMAT, Locale.ROOT);    // Kafka Streams writes numbers into names, which must be ASCII
-        var words = new ArrayList<>(List.of(arguments));
+        try {
+            run(new ArrayList<>(List.of(arguments)));
+        } catch (KafkaException | ExecutionException | IOException e) {      // a setting, a right or a broker is missing
+            Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                .filter(reason -> !(reason instanceof ExecutionException))   // which only repeats its cause
+                .forEach(reason -> System.err.println(reason.getMessage()));
+            System.exit(e instanceof ExecutionException ? 1 : 2);
+        }
+    }
+
+    private static void run(List<String> words) throws Exception {
         if (!words.isEmpty() && COMMANDS.contains(words.get(0))) {
-            words.add(0, orExit(() -> ENVIRONMENT.required("KAFKA_BOOTSTRAP_SERVERS", "the HOST:PORT of a broker")));
+            words.add(0, ENVIRONMENT.required("KAFKA_BOOTSTRAP_SERVERS", "the HOST:PORT of a broker"));
         }
         if (words.size() < 2) {
             exitWithUsage();
@@ -59,7 +69,10 @@ public final class Main {
         switch (command + " with " + arguments.size()) {
             case "topics with 0" -> topics(bootstrapServers, 2);
             case "topics with 1" -> topics(bootstrapServers, positive(arguments.get(0)));
-            case "send with 2" -> send(bootstrapServers, arguments.get(0), arguments.get(1));
+            case "send with 2" -> {
+                warnIfUnreadable(arguments.get(1));
+                send(bootstrapServers, arguments.get(0), arguments.get(1));
+            }
             case "save with 2" -> save(bootstrapServers, arguments.get(0), arguments.get(1));
             case "monitor with 0" -> monitor(bootstrapServers);
             case "alarms with 0" -> alarms(bootstrapServers);
@@ -74,19 +87,6 @@ public final class Main {
             exitWithUsage();
         }
         return Integer.parseInt(number);
-    }
-
-    /** Runs a step of the start. If the surroundings are wrong, it prints the reason without a stack trace, and exits. */
-    private static <T> T orExit(Callable<T> step) throws Exception {
-        try {
-            return step.call();
-        } catch (KafkaException | IOException e) {
-            for (Throwable reason = e; reason != null; reason = reason.getCause()) {
-                System.err.println(reason.getMessage());
-            }
-            System.exit(2);
-            throw e;
-        }
     }
 
     private static void exitWithUsage() {
@@ -110,6 +110,15 @@ public final class Main {
         }
     }
 
+    /** Does not refuse the text, because sending it is how you try out the dead letters. */
+    private static void warnIfUnreadable(String celsius) {
+        try {
+            Integer.parseInt(celsius);
+        } catch (NumberFormatException e) {
+            System.err.println("WARN \"" + celsius + "\" is not a whole number, so the monitor will reject it");
+        }
+    }
+
     // tag::send[]
     private static void send(String bootstrapServers, String container, String celsius) throws Exception {
         try (var producer = new KafkaProducer<String, String>(ENVIRONMENT.over(Settings.producer(bootstrapServers)))) {
@@ -124,7 +133,7 @@ public final class Main {
             exitWithUsage();
         }
         try (var database = DriverManager.getConnection("jdbc:h2:./target/ship");
-                var producer = new KafkaProducer<String, String>(Settings.producer(bootstrapServers))) {
+                var producer = new KafkaProducer<String, String>(ENVIRONMENT.over(Settings.producer(bootstrapServers)))) {
             var outbox = new Outbox(database);
             outbox.save(container, Integer.parseInt(celsius));
             System.out.println("saved; in the outbox: " + outbox.waiting());
@@ -136,8 +145,9 @@ public final class Main {
     // tag::monitor[]
     private static void monitor(String bootstrapServers) throws Exception {
         var ended = new CompletableFuture<Void>();
-        try (var deadLetters = new DeadLetters(Settings.producer(bootstrapServers))) {
-            var monitor = new Monitor(Settings.consumer(bootstrapServers, "monitors"), deadLetters, Duration.ofSeconds(1),
+        try (var deadLetters = new DeadLetters(ENVIRONMENT.over(Settings.producer(bootstrapServers)))) {
+            var settings = ENVIRONMENT.over(Settings.consumer(bootstrapServers, "monitors"));
+            var monitor = new Monitor(settings, deadLetters, Duration.ofSeconds(1),
                 (container, celsius) -> System.out.println(container + " has " + celsius + " degrees"));
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 monitor.stop();
@@ -153,7 +163,7 @@ public final class Main {
     // tag::alarms[]
     private static void alarms(String bootstrapServers) throws Exception {
         var failure = new CompletableFuture<Throwable>();
-        var streams = new KafkaStreams(Alarms.topology(), Settings.streams(bootstrapServers));
+        var streams = new KafkaStreams(Alarms.topology(), ENVIRONMENT.over(Settings.streams(bootstrapServers)));
         streams.setUncaughtExceptionHandler(e -> {
             failure.complete(e);
             return SHUTDOWN_CLIENT;
@@ -166,7 +176,7 @@ public final class Main {
     // end::alarms[]
 
     private static void serve(String bootstrapServers) throws Exception {
-        var service = orExit(() -> new Service(bootstrapServers, ENVIRONMENT));
+        var service = new Service(bootstrapServers, ENVIRONMENT);
         Runtime.getRuntime().addShutdownHook(new Thread(service::close));
         service.start();
         service.awaitFailure().printStackTrace();
@@ -176,7 +186,7 @@ public final class Main {
     private static void witness(String bootstrapServers, int containers) throws Exception {
         var stopped = new AtomicBoolean();
         var isRight = new CompletableFuture<Boolean>();
-        try (var witness = orExit(() -> new Witness(Settings.witness(bootstrapServers, ENVIRONMENT), containers))) {
+        try (var witness = new Witness(Settings.witness(bootstrapServers, ENVIRONMENT), containers)) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {
                 stopped.set(true);
                 Runtime.getRuntime().halt(isRight.join() ? 0 : 1);     // in a hook, only halt can set the exit code

@@ -2,10 +2,9 @@ package shipping;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static shipping.Topics.eventually;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import minibroker.testing.TestCluster;
 import minibroker.testing.WithCluster;
 import org.junit.jupiter.api.DisplayName;
@@ -19,22 +18,18 @@ class MainTest {
     @DisplayName("sends readings, and its monitor prints those that it can read, until it gets a signal")
     void sendAndMonitor(TestCluster cluster, @TempDir Path folder) throws Exception {
         var address = cluster.bootstrapServers();
-        Main.main(new String[] {address, "topics"});
-        for (var celsius : new String[] {"-18", "sensor error", "-17"}) {
-            Main.main(new String[] {address, "send", "c7", celsius});
-        }
+        try (var programs = new Programs(folder)) {
+            assertThat(programs.start(Map.of("KAFKA_AKCS", "1"), address, "topics").awaitExit(0)).contains("WARN KAFKA_AKCS");
+            programs.start(Map.of(), address, "send", "c7", "-18").awaitExit(0);
+            assertThat(programs.start(Map.of(), address, "send", "c7", "-18.5").awaitExit(0)).contains("not a whole number");
+            programs.start(Map.of(), address, "send", "c7", "-17").awaitExit(0);
 
-        var output = folder.resolve("output.txt");
-        var monitor = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName(), address, "monitor")
-            .redirectOutput(output.toFile()).redirectError(folder.resolve("log.txt").toFile()).start();
-        try {
-            eventually().untilAsserted(
-                () -> assertThat(Files.readAllLines(output)).containsExactly("c7 has -18 degrees", "c7 has -17 degrees"));
-            monitor.destroy();
-            assertThat(monitor.waitFor(60, SECONDS)).isTrue();
-        } finally {
-            monitor.destroyForcibly();
+            var monitor = programs.start(Map.of(), address, "monitor");
+            monitor.awaitOutput("c7 has -17 degrees");
+            assertThat(monitor.output().lines().filter(line -> line.startsWith("c7 has")))
+                .containsExactly("c7 has -18 degrees", "c7 has -17 degrees");
+            monitor.process().destroy();
+            assertThat(monitor.process().waitFor(60, SECONDS)).isTrue();
         }
     }
 }
