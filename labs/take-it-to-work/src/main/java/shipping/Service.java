@@ -48,15 +48,18 @@ final class Service implements AutoCloseable {
 
     private Client newClient() {
         var streams = new KafkaStreams(Counts.topology(settings), settings);
-        streams.setStateListener((now, before) -> System.out.println("Kafka Streams is " + now));
         // tag::handler[]
         streams.setUncaughtExceptionHandler(e -> {
-            if (isExpiredTransaction(e)) {
-                new Thread(() -> restart(streams)).start();      // not in this thread, because close waits for it
-            } else {
+            if (!isExpiredTransaction(e)) {
                 failure.complete(e);                             // main then ends the process
             }
-            return SHUTDOWN_CLIENT;
+            return SHUTDOWN_CLIENT;                              // leads to the state PENDING_ERROR
+        });
+        streams.setStateListener((now, before) -> {
+            System.out.println("Kafka Streams is " + now);
+            if (now == KafkaStreams.State.PENDING_ERROR && !failure.isDone()) {
+                new Thread(this::restart).start();               // not in the failed thread, because close waits for that
+            }
         });
         // end::handler[]
         return new Client(streams, new Probes(streams), new Queries(streams, self));
@@ -68,13 +71,13 @@ final class Service implements AutoCloseable {
     }
 
     /** Not REPLACE_THREAD: a new thread has another group.instance.id, so the group would wait for the old one's session. */
-    private void restart(KafkaStreams failed) {
+    private void restart() {
         try {
-            if (!failed.close(CLOSE_TIMEOUT)) {
+            if (!client.streams().close(CLOSE_TIMEOUT)) {
                 throw new IllegalStateException("Kafka Streams has not closed within " + CLOSE_TIMEOUT.toSeconds() + " s");
             }
             synchronized (this) {
-                if (!isClosed && client.streams() == failed) {   // several of its threads may have failed
+                if (!isClosed) {
                     System.out.println("A transaction has expired, so Kafka Streams starts again");
                     client = newClient();
                     client.streams().start();
