@@ -25,8 +25,7 @@ final class Settings {
         settings.put("bootstrap.servers", bootstrapServers);
         settings.put("key.serializer", StringSerializer.class);
         settings.put("value.serializer", StringSerializer.class);
-        settings.put("acks", "all");
-        settings.put("enable.idempotence", true);        // with this line, a setting that contradicts it is an error
+        settings.put("enable.idempotence", true);        // the default, as is acks=all; but with this line, acks=1 is an error
         settings.put("max.block.ms", 10_000);            // send may wait this long for metadata, or for room in the buffer
         settings.put("request.timeout.ms", 10_000);
         settings.put("delivery.timeout.ms", 30_000);     // the producer retries this long, and then the future fails
@@ -54,7 +53,6 @@ final class Settings {
         var settings = new Properties();
         settings.put("bootstrap.servers", bootstrapServers);
         settings.put("application.id", "alarms");        // the group, and the beginning of the names of its own topics
-        settings.put("default.key.serde", Serdes.StringSerde.class);
         settings.put("default.value.serde", Serdes.StringSerde.class);
         settings.put("processing.guarantee", "exactly_once_v2");
         settings.put("dsl.store.suppliers.class", InMemoryDslStoreSuppliers.class);
