@@ -49,10 +49,10 @@ class SecuredTest {
             ship.send(new ProducerRecord<>(Settings.READINGS, "c7", "-9")).get();
             ship.send(new ProducerRecord<>(Settings.READINGS, "c7", "-8")).get();
             programs.start(login("alarms"), "alarms");
-            assertThat(cluster.awaitRecords(Settings.ALARMS, 1)).containsExactly("too warm");
+            assertThat(cluster.awaitRecords(Settings.ALARMS, 1, Topics.TIMEOUT)).containsExactly("too warm");
 
             programs.start(service(), "serve").awaitOutput("RUNNING");
-            assertThat(cluster.awaitRecords(Settings.COUNTS, 4)).containsExactly("1", "2", "3", "4");
+            assertThat(cluster.awaitRecords(Settings.COUNTS, 4, Topics.TIMEOUT)).containsExactly("1", "2", "3", "4");
             programs.start(login("witness"), "witness", "1").awaitOutput(" 0 wrong");
         }
     }

@@ -20,6 +20,9 @@ import org.awaitility.core.ConditionFactory;
 
 /** Writes and reads the topics for a test. */
 final class Topics {
+    /** Long enough for a busy build server. A test that passes does not wait this long. */
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
+
     private final TestCluster cluster;
 
     private Topics(TestCluster cluster) {
@@ -36,9 +39,8 @@ final class Topics {
         return new Topics(cluster);
     }
 
-    /** Waits long enough for a busy build server. A test that passes does not wait this long. */
     static ConditionFactory eventually() {
-        return await().atMost(Duration.ofSeconds(60));
+        return await().atMost(TIMEOUT);
     }
 
     /** Sends readings of the form {@code c1=-18} to one partition. */
