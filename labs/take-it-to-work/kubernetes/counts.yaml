@@ -86,6 +86,15 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: {app: counts}
+      # So does one in the same zone. Not a second constraint: on machines without a zone, that would disable the first one.
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: topology.kubernetes.io/zone
+                labelSelector:
+                  matchLabels: {app: counts}
 ---
 # Leads to any ready pod. Queries need no login, so do not publish it outside of the cluster.
 apiVersion: v1
