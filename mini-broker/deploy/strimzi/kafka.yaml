@@ -44,5 +44,14 @@ spec:
     userOperator: {}
   cruiseControl:                          # moves replicas when the number of brokers changes
     autoRebalance:
-      - mode: add-brokers
-      - mode: remove-brokers
+      - {mode: add-brokers, template: {name: throttled}}
+      - {mode: remove-brokers, template: {name: throttled}}
+---
+# Without a throttle, a move takes all the bandwidth that it can get from the disks and the network.
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaRebalance
+metadata:
+  name: throttled
+  annotations: {strimzi.io/rebalance-template: "true"}
+spec:
+  replicationThrottle: 50000000           # bytes a second, on each broker

@@ -38,3 +38,26 @@ spec:
       # for processing.guarantee=exactly_once_v2
       - resource: {type: transactionalId, name: monitor-, patternType: prefix}
         operations: [Write]
+---
+# The service of labs/take-it-to-work, with application.id=counts.
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaUser
+metadata:
+  name: counts
+  labels: {strimzi.io/cluster: fleet}
+spec:
+  authentication: {type: scram-sha-512}
+  authorization:
+    type: simple
+    acls:
+      - resource: {type: topic, name: readings}
+        operations: [Read]
+      - resource: {type: topic, name: counts}
+        operations: [Write]
+      - resource: {type: group, name: counts}
+        operations: [Read]
+      # its changelog. A topology with a repartition topic also needs Delete, to remove the records that it has processed
+      - resource: {type: topic, name: counts-, patternType: prefix}
+        operations: [Create, Read, Write]
+      - resource: {type: transactionalId, name: counts-, patternType: prefix}
+        operations: [Write]
