@@ -40,8 +40,8 @@ final class Programs implements AutoCloseable {
     Program start(Map<String, String> variables, String... arguments) throws IOException {
         var log = folder.resolve(started.size() + ".log");
         var builder = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + folder, "-cp", System.getProperty("java.class.path"),
-            Main.class.getName());
+            "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Djava.io.tmpdir=" + folder,
+            "-cp", System.getProperty("java.class.path"), Main.class.getName());
         builder.command().addAll(List.of(arguments));
         builder.environment().keySet().removeIf(name -> name.matches("KAFKA_.*|ROCKSDB_.*|LEAVE_GROUP|HTTP_INTERFACE"));
         builder.environment().putAll(variables);
@@ -50,8 +50,12 @@ final class Programs implements AutoCloseable {
         return new Program(process, log);
     }
 
+    void killAll() {
+        started.forEach(process -> process.destroyForcibly().onExit().join());
+    }
+
     @Override
     public void close() {
-        started.forEach(process -> process.destroyForcibly().onExit().join());
+        killAll();
     }
 }

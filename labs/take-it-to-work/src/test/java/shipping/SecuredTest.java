@@ -45,11 +45,13 @@ class SecuredTest {
             programs.start(login("ship"), "send", "c7", "sensor error").awaitExit(0);
             programs.start(login("ship"), "save", "c7", "-10").awaitExit(0);
             programs.start(login("monitor"), "monitor").awaitOutput("c7 has -10 degrees");
+            programs.killAll();
 
             ship.send(new ProducerRecord<>(Settings.READINGS, "c7", "-9")).get();
             ship.send(new ProducerRecord<>(Settings.READINGS, "c7", "-8")).get();
             programs.start(login("alarms"), "alarms");
             assertThat(cluster.awaitRecords(Settings.ALARMS, 1, Topics.TIMEOUT)).containsExactly("too warm");
+            programs.killAll();
 
             programs.start(service(), "serve").awaitOutput("RUNNING");
             assertThat(cluster.awaitRecords(Settings.COUNTS, 4, Topics.TIMEOUT)).containsExactly("1", "2", "3", "4");
@@ -77,7 +79,7 @@ class SecuredTest {
     private Map<String, String> login(String user) throws IOException {
         return Map.of("KAFKA_BOOTSTRAP_SERVERS", cluster.bootstrapServers(), "KAFKA_SECURITY_PROTOCOL", "SASL_SSL",
             "KAFKA_SSL_TRUSTSTORE_TYPE", "PEM", "KAFKA_SSL_TRUSTSTORE_CERTIFICATES", Files.readString(cluster.authority()),
-            "KAFKA_SASL_MECHANISM", "SCRAM-SHA-512", "KAFKA_SASL_JAAS_CONFIG",
-            "org.apache.kafka.common.security.scram.ScramLoginModule required username=" + user + " password=secret;");
+            "KAFKA_SASL_MECHANISM", "PLAIN", "KAFKA_SASL_JAAS_CONFIG",
+            "org.apache.kafka.common.security.plain.PlainLoginModule required username=" + user + " password=secret;");
     }
 }
