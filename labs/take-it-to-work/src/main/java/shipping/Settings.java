@@ -7,6 +7,7 @@ import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.errors.LogAndContinueExceptionHandler;
+import org.apache.kafka.streams.processor.LogAndSkipOnInvalidTimestamp;
 import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers;
 
 /** The settings of all clients. The programs and their tests use the same ones. */
@@ -24,8 +25,7 @@ final class Settings {
         settings.put("bootstrap.servers", bootstrapServers);
         settings.put("key.serializer", StringSerializer.class);
         settings.put("value.serializer", StringSerializer.class);
-        settings.put("acks", "all");
-        settings.put("enable.idempotence", true);        // with this line, a setting that contradicts it is an error
+        settings.put("enable.idempotence", true);        // the default, as is acks=all; but with this line, acks=1 is an error
         settings.put("max.block.ms", 10_000);            // send may wait this long for metadata, or for room in the buffer
         settings.put("request.timeout.ms", 10_000);
         settings.put("delivery.timeout.ms", 30_000);     // the producer retries this long, and then the future fails
@@ -53,11 +53,11 @@ final class Settings {
         var settings = new Properties();
         settings.put("bootstrap.servers", bootstrapServers);
         settings.put("application.id", "alarms");        // the group, and the beginning of the names of its own topics
-        settings.put("default.key.serde", Serdes.StringSerde.class);
         settings.put("default.value.serde", Serdes.StringSerde.class);
         settings.put("processing.guarantee", "exactly_once_v2");
         settings.put("dsl.store.suppliers.class", InMemoryDslStoreSuppliers.class);
         settings.put("deserialization.exception.handler", LogAndContinueExceptionHandler.class);
+        settings.put("default.timestamp.extractor", LogAndSkipOnInvalidTimestamp.class);
         return settings;
     }
     // end::streams[]
@@ -72,6 +72,10 @@ final class Settings {
         settings.put("processing.guarantee", "exactly_once_v2");
         settings.put("commit.interval.ms", 500);         // results become visible twice a second
         settings.put("ensure.explicit.internal.resource.naming", true);
+        // tag::bad-records[]
+        settings.put("deserialization.exception.handler", LogAndContinueExceptionHandler.class);
+        settings.put("default.timestamp.extractor", LogAndSkipOnInvalidTimestamp.class);
+        // end::bad-records[]
         settings.put("rocksdb.config.setter", BoundedRocksDb.class);
         settings.put(BoundedRocksDb.BYTES, environment.rocksDbBytes());
         return environment.over(settings);

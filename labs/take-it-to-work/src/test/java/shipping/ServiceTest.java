@@ -1,7 +1,9 @@
 package shipping;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Timeout.ThreadMode.SEPARATE_THREAD;
 import static shipping.Topics.eventually;
 
 import java.io.IOException;
@@ -11,34 +13,47 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import minibroker.testing.TestCluster;
 import minibroker.testing.WithCluster;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@WithCluster(topics = {Settings.READINGS, Settings.COUNTS}, partitions = 2)
+@WithCluster
 @DisplayName("The service")
 class ServiceTest {
+    private static final Pattern VARIABLE = Pattern.compile("\\{name: (\\w+), value: \"?([^\"}]*)");
+
     private final HttpClient client = HttpClient.newHttpClient();
     private final String application = "counts-" + UUID.randomUUID();
     private final List<Service> started = new ArrayList<>();
+    private Topics topics;
     TestCluster cluster;
     @TempDir Path folder;
 
     private record Instance(Service service, String address) {}
+
+    @BeforeEach
+    void createTopics() throws Exception {
+        topics = Topics.empty(cluster);
+    }
 
     @AfterEach
     void closeAll() {
@@ -62,7 +77,7 @@ class ServiceTest {
             .map(answer -> answer.substring(0, 3)).containsExactlyInAnyOrder("200", "503");
 
         first.service().close();
-        assertThat(members()).isEqualTo(1);
+        assertThat(members()).containsExactly("second-1");
         send(Settings.READINGS, "c1", "c7");
         awaitAnswer(second, "/counts/c1", "200 2");
         awaitAnswer(second, "/counts/c7", "200 3");
@@ -87,6 +102,83 @@ class ServiceTest {
         fault.cancel();
         awaitAnswer(empty, "/ready", "200 ready");
         awaitAnswer(empty, "/counts/c9", "200 1");
+    }
+
+    @Test
+    @DisplayName("does not show a count before its transaction has committed")
+    void openTransaction() throws Exception {
+        var instance = start("only");
+        send(Settings.READINGS, "c2");
+        awaitAnswer(instance, "/counts/c2", "200 1");
+        cluster.awaitNoLag(application);
+
+        var fault = cluster.next(1_000_000, "EndTxn").failWith("COORDINATOR_LOAD_IN_PROGRESS");
+        send(Settings.READINGS, "c2");
+        eventually().until(() -> fault.hits() > 0);
+        var whileOpen = get(instance, "/counts/c2");
+        fault.cancel();
+
+        assertThat(whileOpen).isEqualTo("200 1");
+        awaitAnswer(instance, "/counts/c2", "200 2");
+    }
+
+    @Test
+    @DisplayName("skips bad records, and counts the next reading")
+    void badRecords() throws Exception {
+        var c3 = "c3".getBytes(UTF_8);
+        var cold = "-18".getBytes(UTF_8);
+        var withHugeHeader = new ProducerRecord<>(Settings.READINGS, c3, cold);
+        withHugeHeader.headers().add("trace", new byte[2_000_000]);
+        var settings = Settings.producer(cluster.bootstrapServers());
+        settings.putAll(Map.of("compression.type", "gzip", "max.request.size", 3_000_000));     // so the broker accepts it
+        try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+            producer.send(withHugeHeader).get();
+            producer.send(new ProducerRecord<>(Settings.READINGS, new byte[2_000_000], cold)).get();
+            producer.send(new ProducerRecord<>(Settings.READINGS, new byte[] {(byte) 0xff}, cold)).get();
+            producer.send(new ProducerRecord<>(Settings.READINGS, null, cold)).get();
+            producer.send(new ProducerRecord<>(Settings.READINGS, c3, null)).get();
+            producer.send(new ProducerRecord<>(Settings.READINGS, c3, cold) {
+                @Override
+                public Long timestamp() {
+                    return -1L;                          // the constructor refuses this, but other clients send it
+                }
+            }).get();
+        }
+        send(Settings.READINGS, "c3");
+
+        var instance = start("only");
+        awaitAnswer(instance, "/counts/c3", "200 1");
+        cluster.awaitNoLag(application);
+        assertThat(topics.read(Settings.COUNTS)).containsExactly("c3=1");
+    }
+
+    @Test
+    @DisplayName("continues as the same member when a transaction has expired, and counts its reading once")
+    void expiredTransaction() throws Exception {
+        var instance = start("only");
+        awaitAnswer(instance, "/ready", "200 ready");
+        var before = members();
+        var fault = cluster.next("EndTxn").failWith("INVALID_TXN_STATE");
+        send(Settings.READINGS, "c4");
+
+        awaitAnswer(instance, "/counts/c4", "200 1");
+        eventually().untilAsserted(() -> assertThat(topics.read(Settings.COUNTS)).containsExactly("c4=1"));
+        assertThat(members()).isEqualTo(before);
+        assertThat(fault.hits()).isEqualTo(1);
+    }
+
+    @Test
+    @Timeout(value = 120, threadMode = SEPARATE_THREAD)
+    @DisplayName("ends at an error that a person must correct")
+    void lastingError() throws Exception {
+        var instance = start("only");
+        send(Settings.READINGS, "c5");
+        awaitAnswer(instance, "/counts/c5", "200 1");
+        cluster.next("Produce").forTopic(Settings.COUNTS).failWith("TOPIC_AUTHORIZATION_FAILED");
+        send(Settings.READINGS, "c5");
+
+        assertThat(instance.service().awaitFailure()).hasStackTraceContaining("TopicAuthorizationException");
+        awaitAnswer(instance, "/alive", "503 ERROR");
     }
 
     @Test
@@ -116,6 +208,24 @@ class ServiceTest {
     }
 
     @Test
+    @DisplayName("refuses a store without a name")
+    void unnamedStore() throws IOException {
+        var builder = Counts.builder(Settings.service(cluster.bootstrapServers(), new Environment(variables("only"))));
+        builder.stream(Settings.READINGS).groupByKey().count();
+
+        assertThatThrownBy(builder::build).hasMessageContaining("KSTREAM-AGGREGATE-STATE-STORE");
+    }
+
+    @Test
+    @DisplayName("knows each variable of its manifest, but not a misspelt one, or one for the wrong client")
+    void unknownVariables() throws IOException {
+        var variables = variables("only");
+        variables.putAll(Map.of("KAFKA_NUM_STANDBY_REPLICA", "1", "KAFKA_CONSUMER_ACKS", "all", "KAFKA_PRODUCER_ACKS", "all"));
+
+        assertThat(new Environment(variables).unknown()).containsExactly("KAFKA_CONSUMER_ACKS", "KAFKA_NUM_STANDBY_REPLICA");
+    }
+
+    @Test
     @DisplayName("names a missing topic")
     void missingTopic() {
         assertThatThrownBy(() -> RequiredTopics.check(Settings.producer(cluster.bootstrapServers()), Settings.READINGS, "absent"))
@@ -130,16 +240,17 @@ class ServiceTest {
         return new Instance(service, variables.get("KAFKA_APPLICATION_SERVER"));
     }
 
-    /** Returns variables like those of kubernetes/counts.yaml. */
+    /** Returns the variables of kubernetes/counts.yaml, so that these tests notice when one is lost there. */
     private Map<String, String> variables(String name) throws IOException {
+        var variables = new HashMap<String, String>();
+        VARIABLE.matcher(Files.readString(Path.of("kubernetes", "counts.yaml"))).results()
+            .forEach(found -> variables.put(found.group(1), found.group(2).replace("$(POD_NAME)", name)));
         try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return new HashMap<>(Map.of("KAFKA_APPLICATION_ID", application, "KAFKA_GROUP_INSTANCE_ID", name,
-                "KAFKA_STATE_DIR", folder.resolve(name).toString(),
-                "KAFKA_APPLICATION_SERVER", "127.0.0.1:" + free.getLocalPort(),
-                "KAFKA_NUM_STANDBY_REPLICAS", "1", "KAFKA_HEARTBEAT_INTERVAL_MS", "200",
-                "KAFKA_ENABLE_TRANSACTIONAL_STATESTORES", "true",
-                "KAFKA_DEFAULT_INTERACTIVE_QUERY_ISOLATION_LEVEL", "READ_COMMITTED"));
+            variables.putAll(Map.of("KAFKA_APPLICATION_ID", application, "KAFKA_STATE_DIR", folder.resolve(name).toString(),
+                "KAFKA_APPLICATION_SERVER", "127.0.0.1:" + free.getLocalPort(), "HTTP_INTERFACE", "127.0.0.1",
+                "KAFKA_HEARTBEAT_INTERVAL_MS", "200"));
         }
+        return variables;
     }
 
     private void send(String topic, String... containers) throws Exception {
@@ -160,9 +271,10 @@ class ServiceTest {
         eventually().untilAsserted(() -> assertThat(get(instance, path)).isEqualTo(expected));
     }
 
-    private int members() throws Exception {
+    private List<String> members() throws Exception {
         try (var admin = Admin.create(cluster.adminSettings())) {
-            return admin.describeConsumerGroups(List.of(application)).all().get().get(application).members().size();
+            return admin.describeConsumerGroups(List.of(application)).all().get().get(application).members().stream()
+                .map(member -> member.groupInstanceId().orElseThrow()).toList();
         }
     }
 }

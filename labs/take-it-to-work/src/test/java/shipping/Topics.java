@@ -20,6 +20,9 @@ import org.awaitility.core.ConditionFactory;
 
 /** Writes and reads the topics for a test. */
 final class Topics {
+    /** Long enough for a busy build server. A test that passes does not wait this long. */
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
+
     private final TestCluster cluster;
 
     private Topics(TestCluster cluster) {
@@ -28,7 +31,7 @@ final class Topics {
 
     /** Creates the topics anew, because the tests of a class share a cluster. That also deletes their committed offsets. */
     static Topics empty(TestCluster cluster) throws ExecutionException, InterruptedException {
-        var names = List.of(Settings.READINGS, Settings.DEAD_LETTERS, Settings.ALARMS);
+        var names = List.of(Settings.READINGS, Settings.DEAD_LETTERS, Settings.ALARMS, Settings.COUNTS);
         try (var admin = admin(cluster)) {
             admin.deleteTopics(admin.listTopics().names().get().stream().filter(names::contains).toList()).all().get();
         }
@@ -36,9 +39,8 @@ final class Topics {
         return new Topics(cluster);
     }
 
-    /** Waits long enough for a busy build server. A test that passes does not wait this long. */
     static ConditionFactory eventually() {
-        return await().atMost(Duration.ofSeconds(60));
+        return await().atMost(TIMEOUT);
     }
 
     /** Sends readings of the form {@code c1=-18} to one partition. */
