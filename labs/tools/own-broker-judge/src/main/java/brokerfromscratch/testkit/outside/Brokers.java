@@ -209,6 +209,13 @@ public final class Brokers {
         transcript.watch();
     }
 
+    /** The same, but waits briefly first, because a program that crashes can close its connections before it has ended. */
+    void watchAfterFailure() {
+        Patience.atMost(Duration.ofSeconds(1),
+            () -> !transcript.hasFailure() || programs.values().stream().anyMatch(JudgedNode::hasEnded));
+        watch();
+    }
+
     // ---- for the clients ----
 
     String bootstrapServers() {

@@ -24,10 +24,15 @@ final class JudgedNode extends ProgramNode {
     static final String COMMAND = "own.command";
     private static final long MAX_PRINTED_BYTES = 20_000_000;
     private static final int CHUNK_BYTES = 8_000;
+    private static final int LINES_OF_AN_EXCEPTION = 3;
+    private static final String ABOUT_THE_PROBE = " To see whether it listens, the check first connects, and closes that "
+        + "connection without sending anything. Any client may do that. Your read then finds the end of the stream, which in "
+        + "Java is an EOFException. Catch it, close only that socket, and accept the next connection.";
 
     private final Predicate<BooleanSupplier> becomesTrue;
     private final NodeOutput output;
     private volatile long printedBytes;
+    private volatile boolean wasProbed;
     private Thread reader;
 
     /** @param becomesTrue waits for a condition, and returns false if that takes too long */
@@ -43,6 +48,7 @@ final class JudgedNode extends ProgramNode {
             var builder = new ProcessBuilder(command(settingsFile)).redirectErrorStream(true);
             var started = builder.directory(new File(System.getProperty("own.directory", "."))).start();
             printedBytes = 0;
+            wasProbed = false;
             reader = Processes.readInBackground(() -> read(started));
             return started;
         } catch (IOException e) {
@@ -75,7 +81,7 @@ final class JudgedNode extends ProgramNode {
 
     @Override
     public void awaitReady() {
-        if (!becomesTrue.test(this::isListening)) {
+        if (!becomesTrue.test(this::probe)) {
             throw new AssertionError("Your program runs, but does not listen at the address in its setting listeners.");
         }
     }
@@ -85,16 +91,33 @@ final class JudgedNode extends ProgramNode {
         return process() != null;
     }
 
+    private boolean probe() {
+        wasProbed = isListening();
+        return wasProbed;
+    }
+
+    boolean hasEnded() {
+        var process = process();
+        return process != null && !process.isAlive();
+    }
+
     /** Fails if the program has ended by itself, or does not stop printing. */
     void watch() {
         var process = process();
         if (process != null && !process.isAlive()) {
             throw new AssertionError("Your program has ended with exit code %d, but a broker runs until it is stopped."
-                .formatted(process.exitValue()));
+                .formatted(process.exitValue()) + (mayHaveEndedWithConnection(process) ? ABOUT_THE_PROBE : ""));
         }
         if (printedBytes > MAX_PRINTED_BYTES) {
             throw new AssertionError("Your program prints without end: it was stopped after 20 MB of output.");
         }
+    }
+
+    /** True if the program has listened, and has then either returned normally or printed an EOFException last. */
+    private boolean mayHaveEndedWithConnection(Process ended) {
+        Patience.atMost(Duration.ofSeconds(2), () -> !reader.isAlive());
+        return wasProbed && (ended.exitValue() == 0
+            || lastWords(LINES_OF_AN_EXCEPTION).stream().anyMatch(line -> line.contains("EOFException")));
     }
 
     /** Skips the check if the system does not tell the time. On macOS, Java knows only that of its own process. */
