@@ -46,6 +46,17 @@ class ArchiveTest {
         assertThat(maker.path(answer)).hasContent("my answer");
     }
 
+    @Test
+    @DisplayName("has the pieces of the small broker, from which lab makes the program of each step")
+    void pieces() throws IOException {
+        var name = "solutions/31-38-own-broker/pieces/31.yaml";
+        maker.write(name, "1: []");
+
+        copy.addSources();
+
+        assertThat(copy.to().root().resolve(name)).hasContent("1: []");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {".lab/progress.json", "class.csv", "labs/hand-in-02-me.zip", "labs/lab-grades/grades.csv",
         "labs/.idea/workspace.xml", "labs/02-segments/target/lab/results.json", "labs/31-38-own-broker/src/main/java/Log.java"})

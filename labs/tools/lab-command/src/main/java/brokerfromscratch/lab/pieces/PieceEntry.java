@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +27,13 @@ record PieceEntry(int lab, int step, boolean endsStep, Map<String, Object> field
             });
         } catch (YAMLException | ClassCastException e) {
             throw new IllegalArgumentException(yaml + " must have a list of pieces for each step: " + e.getMessage(), e);
+        }
+        var names = new HashSet<String>();
+        for (var entry : entries) {
+            if (entry.text("name").isEmpty() || !names.add(entry.text("name"))) {
+                throw new IllegalArgumentException("pieces/%d.yaml, step %d: each piece needs a name of its own, but one has '%s'"
+                    .formatted(lab, entry.step(), entry.text("name")));
+            }
         }
         return entries;
     }
