@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Turns the AsciiDoc of a chapter into plain text. It knows only what our chapters use, because Asciidoctor is most of the book's
- * download. For a picture, a recording or a challenge, it names the command that shows it.
+ * download. For a picture, a recording, a challenge or a guided way, it names the command that shows it.
  */
 final class PlainText {
     private static final Pattern ATTRIBUTE = Pattern.compile(":([a-z-]+): (.+)");
@@ -56,6 +56,10 @@ final class PlainText {
             item = Integer.parseInt(line.replaceAll("\\D", "")) - 1;
         } else if (line.matches("=+ .*")) {
             heading(withoutMarkup(line.replaceFirst("=+ ", "")));
+        } else if (line.matches("\\[.*\\.guided.*]")) {
+            until("=====", source);                         // its title
+            until("=====", source);
+            block(List.of("[The guided way, with all the code: " + book + " shows it.]"));
         } else if (line.equals("----")) {
             block(until(line, source).stream().flatMap(each -> included(each).stream()).toList());
         } else if (line.equals("|===")) {

@@ -33,6 +33,15 @@ class ChapterTest {
     }
 
     @Test
+    @DisplayName("leaves the guided way folded, and says where to read it")
+    void guided() {
+        var chapter = Chapter.of(COURSE.lab("31"));
+
+        assertThat(String.join(" ", chapter.section(chapter.sectionOf(1, "")))).contains("[The guided way", "lab book 31");
+        assertThat(chapter.lines()).noneMatch(line -> line.contains("piece::"));
+    }
+
+    @Test
     @DisplayName("opens at a requirement's section, or where the reading for it begins")
     void places() {
         var chapter = Chapter.of(COURSE.lab("02"));
