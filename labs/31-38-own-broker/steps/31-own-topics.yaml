@@ -11,7 +11,7 @@ steps:
     title: Answer ApiVersions
     kind: core
     minutes: 60
-    file: Server.java, Request.java, Versions.java
+    file: Server.java, Frames.java, Request.java, Versions.java
     hints:
       - level: question
         text: |
@@ -19,7 +19,7 @@ steps:
       - level: idea
         text: |
           Give each accepted socket a thread. It loops: read an int, read exactly that many bytes, parse them, make the response, write its length and its bytes,
-          and flush. If a length is absurd, close that connection. The settings are a java.util.Properties.
+          and flush. At an EOFException, or if a length is absurd, close only that connection. The settings are a java.util.Properties.
       - level: code
         text: |
           var bytes = new byte[in.readInt()];  in.readFully(bytes);              // in is a DataInputStream

@@ -11,7 +11,7 @@ steps:
     title: Survive a kill
     kind: core
     minutes: 45
-    file: SingleNode.java, State.java
+    file: Journal.java, SingleNode.java, State.java
     hints:
       - level: question
         text: |
@@ -41,8 +41,8 @@ steps:
       - level: code
         text: |
           while (true) {
-              if (fewer than 8 bytes are left || length < 0 || length > what is left || crcOf(entry) != storedCrc) break;
-              apply(entry);  end += 8 + length;
+              if (less than a header is left || length < 0 || length > what is left || crcOf(entry) != storedCrc) break;
+              apply(entry);  end += HEADER_BYTES + length;
           }
           file.setLength(end);
 

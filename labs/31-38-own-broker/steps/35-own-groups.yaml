@@ -24,9 +24,12 @@ steps:
       - level: code
         text: |
           join:   if (no protocol of the request is known to all other members) throw INCONSISTENT_GROUP_PROTOCOL
-                  phase = JOINING;  member.request = request;  member.response = null;
-                  if (no member has a response) { generation++;  choose a shared protocol;  give each its response;  phase = SYNCING;  notifyAll(); }
-                  while (member.response == null) wait();
+                  phase = JOINING;  member.request = request;  member.hasRejoined = true;  oldGeneration = generation;
+                  if (all members have rejoined) {
+                      generation++;  choose a shared protocol;  give each its response, and clear its hasRejoined;
+                      phase = SYNCING;  notifyAll();
+                  }
+                  while (generation == oldGeneration) wait();
           sync:   if (member is the leader && phase == SYNCING) { store the plan;  phase = STABLE;  notifyAll(); }
                   while (phase == SYNCING && the generation is still that of the request) wait();
                   if (phase != STABLE || the generation has changed) throw REBALANCE_IN_PROGRESS
@@ -46,9 +49,9 @@ steps:
           longer than the rebalance timeout, but never one whose request you hold. Removing is the same as LeaveGroup.
       - level: code
         text: |
-          each request of a member, and the end of each wait:   member.heardAt = now();
-          the timer:  if (!member.isWaiting && (now() - member.heardAt > sessionTimeoutMs
-                              || phase != STABLE && now() - phaseBegan > rebalanceTimeoutMs)) leave(member);
+          each request of a member, and the end of each wait:   member.sessionEndsAtMs = now() + sessionTimeoutMs;
+          the timer:  if (!member.isWaiting && (now() > member.sessionEndsAtMs
+                              || phase != STABLE && now() > phaseBeganMs + rebalanceTimeoutMs)) leave(member);
 
   - number: 3
     title: Refuse the late

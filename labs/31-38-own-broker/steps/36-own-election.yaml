@@ -65,4 +65,5 @@ steps:
       - level: code
         text: |
           save:   Files.writeString(fresh, term + " " + votedFor, CREATE, TRUNCATE_EXISTING, SYNC);  Files.move(fresh, file, ATOMIC_MOVE);
+                  Utils.flushDir(folder);
           timer:  if (role == LEADER && 1 + (nodes that have answered within 3 s) <= voters / 2) { role = FOLLOWER;  leader = nobody; }

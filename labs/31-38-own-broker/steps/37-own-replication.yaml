@@ -23,9 +23,9 @@ steps:
           committed, and only then.
       - level: code
         text: |
-          follower:  if (start > size || termBefore(start) != message.termBefore) return NO;
+          follower:  if (start > size || termAt(start - 1) != message.termBefore) return NO, with its size;
                      append those entries that it does not have;  commitUpTo(min(message.committed, start + entries.size()));  return YES;
-          leader:    NO:   next[follower] = start / 2;
+          leader:    NO:   next[follower] = min(start - 1, the follower's size);
                      YES:  next[follower] = matching[follower] = start + entries.size();  commitUpTo(the larger matching of the two followers);
           a change:  append;  notifyAll();  wait until its index is applied;  return the response of that
 
@@ -33,7 +33,7 @@ steps:
     title: Send clients to the leader
     kind: core
     minutes: 30
-    file: Broker.java
+    file: Redirect.java, Broker.java
     hints:
       - level: question
         text: |

@@ -23,8 +23,8 @@ steps:
       - level: code
         text: |
           on winning:   append(new Entry(term, new byte[0]));
-          counting:     if (termBefore(onMajority) == term) commitUpTo(onMajority);
-          leaderId():   committed > 0 && termBefore(committed) == term ? leader : nobody
+          counting:     if (termAt(onMajority - 1) == term) commitUpTo(onMajority);
+          leaderId():   committed > 0 && termAt(committed - 1) == term ? leader : nobody
 
   - number: 2
     title: Deal with a stale node
@@ -42,14 +42,14 @@ steps:
       - level: code
         text: |
           vote:    if (myLastTerm > itsLastTerm || myLastTerm == itsLastTerm && mySize > itsSize) return NO;
-          append:  for each entry:  if (index < size && termOf(index) != entry.term) truncate(index);
+          append:  for each entry:  if (index < size && termAt(index) != entry.term) truncate(index);
                                     if (index == size) append(entry);
 
   - number: 3
     title: Survive a pause
     kind: core
     minutes: 30
-    file: Replication.java, Peer.java
+    file: Replication.java, Election.java
     hints:
       - level: question
         text: |

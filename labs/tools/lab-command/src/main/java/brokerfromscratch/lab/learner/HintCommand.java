@@ -2,6 +2,7 @@ package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.steps.LabFile;
 import java.util.List;
@@ -42,6 +43,9 @@ public final class HintCommand extends LearnerCommand {
         context.progress().hintsShown(lab.lab(), step.number(), upTo);
         context.terminal().say("");
         context.terminal().say("%s", whatIsLeft(lab, step, upTo));
+        if (context.lab(lab.lab()) instanceof OwnBrokerLab) {
+            context.terminal().say("The guided way builds this step line by line: %s", LearnerContext.type("book", lab.lab()));
+        }
         return 0;
     }
 

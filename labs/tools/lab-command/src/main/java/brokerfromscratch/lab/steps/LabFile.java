@@ -31,7 +31,7 @@ public record LabFile(String lab, String name, String title, String packageName,
      *
      * @param kind    core, or stretch
      * @param minutes planned for the step, reading included
-     * @param file    the file to open, without its folder. In labs 31 to 38: our files for this step, with commas
+     * @param file    the file to open, without its folder. In labs 31 to 38: where most of our code of it is, with commas
      * @param member  the method or class in it where the learner begins
      * @param hints   each one gives away more; at least one has the level {@code idea}
      * @param yours   true if the learner writes the complete class in {@code file}, not only parts of it
