@@ -53,7 +53,8 @@ class RoutesTest {
         assertThat(labsOf("operations")).as("the only lab without Java").containsExactly("26");
         assertThat(found("(?m)^\\|[1-6] \\|(\\d\\d) ", section("teaching.adoc", "Eight weeks"))).isEqualTo(SHORT.labs());
         assertThat(found("(?m)^\\|\\d+ \\|(\\d\\d) ", term)).containsSubsequence(SHORT.labs());
-        assertThat(COURSE.routes()).allSatisfy(route -> assertThat(found("(\\d\\d) [a-zA-Z]", term)).containsAll(route.labs()));
+        assertThat(COURSE.routes()).filteredOn(route -> !route.isFromScratch())
+            .allSatisfy(route -> assertThat(found("(\\d\\d) [a-zA-Z]", term)).containsAll(route.labs()));
     }
 
     private static List<String> labsOf(String... workshops) {

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  */
 public record ExamRun(CheckJob job, String command, String schedule) {
     public static final String LAB = "38";
+    public static final String COMMAND = "check " + LAB + " --exam";
     private static final String MAIN = "brokerfromscratch.testkit.outside.Examination";
 
     /** Returns the file with all that the last examination in this project has printed. It is missing if that was stopped. */
@@ -50,8 +51,7 @@ public record ExamRun(CheckJob job, String command, String schedule) {
 
     private String typed() {
         var quote = command != null && command.contains("\"") ? "'" : "\"";
-        return OperatingSystem.labCommand() + " check " + LAB + " --exam"
-            + (command == null ? "" : " --command " + quote + command + quote);
+        return OperatingSystem.labCommand() + " " + COMMAND + (command == null ? "" : " --command " + quote + command + quote);
     }
 
     private LabReport compile(Repository repository, Path work) {

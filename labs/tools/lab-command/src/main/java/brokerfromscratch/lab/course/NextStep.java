@@ -33,7 +33,8 @@ public record NextStep(LearnerContext context) {
             return "It is done." + after(lab.lab());
         }
         if (!lab.steps().isEmpty() && progress.isCoreGreen(lab)) {
-            return "All core steps are green. Now run its moment: " + LearnerContext.type("moment", lab.lab());
+            var finishing = context.lab(lab.lab()) instanceof OwnBrokerLab ? "check" : "moment";
+            return "All core steps are green. Now run its moment: " + LearnerContext.type(finishing, lab.lab());
         }
         var step = context.step(lab, null);
         return "Next is step %d: %s. Continue: %s. Stuck? %s".formatted(step.number(), step.title(),

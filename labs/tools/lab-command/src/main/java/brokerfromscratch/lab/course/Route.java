@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.course;
 
+import brokerfromscratch.lab.check.ExamRun;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,6 +30,11 @@ public record Route(String name, String title, List<String> labs, Map<String, St
     /** Returns the numbers of its labs and chapters, in their order. */
     public List<String> stops() {
         return labs.stream().flatMap(lab -> Stream.of(chapters.get(lab), lab)).filter(Objects::nonNull).toList();
+    }
+
+    /** True for the route that builds the small broker, and ends with its examination. */
+    public boolean isFromScratch() {
+        return end.equals(ExamRun.COMMAND);
     }
 
     public boolean isFinished(Progress progress) {

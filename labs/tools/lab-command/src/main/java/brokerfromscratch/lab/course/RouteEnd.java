@@ -11,7 +11,7 @@ public record RouteEnd(LearnerContext context, Route route) {
     /** Returns what the learner can do after this route, apart from showing their work. */
     public List<Offer> offers() {
         var offers = new ArrayList<>(route.then());
-        context.course().afterRoute(context.progress())
+        context.course().afterRoute(context.progress()).filter(lab -> !route.isFromScratch())
             .ifPresent(lab -> offers.add(new Offer("start " + lab, "a broker of your own")));
         return offers;
     }
@@ -39,7 +39,7 @@ public record RouteEnd(LearnerContext context, Route route) {
 
     private List<Offer> allOffers() {
         var offers = new ArrayList<>(List.of(new Offer(PUBLISH, "a folder that shows your work")));
-        offers.addAll(offers());
+        offers.addAll(route.then());
         context.course().routes().stream().filter(other -> !context.progress().isFinalePassed(other))
             .forEach(other -> offers.add(new Offer("--route " + other.name(), other.title())));
         return offers;

@@ -16,6 +16,7 @@ import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LabProgress;
+import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
@@ -106,7 +107,11 @@ public final class CheckCommand implements Callable<Integer> {
         if (!exam || !lab.lab().equals(ExamRun.LAB) || step != null || mine || seed != null && schedule != null) {
             throw new WrongUse("the examination is `./lab check 38 --exam`. It can have --command, and --seed or --schedule");
         }
-        return new ExamRun(jobFor(lab).withSeed(seed), command, schedule).run(repository, lab.home(), terminal);
+        var exitCode = new ExamRun(jobFor(lab).withSeed(seed), command, schedule).run(repository, lab.home(), terminal);
+        if (exitCode == 0 && schedule == null && sources == null) {
+            ProgressUpdate.examinationPassed(LearnerContext.at(repository, terminal));
+        }
+        return exitCode;
     }
 
     private int checkMine(Repository repository, Terminal terminal) throws IOException, InterruptedException {

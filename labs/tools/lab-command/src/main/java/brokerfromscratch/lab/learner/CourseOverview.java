@@ -25,13 +25,18 @@ public final class CourseOverview {
     static void showBriefly(LearnerContext context) {
         var terminal = context.terminal();
         terminal.say("You build a broker for Kafka's own clients. Each lab is one evening.");
-        terminal.say("You can begin anywhere, because our code replaces each lab that you leave out.");
+        var isFromScratch = context.course().route(context.progress()).filter(Route::isFromScratch).isPresent();
+        terminal.say(isFromScratch ? "You write all of it, guided line by line, or with a design of your own."
+            : "You can begin anywhere, because our code replaces each lab that you leave out.");
         terminal.say("");
         context.course().route(context.progress()).ifPresentOrElse(route -> show(route, context),
             () -> context.course().parts().forEach(part -> inOneLine(part, context)));
         terminal.say("");
         sayNextStep(context);
         terminal.say("");
+        if (context.progress().isNew() && !isFromScratch) {
+            other("--route scratch", "or write every line of a small broker, guided", context);
+        }
         other("--route", "the other routes, and how to choose one", context);
         other("--all", "the whole course, with each lab and its minutes", context);
         if (context.progress().isNew()) {
@@ -85,7 +90,7 @@ public final class CourseOverview {
     }
 
     private static void other(String command, String purpose, LearnerContext context) {
-        context.terminal().say("  %-18s%s", LearnerContext.type(command), purpose);
+        context.terminal().say("  %-23s%s", LearnerContext.type(command), purpose);
     }
 
     private static void sayNextStep(LearnerContext context) {

@@ -1,14 +1,25 @@
 package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.course.Route;
+import brokerfromscratch.lab.course.RouteEnd;
 
 /** Saves the results of checks in the learner's progress. */
 final class ProgressUpdate {
     private ProgressUpdate() {}
+
+    static void examinationPassed(LearnerContext context) {
+        context.progress().finalePassed(ExamRun.COMMAND);
+        context.course().route(context.progress()).filter(Route::isFromScratch).ifPresent(route -> {
+            context.terminal().say("");
+            new RouteEnd(context, route).advice().forEach(context.terminal()::say);
+        });
+    }
 
     /** If the code does not compile, nothing changes. */
     static void in(Progress progress, LabReport report, Terminal terminal) {

@@ -31,7 +31,7 @@ public record RouteChoice(LearnerContext context) {
             entry(route.name(), chosen, labs.collect(Collectors.joining(", ")) + ". At the end, " + route.shows() + ".");
         }
         entry(Course.NO_ROUTE, chosen, "Each lab, in the order of the book.");
-        context.terminal().say("A lab that is done counts on each route. Part VIII can follow any of them.");
+        context.terminal().say("A lab that is done counts on each route.");
     }
 
     private void entry(String name, String chosen, String text) {

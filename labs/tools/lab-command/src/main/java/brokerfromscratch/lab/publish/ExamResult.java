@@ -23,6 +23,9 @@ record ExamResult(String verdict, List<String> lines, Optional<Picture> picture)
     /** Runs it. Its files are below {@code home}, where no other examination must have left any. */
     static ExamResult of(CheckJob job, Path home, LearnerContext context) throws IOException, InterruptedException {
         var exitCode = new ExamRun(job, null, null).run(context.repository(), home, context.terminal());
+        if (exitCode == 0) {
+            context.progress().finalePassed(ExamRun.COMMAND);
+        }
         return read(exitCode, home.resolve("target/lab/exam"));
     }
 

@@ -34,6 +34,9 @@ final class Finales {
 
     /** Returns the command of the learner's finale if the page lacks it, or if it is what {@code lab} names as the next step. */
     Optional<String> missing() {
+        if (route.filter(Route::isFromScratch).isPresent()) {
+            return Optional.empty();                // publishing runs the examination itself
+        }
         var isDue = route.filter(own -> own.isFinished(context.progress()) && !context.progress().isFinalePassed(own));
         var isShown = endsWithNight() ? night.isPresent() : demo.isPresent();
         return isShown ? isDue.map(Route::end) : Optional.of(route.orElse(context.course().routes().get(0)).end());
@@ -54,11 +57,12 @@ final class Finales {
 
     private String place(Route own) {
         var open = own.open(context.progress());
+        var end = own.isFromScratch() ? "examination" : "finale";
         if (context.progress().isFinalePassed(own)) {
-            return "I have finished %s: %s, and its finale.".formatted(own.title(), Course.inWords(own.labs()));
+            return "I have finished %s: %s, and its %s.".formatted(own.title(), Course.inWords(own.labs()), end);
         }
-        return open.isEmpty() ? "I have done all labs of %s, and its finale comes next.".formatted(own.title())
-            : "I am on %s, with %s and its finale still to do.".formatted(own.title(), Course.inWords(open));
+        return open.isEmpty() ? "I have done all labs of %s, and its %s comes next.".formatted(own.title(), end)
+            : "I am on %s, with %s and its %s still to do.".formatted(own.title(), Course.inWords(open), end);
     }
 
     private void write(Night passed, Markdown page, Map<String, String> sources) {
@@ -91,7 +95,7 @@ final class Finales {
     }
 
     private void write(PassedFinale finale, Markdown page, Map<String, String> sources) {
-        var ended = context.course().routes().stream().filter(each -> !each.end().equals(Night.COMMAND))
+        var ended = context.course().routes().stream().filter(each -> !each.end().equals(Night.COMMAND) && !each.isFromScratch())
             .filter(context.progress()::isFinalePassed).map(Route::title).collect(Collectors.joining(" and of "));
         page.paragraph("## The finale%s", ended.isEmpty() ? ", tried before the end of its route" : " of " + ended);
         finale.summary().forEach(summary -> page.paragraph("%s", mine(summary)));

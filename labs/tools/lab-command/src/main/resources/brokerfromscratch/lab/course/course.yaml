@@ -19,6 +19,11 @@ routes:
   end: incident night
   shows: you are on call for three incidents, on brokers that run your code
   then: [{command: incident, purpose: the other incidents}]
+- name: scratch
+  title: the route from scratch
+  labs: ["31", "32", "33", "34", "35", "36", "37", "38"]
+  end: check 38 --exam
+  shows: the examination kills, pauses and cuts off the nodes of a small broker that you have built from an empty file
 
 # The whole course, in teaching order. A lab that exists says more of itself in labs/NN-name/lab.yaml.
 # Each one under `labs` is a LayerLab, and each one under `ownBroker` is an OwnBrokerLab.

@@ -71,6 +71,17 @@ class FinalesTest {
         assertThat(finales().missing()).contains("demo --mine --brokers 3");
     }
 
+    @Test
+    @DisplayName("ends the route from scratch with the examination, and not with the demo")
+    void fromScratch() throws IOException {
+        progress("scratch", "31 32 33 34 35 36 37 38", "scratch");
+        assertThat(finales().missing()).isEmpty();
+        playDemo();
+
+        assertThat(page(Map.of("38", "a")))
+            .containsSubsequence("I have finished the route from scratch", "its examination", "## The finale, tried before");
+    }
+
     private void progress(String route, String finished, String finale) throws IOException {
         var labs = Stream.of(finished.split(" ")).map("\"%s\": {\"finished\": \"once\"}"::formatted);
         Folders.write(root.resolve(".lab/progress.json"), """
