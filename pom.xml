@@ -103,6 +103,7 @@
     <archunit.version>1.5.0</archunit.version>
     <pcollections.version>4.0.2</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
+    <java-diff-utils.version>4.16</java-diff-utils.version>
     <jline.version>4.6.0</jline.version>
     <asciidoctorj.version>3.0.1</asciidoctorj.version>
     <asciidoctorj.diagram.version>3.2.1</asciidoctorj.diagram.version>
@@ -523,6 +524,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.java-diff-utils</groupId>
+        <artifactId>java-diff-utils</artifactId>
+        <version>${java-diff-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jline</groupId>

@@ -37,6 +37,11 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
+      <!-- `lab solution` shows what a step changes in the small broker -->
+      <groupId>io.github.java-diff-utils</groupId>
+      <artifactId>java-diff-utils</artifactId>
+    </dependency>
+    <dependency>
       <!-- the screen and the keys of `lab watch`; brings jline-terminal -->
       <groupId>org.jline</groupId>
       <artifactId>jline-terminal-jni</artifactId>

@@ -3,8 +3,9 @@ package brokerfromscratch.lab.course;
 import brokerfromscratch.lab.marks.LessonRegion;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.steps.LabFile;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -28,6 +29,16 @@ public sealed interface AnswerKey {
 
     /** True if the finished code of this step may have been put together from hints and other code that is free. */
     boolean mayBeFromHints(int step, Map<String, String> written, Predicate<String> isFree);
+
+    /** Returns how many percent of a project's longer lines are ours. Empty for a layer, and up to a quarter. */
+    default Optional<Long> percentOurs(Map<String, String> written) {
+        return Optional.empty();
+    }
+
+    /** True if the book prints all of our code for the participant to type, so that having it is no sign of copying. */
+    default boolean isPrinted() {
+        return false;
+    }
 
     /** Removes blanks and the comments at the ends of lines. */
     private static String bare(String code) {
@@ -66,8 +77,11 @@ public sealed interface AnswerKey {
         }
     }
 
-    /** Compares file by file. Anybody may begin with our broker, as it is after any of these labs. */
-    record OfOwnBroker(OwnBrokerLab lab, List<OwnBrokerLab> all) implements AnswerKey {
+    /** Compares line by line, because somebody who types our broker may leave out comments, or put a method elsewhere. */
+    record OfOwnBroker(OwnBrokerLab lab) implements AnswerKey {
+        /** Shorter lines are the same in everybody's code. */
+        private static final int SHORTEST_LINE = 20;
+
         @Override
         public Map<String, String> finished() {
             return lab.oursAfter().files();
@@ -75,7 +89,7 @@ public sealed interface AnswerKey {
 
         @Override
         public Stream<String> free(Set<Integer> given) {
-            return all.stream().flatMap(each -> each.oursAfter().files().values().stream());
+            return lab.pieces().all().stream().map(piece -> piece.after().text());
         }
 
         @Override
@@ -83,18 +97,40 @@ public sealed interface AnswerKey {
             return true;
         }
 
-        /** True if each of our files of the step is there, as it is after this lab or a later one. */
+        /** True if most of the lines are there that this step adds, and that no later step replaces. */
         @Override
         public boolean hasFinishedCode(int step, Map<String, String> written) {
-            var theirs = written.values().stream().map(AnswerKey::bare).collect(Collectors.toSet());
-            return all.stream().dropWhile(each -> !each.equals(lab)).map(OwnBrokerLab::oursAfter)
-                .anyMatch(ours -> Stream.of(lab.file().step(step).file().split(", "))
-                    .allMatch(name -> theirs.contains(bare(ours.files().get(lab.packageName() + "/" + name)))));
+            var added = new HashSet<>(linesOf(lab.oursAfter(step).files()));
+            added.removeAll(linesOf(lab.oursAfter(step - 1).files()));
+            added.retainAll(linesOf(lab.pieces().programAfter(Integer.MAX_VALUE, 0)));
+            return added.stream().filter(linesOf(written)::contains).count() * 2 > added.size();
         }
 
         @Override
         public boolean mayBeFromHints(int step, Map<String, String> written, Predicate<String> isFree) {
-            return false;
+            return true;
+        }
+
+        @Override
+        public Optional<Long> percentOurs(Map<String, String> written) {
+            var ours = longerLines(free(Set.of()));
+            var theirs = linesOf(written);
+            var same = theirs.stream().filter(ours::contains).count();
+            return same * 4 > theirs.size() ? Optional.of(100 * same / theirs.size()) : Optional.empty();
+        }
+
+        @Override
+        public boolean isPrinted() {
+            return true;
+        }
+
+        private static Set<String> linesOf(Map<String, String> program) {
+            return longerLines(program.values().stream());
+        }
+
+        private static Set<String> longerLines(Stream<String> sources) {
+            return sources.flatMap(String::lines).distinct().filter(line -> !line.matches("\\s*(import |package |/?\\*).*"))
+                .map(AnswerKey::bare).filter(line -> line.length() >= SHORTEST_LINE).collect(Collectors.toSet());
         }
     }
 }

@@ -48,7 +48,7 @@ public abstract sealed class CourseLab permits LayerLab, OwnBrokerLab {
      * Makes this the current lab, and tells the learner what to open.
      *
      * @param stepOrNull the step to begin at
-     * @param withOurs   begin with our code of the lab before
+     * @param withOurs   begin with our code as it is before that step
      */
     public abstract void start(Integer stepOrNull, boolean withOurs, LearnerContext context) throws IOException;
 

@@ -31,6 +31,8 @@ public final class LabProgress {
     SortedSet<Integer> given = new TreeSet<>();
     /** The steps whose finished code {@code lab solution} has shown. */
     SortedSet<Integer> solutions = new TreeSet<>();
+    /** True if a command has put files of our small broker into the project in this lab; otherwise null. */
+    Boolean taken;
     boolean moment;
     /** How many hints were shown, by step. */
     SortedMap<Integer, Integer> hints = new TreeMap<>();
@@ -71,7 +73,7 @@ public final class LabProgress {
     }
 
     /** False if the learner has only looked at the lab. */
-    boolean hasResults() {
+    public boolean hasResults() {
         return isFinished() || !green.isEmpty();
     }
 
@@ -96,6 +98,10 @@ public final class LabProgress {
 
     public boolean wasSolutionShown(int step) {
         return solutions.contains(step);
+    }
+
+    public boolean wasOursTaken() {
+        return Boolean.TRUE.equals(taken);
     }
 
     public boolean isMomentGreen() {

@@ -3,6 +3,7 @@ package brokerfromscratch.lab.course;
 import brokerfromscratch.lab.steps.LabFile;
 import java.nio.file.Files;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The part of {@code lab start} that is the same for all labs. */
 record LabStart(CourseLab lab, LearnerContext context) {
@@ -16,6 +17,11 @@ record LabStart(CourseLab lab, LearnerContext context) {
      * @param place returns where the learner writes a step
      */
     void tell(Function<LabFile.Step, String> place) {
+        tell(() -> context.step(lab.file(), null), place);
+    }
+
+    /** The same for any step. It is not asked for if the lab has none. */
+    void tell(Supplier<LabFile.Step> step, Function<LabFile.Step, String> place) {
         var file = lab.file();
         context.terminal().say("%s", Paragraph.indented("", "Lab " + lab.folder() + ": " + file.learn()));
         context.terminal().say("%s", Paragraph.indented("", "The moment at its end: " + file.moment()));
@@ -28,12 +34,11 @@ record LabStart(CourseLab lab, LearnerContext context) {
             context.terminal().say("This lab has no steps. Read %s",
                 context.repository().show(lab.home().resolve("README.adoc")));
         } else {
-            sayWhatToOpen(file, place);
+            sayWhatToOpen(file, step.get(), place);
         }
     }
 
-    private void sayWhatToOpen(LabFile file, Function<LabFile.Step, String> place) {
-        var step = context.step(file, null);
+    private void sayWhatToOpen(LabFile file, LabFile.Step step, Function<LabFile.Step, String> place) {
         var terminal = context.terminal();
         var chapter = Chapter.of(lab);
         var section = chapter.sectionOf(step.number(), "");

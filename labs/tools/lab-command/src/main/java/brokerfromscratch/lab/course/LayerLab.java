@@ -39,7 +39,7 @@ public final class LayerLab extends CourseLab {
     public void start(Integer stepOrNull, boolean withOurs, LearnerContext context) throws IOException {
         var file = file();
         if (withOurs) {
-            throw new WrongUse("--ours is for labs 32 to 38. In the others, our code stands in anyway");
+            throw new WrongUse("--ours is for labs 31 to 38. In the others, our code stands in anyway");
         }
         var opening = new LabStart(this, context);
         opening.begin();

@@ -13,8 +13,9 @@ import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.Pieces;
 import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -22,8 +23,23 @@ import java.util.Set;
  * one project, which has only the learner's code.
  */
 public final class OwnBrokerLab extends CourseLab {
+    private Pieces pieces;                          // null until they are needed
+
     OwnBrokerLab(Repository repository, Row row) {
         super(repository, row);
+    }
+
+    /** Returns the pieces of all eight labs. The first call reads them, which is too slow to do for every command. */
+    public synchronized Pieces pieces() {
+        if (pieces == null) {
+            try {
+                pieces = Pieces.read(solution());
+            } catch (IllegalArgumentException | UncheckedIOException e) {
+                throw new LabException("our broker in %s was changed or is incomplete: %s"
+                    .formatted(repository().show(solution()), e.getMessage()), e);
+            }
+        }
+        return pieces;
     }
 
     /** Returns our broker as it is before this lab. */
@@ -38,46 +54,33 @@ public final class OwnBrokerLab extends CourseLab {
 
     /** Returns our broker as it is after a step of this lab. */
     public OwnBrokerSource oursAfter(int step) {
-        return new OwnBrokerSource(Pieces.read(solution()).programAfter(Integer.parseInt(lab()), step));
+        return new OwnBrokerSource(pieces().programAfter(Integer.parseInt(lab()), step));
     }
 
     @Override
     public void start(Integer stepOrNull, boolean withOurs, LearnerContext context) throws IOException {
-        if (stepOrNull != null) {
-            throw new WrongUse("in labs 31 to 38, all code is yours, so no step can be filled in. To check one step alone: "
-                + LearnerContext.type("check", lab(), stepOrNull));
-        }
+        var step = withOurs || stepOrNull != null ? file().step(Objects.requireNonNullElse(stepOrNull, 1))
+            : context.step(file(), null);
         if (withOurs) {
-            beginWithOurs(context.terminal());
+            new OwnBrokerStep(this, step.number(), context).takeBefore();
         }
         var opening = new LabStart(this, context);
         opening.begin();
-        opening.tell(step -> repository().show(sources().resolve("Main.java")));
-        offerOurs(context.terminal());
+        opening.tell(() -> step, any -> repository().show(isEmpty() ? sources().resolve("Main.java") : sources()));
+        context.terminal().say("  guided  open \"The guided way\" there: it builds this step line by line");
+        offerOurs(step.number(), context.terminal());
     }
 
-    /** Fills the empty project with our code of the lab before. It never replaces a line of the learner's. */
-    private void beginWithOurs(Terminal terminal) throws IOException {
-        var before = oursBefore();
-        if (!isEmpty()) {
-            throw new LabException("your project has code of your own, which stays as it is. To begin with ours, first run "
-                + LearnerContext.type("reset", lab()) + ": it saves your files, and shows where");
-        }
-        new StarterFiles(this, before.files()).write(List.copyOf(before.files().keySet()));
-        terminal.say("Your project has our code as it is before this lab. From here on, it is yours.");
-        terminal.say("");
-    }
-
-    /** Says how to begin without the evenings before, if the learner has not done them. */
-    private void offerOurs(Terminal terminal) {
-        if (isEmpty() && !oursBefore().equals(OwnBrokerSource.EMPTY)) {
-            terminal.say("%nYour project is empty, and this lab continues the ones before it. Begin with %s,",
-                LearnerContext.type("start", OwnBrokerSource.FIRST_LAB));
-            terminal.say("or take our code of those: %s", LearnerContext.type("start", lab(), "--ours"));
+    /** Says how to begin without the steps before, if the learner has not done them. */
+    private void offerOurs(int step, Terminal terminal) {
+        if (isEmpty() && (step > 1 || Integer.parseInt(lab()) != OwnBrokerSource.FIRST_LAB)) {
+            terminal.say("%nYour project is empty, but this step continues the ones before it.");
+            terminal.say("Begin with %s, or take our code of those: %s", LearnerContext.type("start", OwnBrokerSource.FIRST_LAB),
+                LearnerContext.type("start", lab(), step, "--ours"));
         }
     }
 
-    private boolean isEmpty() {
+    boolean isEmpty() {
         var files = starters();
         return files.changed().stream().allMatch(files::isMissing);
     }
@@ -101,7 +104,7 @@ public final class OwnBrokerLab extends CourseLab {
 
     @Override
     public AnswerKey answerKey() {
-        return new AnswerKey.OfOwnBroker(this, Course.of(repository()).ownBrokerLabs());
+        return new AnswerKey.OfOwnBroker(this);
     }
 
     @Override
@@ -109,17 +112,9 @@ public final class OwnBrokerLab extends CourseLab {
         return new StarterFiles(this, OwnBrokerSource.EMPTY.files());
     }
 
-    /** Shows our files of a step as they are after this lab, and says where the others are. */
     @Override
     public void showSolution(LabFile.Step step, LearnerContext context) throws IOException {
-        var ours = oursAfter();
-        var folder = ours.writeTo(home().resolve("target/ours-after-" + lab()));
-        for (var name : step.file().split(", ")) {
-            context.terminal().say("%n%s", name);
-            context.terminal().say("%s", ours.files().get(packageName() + "/" + name)
-                .replaceAll("(?m)^(package|import) .*\\n+", "").stripTrailing());
-        }
-        context.terminal().say("%nThis is one design of many. All our files after this lab: %s", repository().show(folder));
+        new OwnBrokerStep(this, step.number(), context).show();
     }
 
     /** The failure is our own broker as it is before the lab. */

@@ -232,6 +232,7 @@ public final class Progress {
         changeLab(lab, progress -> {
             progress.green.clear();
             progress.given.clear();
+            progress.taken = null;
             progress.moment = false;
             progress.finished = null;
         });
@@ -253,6 +254,10 @@ public final class Progress {
 
     public void solutionShown(String lab, int step) {
         changeLab(lab, progress -> progress.solutions.add(step));
+    }
+
+    void oursTaken(String lab) {
+        changeLab(lab, progress -> progress.taken = true);
     }
 
     private void changeLab(String lab, Consumer<LabProgress> change) {

@@ -28,7 +28,7 @@ public record StarterFiles(CourseLab lab, Map<String, String> texts) {
      * @return the folder with the saved files; empty if there was nothing to save
      */
     public Optional<Path> restore(List<String> names) throws IOException {
-        return restore(names, lab.aside().resolve(LocalDateTime.now().format(DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss"))));
+        return restore(names, asideNow());
     }
 
     /** The same, with the folder to save them in. */
@@ -37,6 +37,16 @@ public record StarterFiles(CourseLab lab, Map<String, String> texts) {
             : Optional.of(save(root(), names.stream().filter(name -> !isMissing(name)).toList(), folder));
         write(names);
         return saved;
+    }
+
+    /** Copies all sources of the learner, and returns the folder with the copies. */
+    Path saveAll() throws IOException {
+        var names = MarkedLayer.sourceFiles(root()).stream().map(file -> MarkedLayer.name(root(), file)).toList();
+        return save(root(), names, asideNow());
+    }
+
+    private Path asideNow() {
+        return lab.aside().resolve(LocalDateTime.now().format(DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss")));
     }
 
     /** Makes these files what they are here, without saving anything. */

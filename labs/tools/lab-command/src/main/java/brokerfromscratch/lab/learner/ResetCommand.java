@@ -1,5 +1,7 @@
 package brokerfromscratch.lab.learner;
 
+import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.StarterFiles;
@@ -11,6 +13,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "reset", description = {
     "Restores the original files of a lab, or one of them. It first saves yours, and shows where.",
+    "Labs 31 to 38 share one project, so ./lab reset 31 begins all of them again.",
     "Example: ./lab reset 02, or ./lab reset 02 Segment.java"})
 public final class ResetCommand extends LearnerCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
@@ -35,19 +38,27 @@ public final class ResetCommand extends LearnerCommand {
                 ? "all files of lab " + lab.folder() + " are" : typedFile + " is");
             return 0;
         }
-        reset(lab, given, changed, context);
-        if (typedFile == null) {
-            context.course().labs().stream().filter(each -> each.home().equals(lab.home()))
-                .forEach(each -> context.progress().begunAgain(each.lab()));
+        var sharing = context.course().labs().stream().filter(each -> typedFile == null && each.home().equals(lab.home()))
+            .map(CourseLab::lab).toList();
+        var green = sharing.stream().filter(each -> context.progress().lab(each).hasResults()).toList();
+        if (green.stream().anyMatch(each -> sharing.indexOf(each) < sharing.indexOf(lab.lab()))) {
+            throw new LabException(("nothing was reset, because that would empty the project of %s, and clear the green steps.%n"
+                + "To begin only this lab again, with our code of those before it: %s%nTo begin all of them again: %s")
+                .formatted(Course.inWords(green), LearnerContext.type("start", lab.lab(), "--ours"),
+                    LearnerContext.type("reset", sharing.get(0))));
         }
+        reset(given, changed, context);
+        sharing.forEach(context.progress()::begunAgain);
+        if (sharing.size() > 1 && !green.isEmpty()) {
+            context.terminal().say("The steps of %s are open again.", Course.inWords(green));
+        }
+        context.terminal().say("Continue: %s", LearnerContext.type("start", lab.lab()));
         return 0;
     }
 
-    private static void reset(CourseLab lab, StarterFiles given, List<String> changed, LearnerContext context)
-            throws IOException {
+    private static void reset(StarterFiles given, List<String> changed, LearnerContext context) throws IOException {
         var saved = given.restore(changed);
         context.terminal().say("Restored: %s", changed.stream().map(StarterFiles::simple).collect(Collectors.joining(", ")));
         saved.ifPresent(folder -> context.terminal().say("Your files are saved in %s", context.repository().show(folder)));
-        context.terminal().say("Continue: %s", LearnerContext.type("start", lab.lab()));
     }
 }

@@ -1,20 +1,30 @@
 package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.course.OwnBrokerStep;
 import java.io.IOException;
+import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "solution", description = {
     "Shows the finished code of a step, to compare it with yours or to go on when the hints were not enough.",
-    "Example: ./lab solution 02 3"})
+    "In labs 31 to 38, it shows all that the step changes in our broker, and where the complete program is.",
+    "Example: ./lab solution 02 3, ./lab solution 38 3 --take, or ./lab solution 31 1 --take Frames.java"})
 public final class SolutionCommand extends LearnerCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN", description = "The lab (default: the current one).")
     private String typed;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "STEP", description = "The step (default: the first open one).")
     private String typedStep;
+
+    @Option(names = "--take", arity = "0..*", paramLabel = "FILE", description = "Labs 31 to 38: save a copy of your sources, "
+        + "and take our program as it is after the step, or only these files of it. Your progress stays.")
+    private List<String> take;
 
     @Override
     int at(LearnerContext context) throws IOException {
@@ -23,9 +33,16 @@ public final class SolutionCommand extends LearnerCommand {
             throw new LabException("lab " + lab.folder() + " has no finished code to show");
         }
         var step = context.step(lab.file(), typedStep);
-        context.terminal().say("Lab %s, step %d: %s", lab.folder(), step.number(), step.title());
-        lab.showSolution(step, context);
-        context.progress().solutionShown(lab.lab(), step.number());
+        if (take == null) {
+            context.terminal().say("Lab %s, step %d: %s", lab.folder(), step.number(), step.title());
+            lab.showSolution(step, context);
+            context.progress().solutionShown(lab.lab(), step.number());
+        } else if (lab instanceof OwnBrokerLab own && typedStep != null) {
+            new OwnBrokerStep(own, step.number(), context).takeAfter(take);
+        } else {
+            throw new WrongUse("--take comes after one of the labs 31 to 38 and a step, as in "
+                + LearnerContext.type("solution 33 2 --take"));
+        }
         return 0;
     }
 }

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.learner;
 
+import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.LearnerContext;
 import java.io.IOException;
 import picocli.CommandLine.Command;
@@ -9,22 +10,30 @@ import picocli.CommandLine.Parameters;
 @Command(name = "start", description = {
     "Starts a lab: shows its goal, the file and the line to open, and the next command.",
     "Without NN, it continues where you stopped. The other commands use this lab if you do not name one.",
-    "With --step, it opens the lab at that step: the steps before it get the finished code, unless yours is green.",
-    "Example: ./lab start 02, or ./lab start 02 --step 3"})
+    "With a step, it opens the lab there: the steps before it get the finished code, unless yours is green.",
+    "In labs 31 to 38, only --ours changes your files.",
+    "Example: ./lab start 02, ./lab start 02 --step 3, or ./lab start 33 2 --ours"})
 public final class StartCommand extends LearnerCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
         description = "The lab: 2, 02, segments or 02-segments.")
     private String typed;
 
-    @Option(names = "--step", paramLabel = "N", description = "Begin at this step.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "STEP", description = "Begin at this step.")
     private Integer step;
 
-    @Option(names = "--ours", description = "Labs 32 to 38: fill your empty project with our code of the lab before.")
+    @Option(names = "--step", paramLabel = "N", description = "The same as STEP.")
+    private Integer stepOption;
+
+    @Option(names = "--ours", description = "Labs 31 to 38: save a copy of your sources, and replace them with our program "
+        + "as it is before the step (default: step 1). Your progress stays.")
     private boolean ours;
 
     @Override
     int at(LearnerContext context) throws IOException {
-        context.existingLab(typed == null ? whereYouWere(context) : typed).start(step, ours, context);
+        if (step != null && stepOption != null) {
+            throw new WrongUse("name the step only once, with or without --step");
+        }
+        context.existingLab(typed == null ? whereYouWere(context) : typed).start(step == null ? stepOption : step, ours, context);
         return 0;
     }
 

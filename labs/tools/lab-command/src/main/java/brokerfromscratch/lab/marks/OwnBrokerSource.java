@@ -1,8 +1,11 @@
 package brokerfromscratch.lab.marks;
 
 import brokerfromscratch.lab.Folders;
+import com.github.difflib.DiffUtils;
+import com.github.difflib.UnifiedDiffUtils;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -23,12 +26,28 @@ public record OwnBrokerSource(Map<String, String> files) {
             }
         }
         """));
+    private static final int LINES_AROUND = 3;
 
     /** Returns these sources with one file changed. */
     public OwnBrokerSource with(String name, String text) {
         var changed = new TreeMap<>(files);
         changed.put(name, text);
         return new OwnBrokerSource(changed);
+    }
+
+    /** Returns the names of the files that an earlier program lacks, or has with another text. */
+    public List<String> changedSince(OwnBrokerSource earlier) {
+        return files.keySet().stream().filter(name -> !files.get(name).equals(earlier.files.get(name))).toList();
+    }
+
+    /** Returns the changes of a file that both programs have. Each line begins with +, - or a blank, as in a diff. */
+    public List<String> diffSince(OwnBrokerSource earlier, String name) {
+        var old = earlier.files.get(name).lines().toList();
+        var patch = DiffUtils.diff(old, files.get(name).lines().toList());
+        return UnifiedDiffUtils.generateUnifiedDiff(name, name, old, patch, LINES_AROUND).stream()
+            .dropWhile(line -> !line.startsWith("@@"))
+            .map(line -> line.replaceFirst("^@@ .* \\+(\\d+).*", " ... line $1").replaceFirst("^.", "$0 ").stripTrailing())
+            .toList();
     }
 
     /** Makes these files the only content of a folder, and returns it. */

@@ -1,19 +1,14 @@
 package brokerfromscratch.lab.publish;
 
 import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.Progress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Tells where the course's solution was used in a lab, from the saved progress and from the sources themselves. */
 final class SolutionUse {
-    /** Shorter lines are the same in everybody's code. */
-    private static final int SHORTEST_LINE = 20;
-
     private final LabSnapshot work;
     private final Progress progress;
     private final Map<String, String> written;
@@ -41,14 +36,14 @@ final class SolutionUse {
         return progress.lab(work.lab().lab()).givenSteps().contains(step);
     }
 
-    /** Returns sentences about Part VIII's project. Only its lines show whether {@code lab start --ours} has filled it in. */
+    /** Returns sentences about Part VIII's project. Typing the book's guided way is one of two ways to build it. */
     List<String> ofProject(Course course) {
         var sentences = new ArrayList<String>();
-        var ours = work.lab().answerKey().free(Set.of()).flatMap(SolutionUse::lines).collect(Collectors.toSet());
-        var all = written.values().stream().flatMap(SolutionUse::lines).toList();
-        var same = all.stream().filter(ours::contains).count();
-        if (same * 4 > all.size()) {
-            sentences.add("%d%% of its longer lines are also in the course's solution.".formatted(100 * same / all.size()));
+        work.lab().answerKey().percentOurs(written).ifPresent(percent -> sentences.add(percent
+            + "% of its longer lines are also in the course's broker, which the book builds with its reader, line by line."));
+        var taken = course.ownBrokerLabs().stream().map(CourseLab::lab).filter(lab -> progress.lab(lab).wasOursTaken()).toList();
+        if (!taken.isEmpty()) {
+            sentences.add("In %s, I took finished files from the course.".formatted(Course.inWords(taken)));
         }
         var shown = course.ownBrokerLabs().stream().filter(lab -> lab.exists() && lab.file().steps().stream()
             .anyMatch(step -> progress.lab(lab.lab()).wasSolutionShown(step.number()))).map(lab -> "lab " + lab.lab()).toList();
@@ -56,10 +51,5 @@ final class SolutionUse {
             sentences.add("I have seen the course's solution of steps in %s.".formatted(String.join(", ", shown)));
         }
         return sentences;
-    }
-
-    private static Stream<String> lines(String source) {
-        return source.lines().filter(line -> !line.matches("(import|package) .*")).map(line -> line.replaceAll("\\s", ""))
-            .filter(line -> line.length() >= SHORTEST_LINE);
     }
 }

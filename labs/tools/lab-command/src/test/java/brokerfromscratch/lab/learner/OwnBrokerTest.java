@@ -3,9 +3,17 @@ package brokerfromscratch.lab.learner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.pieces.Pieces;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,36 +21,115 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("The project of labs 31 to 38")
 class OwnBrokerTest {
     private static final String MAIN = "labs/31-38-own-broker/src/main/java/ownbroker/Main.java";
-    private static final String OURS = "solutions/31-38-own-broker/src/main/java/ownbroker/";
+    private static final Path COURSE = Path.of("../../..");
+    private static final Pieces OURS = Pieces.read(COURSE.resolve("solutions/31-38-own-broker"));
 
     @TempDir
     private Path root;
 
     @Test
-    @DisplayName("is offered our code of the lab before while it is empty, and gets it on request")
+    @DisplayName("is offered our code of the steps before while it is empty, and gets it on request")
     void beginsWithOurs() throws Exception {
         var course = course(root);
 
-        assertThat(course.say(new StartCommand(), "33")).contains("start 33 --ours");
-        assertThat(course.say(new StartCommand(), "33", "--ours")).doesNotContain("--ours");
+        assertThat(course.say(new StartCommand(), "31")).contains("guided way").doesNotContain("--ours");
+        assertThat(course.say(new StartCommand(), "33")).contains("start 33 1 --ours");
+        assertThat(course.say(new StartCommand(), "33", "--ours")).doesNotContain("--ours", "A copy");
 
-        assertThat(root.resolve(MAIN)).hasContent("class Main {\n    int records;\n}");
-        assertThat(root.resolve(MAIN).resolveSibling("Journal.java")).doesNotExist();
+        assertThat(project()).isEqualTo(OURS.programAfter(32, 3));
     }
 
     @Test
-    @DisplayName("never gets our code in place of the learner's, unless that was saved by a reset")
+    @DisplayName("gets our code before any step, and the learner keeps a copy of all sources, and the progress")
     void keepsTheirs() throws Exception {
+        var course = course(root);
+        course.write(MAIN.replace("Main", "net/Mine"), "class Mine {}");
+        course.finish("31");
+        var theirs = project();
+
+        var said = course.say(new StartCommand(), "33", "2", "--ours");
+
+        var copy = root.resolve(".lab/aside/31-38-own-broker").toFile().listFiles()[0];
+        assertThat(said).contains(copy.getName(), "Step 2 of 4");
+        assertThat(sourcesIn(copy.toPath())).isEqualTo(theirs);
+        assertThat(project()).isEqualTo(OURS.programAfter(33, 1));
+        assertThat(course.progress().lab("31").isFinished()).isTrue();
+        assertThat(course.progress().lab("33")).matches(lab -> lab.wasOursTaken() && !lab.hasResults());
+    }
+
+    @Test
+    @DisplayName("gets single files, or our whole program, as they are after a step")
+    void takes() throws Exception {
         var course = course(root);
         var theirs = course.write(MAIN, "class Main { int mine; }");
 
-        assertThatThrownBy(() -> course.say(new StartCommand(), "33", "--ours")).hasMessageContaining("reset 33");
-        assertThat(course.say(new SolutionCommand(), "33", "1")).contains("int disk;");
+        course.say(new SolutionCommand(), "31", "1", "--take", "Frames.java", "Request");
+        assertThat(project()).containsOnlyKeys("ownbroker/Main.java", "ownbroker/Frames.java", "ownbroker/Request.java");
         assertThat(theirs).hasContent("class Main { int mine; }");
 
-        course.say(new ResetCommand(), "33");
-        course.say(new StartCommand(), "33", "--ours");
-        assertThat(root.resolve(".lab/aside/31-38-own-broker")).isDirectoryRecursivelyContaining("glob:**Main.java");
+        course.say(new SolutionCommand(), "38", "3", "--take");
+        assertThat(project()).isEqualTo(OURS.programAfter(38, 3));
+    }
+
+    @Test
+    @DisplayName("stays unchanged if a step or a file does not exist")
+    void wrongUse() throws Exception {
+        var course = course(root);
+
+        assertThatThrownBy(() -> course.say(new StartCommand(), "33", "9", "--ours")).hasMessageContaining("no step 9");
+        assertThatThrownBy(() -> course.say(new SolutionCommand(), "33", "--take")).hasMessageContaining("and a step");
+        assertThatThrownBy(() -> course.say(new SolutionCommand(), "31", "1", "--take", "Frames", "Raft"))
+            .hasMessageContaining("no Raft.java");
+        assertThat(project()).isEqualTo(OwnBrokerSource.EMPTY.files());
+    }
+
+    @Test
+    @DisplayName("is compared with a step's solution, which shows each changed file with its imports")
+    void solution() throws Exception {
+        var course = course(root);
+        course.say(new SolutionCommand(), "33", "2", "--take");
+        course.write(MAIN, "// my comment\n" + project().get("ownbroker/Main.java"));
+        course.write(MAIN.replace("Main", "Journal"), project().get("ownbroker/Journal.java").replace("!=", "=="));
+
+        assertThat(course.say(new SolutionCommand(), "33", "2")).doesNotContain("Main.java", "Sequences")
+            .contains("==== Entry.java", "==== Journal.java", "ours-after-33-2")
+            .containsIgnoringWhitespaces("differs in Journal.java.");
+        assertThat(sourcesIn(root.resolve("labs/31-38-own-broker/target/ours-after-33-2"))).isEqualTo(OURS.programAfter(33, 2));
+        assertThat(course.say(new SolutionCommand(), "31", "2")).contains("Settings.java (a new file)", "- import java.net.URI;");
+    }
+
+    @Test
+    @DisplayName("loses the green steps of a lab only by a reset of that lab or an earlier one, which says so")
+    void reset() throws Exception {
+        var course = course(root);
+        var theirs = course.write(MAIN, "class Main { int mine; }");
+        course.finish("31");
+        course.finish("32");
+
+        assertThatThrownBy(() -> course.say(new ResetCommand(), "33")).hasMessageContainingAll("start 33 --ours", "reset 31");
+        assertThat(theirs).content().contains("mine");
+        assertThat(course.progress().lab("32").isFinished()).isTrue();
+
+        assertThat(course.say(new ResetCommand(), "31")).contains("labs 31 and 32 are open again");
+        assertThat(course.progress().lab("32").hasResults()).isFalse();
+    }
+
+    @Test
+    @DisplayName("has a route, which a newcomer is told of, and which ends with the examination")
+    void route() throws Exception {
+        var course = course(root);
+        var context = LearnerContext.at(course.repository(), Terminal.into(System.out));
+        assertThat(course.firstScreen()).contains("the short route", "lab --route scratch");
+
+        course.progress().routeChosen("scratch");
+        assertThat(course.firstScreen()).contains("0 of 8", "-> 31", "lab start 31").doesNotContain("after it", "anywhere");
+        assertThat(course.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
+
+        context.course().ownBrokerLabs().forEach(lab -> course.finish(lab.lab()));
+        assertThat(course.firstScreen()).contains("-> the finale", "lab check 38 --exam");
+
+        ProgressUpdate.examinationPassed(context);
+        assertThat(course.firstScreen()).contains("done; to repeat it", "--publish").doesNotContain("->");
     }
 
     @Test
@@ -64,14 +151,19 @@ class OwnBrokerTest {
     private static SmallCourse course(Path root) throws IOException {
         var course = new SmallCourse(root);
         course.write(MAIN, OwnBrokerSource.EMPTY.files().get("ownbroker/Main.java"));
-        course.write(OURS + "Main.java", "class Main {\n    int records; // since::32\n    int disk; // since::33\n}\n");
-        course.write(OURS + "Journal.java", "// since::33\nclass Journal {\n}\n");
-        for (var folder : new String[] {"32-own-records", "33-own-disk"}) {
-            course.write("labs/31-38-own-broker/steps/" + folder + ".yaml", """
-                {lab: "%s", name: %s, packageName: ownbroker, learn: all, moment: it works,
-                 steps: [{number: 1, title: Begin, kind: core, minutes: 10, file: Main.java}]}
-                """.formatted(folder.substring(0, 2), folder.substring(3)));
+        for (var folder : List.of("solutions/31-38-own-broker/src/main", "solutions/31-38-own-broker/pieces",
+                "labs/31-38-own-broker/steps")) {
+            Folders.fill(root.resolve(folder), sourcesIn(COURSE.resolve(folder)));
         }
         return course;
+    }
+
+    private Map<String, String> project() {
+        return sourcesIn(root.resolve("labs/31-38-own-broker/src/main/java"));
+    }
+
+    private static Map<String, String> sourcesIn(Path folder) {
+        return MarkedLayer.sourceFiles(folder).stream()
+            .collect(Collectors.toMap(file -> MarkedLayer.name(folder, file), MarkedLayer::text));
     }
 }

@@ -12,10 +12,10 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.stream.Collectors;
 import minibroker.runtime.TodoError;
 import picocli.CommandLine;
 
@@ -129,7 +129,7 @@ final class SmallCourse {
 
     void finish(String lab) {
         var file = desk("", System.out).course().lab(lab).file();
-        progress().checked(file, Map.of(1, true, 2, true, 3, true));
+        progress().checked(file, file.steps().stream().collect(Collectors.toMap(step -> step.number(), step -> true)));
         progress().momentChecked(file, true);
     }
 

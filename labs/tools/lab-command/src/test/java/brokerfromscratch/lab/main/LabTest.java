@@ -66,7 +66,7 @@ class LabTest {
     @DisplayName("answers wrong use with one line, which names what is wrong, and exit code 2")
     void wrongUse() {
         var calls = new String[][] {{"dmeo"}, {"demo", "--kep"}, {"demo", "--lines", "many"}, {"demo", "--lines", "0"},
-            {"run", "--port", "65536"}, {"run", "--data"}, {"run", "here"}, {"start", "02", "1"},
+            {"run", "--port", "65536"}, {"run", "--data"}, {"run", "here"}, {"start", "02", "1", "2"},
             {"hint", "02", "1", "2"}, {"hint", "--al"}, {"solution", "02", "1", "2"},
             {"reset", "02", "A.java", "B.java"}, {"which", "02"}, {"moment", "--all"}, {"author", "strters"}};
         for (var call : calls) {

@@ -3,8 +3,10 @@ package brokerfromscratch.lab.publish;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +51,19 @@ class ClaimsTest {
 
         Files.writeString(folder.resolve("result.txt"), "The cuts were not judged.\nPassed.");
         assertThat(ExamResult.read(0, folder).verdict()).contains("the part that was judged");
+    }
+
+    @Test
+    @DisplayName("says how much of a small broker is the book's, and whether files were taken instead of typed")
+    void guided() throws IOException {
+        var course = Course.of(new Repository(Path.of("../../..")));
+        var lab = course.ownBrokerLabs().get(0);
+        var work = LabSnapshot.read(lab, lab.oursAfter(1).writeTo(folder.resolve("typed")));
+        var use = new SolutionUse(work, Progress.of(new Repository(folder)));
+        assertThat(use.ofProject(course)).singleElement().asString().contains("100%", "the book builds");
+
+        Folders.write(folder.resolve(".lab/progress.json"), "{\"labs\": {\"31\": {\"taken\": true}}}");
+        assertThat(use.ofProject(course)).contains("In lab 31, I took finished files from the course.");
     }
 
     @Test

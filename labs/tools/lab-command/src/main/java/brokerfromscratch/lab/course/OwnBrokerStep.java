@@ -1,0 +1,86 @@
+package brokerfromscratch.lab.course;
+
+import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.marks.MarkedLayer;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Shows our code of a step in labs 31 to 38, or puts it into the learner's project. */
+public record OwnBrokerStep(OwnBrokerLab lab, int step, LearnerContext context) {
+    /** Prints all that the step changes, and writes the complete program into a folder beside the learner's sources. */
+    void show() throws IOException {
+        var before = lab.oursAfter(step - 1);
+        var after = lab.oursAfter(step);
+        for (var name : after.changedSince(before)) {
+            var isNew = !before.files().containsKey(name);
+            say("%n==== %s (%s)", StarterFiles.simple(name), isNew ? "a new file" : "+ is added, - is removed");
+            var lines = isNew ? after.files().get(name).lines().toList() : after.diffSince(before, name);
+            lines.forEach(line -> say("%s", line));
+        }
+        var folder = after.writeTo(lab.home().resolve("target/ours-after-" + lab.lab() + "-" + step));
+        say("%nThis is one design of many. The guided way explains it: %s", LearnerContext.type("book", lab.lab()));
+        say("Our complete program after this step, to compare with yours:%n  %s", context.repository().show(folder));
+        sayWhatDiffers(new StarterFiles(lab, after.files()));
+        say("To save your files, and take ours: %s", LearnerContext.type("solution", lab.lab(), step, "--take"));
+    }
+
+    private void sayWhatDiffers(StarterFiles ours) {
+        var different = ours.texts().keySet().stream().filter(name -> ours.isMissing(name)
+            || !bare(MarkedLayer.text(ours.path(name))).equals(bare(ours.texts().get(name)))).toList();
+        if (different.size() < ours.texts().size()) {
+            say("%s", Paragraph.indented("", "Apart from blanks, comments and imports, your project "
+                + (different.isEmpty() ? "has the same code." : "differs in " + inWords(different) + ".")));
+        }
+    }
+
+    /** Removes blanks, comments and imports, but leaves strings as they are. */
+    private static String bare(String source) {
+        return source.replaceAll("(\"[^\"\n]*\")|//.*|(?s:/\\*.*?\\*/)|\\bimport [^;]*;|\\s", "$1");
+    }
+
+    void takeBefore() throws IOException {
+        var ours = new StarterFiles(lab, lab.oursAfter(step - 1).files());
+        take(ours, ours.changed());
+        say("Your project has our program from before step %d. Your progress stays.%n", step);
+    }
+
+    /** @param typed the names of some files; empty for the complete program */
+    public void takeAfter(List<String> typed) throws IOException {
+        var ours = new StarterFiles(lab, lab.oursAfter(step).files());
+        var names = typed.stream().map(name -> named(name, ours)).toList();
+        take(ours, names.isEmpty() ? ours.changed() : names.stream().filter(ours::isChanged).toList());
+        say("%s", Paragraph.indented("", "Your project has our " + (names.isEmpty() ? "program" : inWords(names))
+            + " from after step " + step + ". Your progress stays."));
+    }
+
+    private String named(String typed, StarterFiles ours) {
+        var names = List.copyOf(ours.texts().keySet());
+        var wanted = typed.endsWith(".java") ? typed : typed + ".java";
+        return names.stream().filter(name -> StarterFiles.simple(name).equalsIgnoreCase(wanted)).findFirst().orElseThrow(
+            () -> new WrongUse("our program has no %s after this step. Its files: %s".formatted(wanted, inWords(names))));
+    }
+
+    private void take(StarterFiles ours, List<String> names) throws IOException {
+        if (names.isEmpty()) {
+            return;
+        }
+        if (!lab.isEmpty()) {
+            say("A copy of all your sources is in%n  %s", context.repository().show(ours.saveAll()));
+        }
+        // Delete first, because on Windows and macOS, their server.java is the same file as our Server.java.
+        ours.write(names.stream().sorted(Comparator.comparing(ours.texts()::containsKey)).toList());
+        if (!lab.isEmpty()) {
+            context.progress().oursTaken(lab.lab());
+        }
+    }
+
+    private static String inWords(List<String> names) {
+        return names.stream().map(StarterFiles::simple).collect(Collectors.joining(", "));
+    }
+
+    private void say(String format, Object... values) {
+        context.terminal().say(format, values);
+    }
+}
