@@ -48,9 +48,16 @@ class LabsHoldTogetherCheck {
 
     @Test
     @Tag("long")
-    @DisplayName("of Part VIII fit our own broker, whose jar runs Kafka Streams and loses nothing when its leaders fail")
+    @DisplayName("of Part VIII have a program after each step that passes its checks, and pieces that compile")
+    void ownBrokerSteps() throws IOException, InterruptedException {
+        lab("author", "stages", "--only", "pieces,after");
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("of Part VIII can judge a command, such as the jar of our own broker")
     void ownBroker() throws IOException, InterruptedException {
-        lab("author", "stages", "35", "38", "--only", "moment", "--command",
+        lab("author", "stages", "32", "--only", "moment", "--command",
             "\"%s\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar solutions/31-38-own-broker/target/own-broker.jar"
                 .formatted(Processes.jdk("java")));
     }

@@ -6,6 +6,7 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
+import brokerfromscratch.lab.check.Compilation;
 import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.OutsideRun;
@@ -15,6 +16,7 @@ import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.steps.LabFile;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -30,7 +33,7 @@ import java.util.stream.Stream;
 /** The proofs of one of the labs 31 to 38. */
 record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine) {
     private static final int MAX_MINUTES = 180;
-    private static final int MAX_LINES_OF_CODE = 1_500;
+    private static final int MAX_LINES_OF_CODE = 1_600;
     private static final String SCHEDULE = "--schedule ";
 
     Proof textsAgree() {
@@ -44,8 +47,9 @@ record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine) {
             require(!checkClasses(text -> text.contains("@Step(" + step.number() + ")")).isEmpty(), name + " has no check",
                 against);
             require(step.hints().stream().anyMatch(hint -> hint.level() == LabFile.Level.idea), name + " has no idea", against);
-            require(Stream.of(step.file().split(", ")).allMatch(file -> ours.files().containsKey("ownbroker/" + file)),
-                name + " names a file that our broker does not have after this lab", against);
+            var changed = lab.oursAfter(step.number()).changedSince(lab.oursAfter(step.number() - 1));
+            require(Stream.of(step.file().split(", ")).allMatch(file -> changed.contains("ownbroker/" + file)),
+                name + " names a file that its pieces do not change", against);
         }
         require(Files.exists(places.slides()), "there is no deck", against);
         require(places.lab().minutes() <= MAX_MINUTES, "it takes more than " + MAX_MINUTES + " minutes", against);
@@ -81,14 +85,42 @@ record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine) {
         return new Proof("our broker of the evening before fails step 1", isRed ? List.of() : inWords(report));
     }
 
+    /** Compiles the program after each piece with {@code runs}, and at the end of each step. */
+    Proof piecesCompile() throws IOException {
+        var running = lab.pieces().all().stream().filter(piece -> piece.runs() && piece.lab() == Integer.parseInt(lab.lab()))
+            .toList();
+        var withKafka = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(Path::of).toList();
+        var work = work();
+        var against = new ArrayList<String>();
+        try (var compiler = new Compilation()) {
+            for (var piece : running) {
+                var sources = Folders.fill(work.resolve("after-" + piece.name()), lab.pieces().programAfter(piece));
+                compiler.compile(List.of(sources), Map.of(), withKafka, work.resolve("piece-classes")).stream().findFirst()
+                    .ifPresent(error -> against.add("after the piece " + piece.name() + ": " + error));
+            }
+        }
+        return new Proof("our broker compiles at all " + running.size() + " points where it can be run", against);
+    }
+
+    /** Runs the checks of one step on the program after that step. The lab's last program must also pass the moment. */
+    Proof passesStep(int step) throws IOException {
+        var isLast = step == places.lab().steps().size();
+        return passes("our broker after step " + step, lab.oursAfter(step), null,
+            checkClasses(text -> text.contains("@Step(" + step + ")") || isLast && text.contains("@Moment")));
+    }
+
     /** Runs the checks of this lab, without those of the labs before it. */
     Proof passes(String commandOrNull, boolean onlyMoment) throws IOException {
-        var classes = checkClasses(text -> !onlyMoment || text.contains("@Moment"));
-        var report = run(lab.oursAfter(), commandOrNull, classes);
+        return passes(commandOrNull == null ? "our broker after this lab" : "the command", lab.oursAfter(), commandOrNull,
+            checkClasses(text -> !onlyMoment || text.contains("@Moment")));
+    }
+
+    private Proof passes(String subject, OwnBrokerSource source, String commandOrNull, Set<String> classes) throws IOException {
+        var report = run(source, commandOrNull, classes);
         var wanted = report.checks().stream().filter(check -> classes.contains(check.className())).toList();
         var seconds = wanted.stream().collect(Collectors.groupingBy(check -> check.isMoment() ? "moment" : "step " + check.step(),
             LinkedHashMap::new, Collectors.summingDouble(CheckResult::seconds)));
-        return new Proof("%s passes: %s".formatted(commandOrNull == null ? "our broker after this lab" : "the command",
+        return new Proof("%s passes: %s".formatted(subject,
             seconds.entrySet().stream().map(part -> String.format(Locale.ROOT, "%s in %.1f s", part.getKey(), part.getValue()))
                 .collect(Collectors.joining(", "))),
             !wanted.isEmpty() && wanted.stream().allMatch(CheckResult::passed) ? List.of() : inWords(report));

@@ -21,18 +21,19 @@ import picocli.CommandLine.Parameters;
 
 /** Runs the proofs of labs 31 to 38. */
 @Command(name = "stages", description = {
-    "Proves labs 31 to 38: their texts agree, our broker fails a lab before it and passes after it, and each mistake is caught.",
+    "Proves labs 31 to 38: their texts agree, our broker fails a lab before it, compiles wherever the book runs it,",
+    "and passes each step's checks as it is after that step, and each mistake is caught.",
     "The exit code is 1 if a proof fails."})
 public final class StagesCommand implements AuthorTool {
-    private enum Part { texts, before, after, moment, mistake, mistakes, exam }
+    private enum Part { texts, pieces, before, after, moment, mistake, mistakes, exam }
 
     @Parameters(paramLabel = "NN", arity = "0..*", description = "The numbers of labs (default: all).")
     private List<String> labs = List.of();
 
     @Option(names = "--only", paramLabel = "PART", split = ",",
-        description = "Some of: texts, before, after, moment (of after, only this), mistakes, mistake (only the first), "
+        description = "Some of: texts, pieces, before, after, moment (of after, only this), mistakes, mistake (only the first), "
             + "exam (of lab 38).")
-    private Set<Part> parts = EnumSet.of(Part.texts, Part.before, Part.after, Part.mistakes);
+    private Set<Part> parts = EnumSet.of(Part.texts, Part.pieces, Part.before, Part.after, Part.mistakes);
 
     @Option(names = "--command", paramLabel = "COMMAND",
         description = "For after, moment and exam: another broker, such as the finished one. It must pass the same checks.")
@@ -69,10 +70,17 @@ public final class StagesCommand implements AuthorTool {
         if (parts.contains(Part.texts)) {
             tell(proofs.textsAgree());
         }
+        if (parts.contains(Part.pieces)) {
+            tell(proofs.piecesCompile());
+        }
         if (parts.contains(Part.before)) {
             tell(proofs.failsBefore());
         }
-        if (parts.contains(Part.after) || parts.contains(Part.moment)) {
+        if (parts.contains(Part.after) && apache == null && command == null) {
+            for (var step : proofs.places().lab().steps()) {
+                tell(proofs.passesStep(step.number()));
+            }
+        } else if (parts.contains(Part.after) || parts.contains(Part.moment)) {
             tell(proofs.passes(apache == null ? command : commandForApache(), !parts.contains(Part.after)));
         }
         var count = mistakesToProve();
