@@ -24,6 +24,7 @@ public final class Brokers {
     private static final int SECONDS_IN_A_CLUSTER = 20;
     /** Apache Kafka, or a command that compiles first, needs longer for everything after a start. */
     private static final int FACTOR_FOR_COMMANDS = 4;
+    private static final Duration TIME_TO_END = Duration.ofMillis(500);
     private static final int OUTPUT_LINES = 9;
 
     /** A learner's program needs none of these settings. They let the same checks pass on mini-broker and on Apache Kafka. */
@@ -206,14 +207,14 @@ public final class Brokers {
     /** Fails if a program has ended or has sent a wrong response. */
     void watch() {
         programs.values().forEach(JudgedNode::watch);
-        transcript.watch();
-    }
-
-    /** The same, but waits briefly first, because a program that crashes can close its connections before it has ended. */
-    void watchAfterFailure() {
-        Patience.atMost(Duration.ofSeconds(1),
-            () -> !transcript.hasFailure() || programs.values().stream().anyMatch(JudgedNode::hasEnded));
-        watch();
+        try {
+            transcript.watch();
+        } catch (AssertionError wrong) {
+            // A program that crashes can close its connections before it has ended, and its end explains more.
+            Patience.atMost(TIME_TO_END, () -> programs.values().stream().anyMatch(JudgedNode::hasEnded));
+            programs.values().forEach(JudgedNode::watch);
+            throw wrong;
+        }
     }
 
     // ---- for the clients ----

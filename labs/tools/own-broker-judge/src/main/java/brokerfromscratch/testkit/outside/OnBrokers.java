@@ -51,7 +51,7 @@ public @interface OnBrokers {
         /** A wrong response or the end of a program is the cause of whatever a client has thrown after it. */
         @Override
         public void handleTestExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
-            brokers(context).watchAfterFailure();
+            brokers(context).watch();
             throw thrown;
         }
 

@@ -92,10 +92,6 @@ final class Transcript {
         }
     }
 
-    synchronized boolean hasFailure() {
-        return failure != null;
-    }
-
     synchronized Optional<Exchange> find(int correlationId) {
         for (var older = lines.descendingIterator(); older.hasNext();) {
             var exchange = older.next().exchange;
