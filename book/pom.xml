@@ -144,12 +144,15 @@
                 <root>${project.basedir}/../labs/18-raft-log/src/test/java</root>
                 <root>${project.basedir}/../labs/07-groups/src/test/java</root>
                 <root>${project.basedir}/../labs/29-two-sites/src/test/java</root>
-                <!-- likewise, only this package of the lab command -->
-                <root>${project.basedir}/../labs/tools/lab-command/src/main/java/brokerfromscratch/lab/pieces</root>
+                <!-- likewise, for the pieces of the small broker -->
+                <root>${project.basedir}/../labs/tools/lab-command/src/main/java</root>
               </compileSourceRoots>
+              <includes>
+                <include>brokerfromscratch/book/**/*.java</include>
+                <include>brokerfromscratch/testkit/**/*.java</include>
+                <include>brokerfromscratch/lab/pieces/*.java</include>
+              </includes>
               <excludes>
-                <exclude>minibroker/**</exclude>
-                <exclude>workbook/**</exclude>
                 <exclude>**/shell/*</exclude>
                 <exclude>**/Outages.java</exclude>
               </excludes>
