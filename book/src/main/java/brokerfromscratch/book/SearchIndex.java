@@ -67,7 +67,8 @@ final class SearchIndex {
     private static String entry(Page page, String anchor, String title, String html) {
         var teaches = LINKED_TERM.matcher(html).results().map(link -> Html.quoted(link.group(1)))
             .collect(Collectors.joining(","));
+        var text = Html.text(LEFT_OUT.matcher(html).replaceAll(""));
         return "{id:%s,page:%s,title:%s,teaches:[%s],text:%s},\n".formatted(Html.quoted(page.target() + anchor),
-            Html.quoted(page.title()), Html.quoted(title), teaches, Html.quoted(Html.text(LEFT_OUT.matcher(html).replaceAll(""))));
+            Html.quoted(page.title()), Html.quoted(title), teaches, Html.quoted(text));
     }
 }
