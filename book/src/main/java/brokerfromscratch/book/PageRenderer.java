@@ -90,7 +90,9 @@ final class PageRenderer implements AutoCloseable {
         asciidoctor.javaExtensionRegistry().treeprocessor(new PaperBlocks()).treeprocessor(new Treeprocessor() {
             @Override
             public Document process(Document document) {
-                drawn.run();
+                if (backend.equals(document.getAttribute("backend"))) {      // each piece is coloured as a document in HTML
+                    drawn.run();
+                }
                 return document;
             }
         });
