@@ -99,7 +99,7 @@ final class PieceBlocks extends BlockMacroProcessor {
         java.coloured(listing.piece().added()).forEach(line -> lines.add("+ " + inBlack(line)));
         JavaLines.plain(listing.below()).forEach(line -> lines.add("  " + around(line, GREY)));
         var block = createBlock(parent, "listing", lines);
-        block.setSubstitutions();
+        block.setAttribute("subs", "none", true);
         block.setId(id);
         block.setTitle(listing.heading());
         block.setAttribute("autofit-option", "", true);
