@@ -41,6 +41,7 @@
   - name: create-partitions
     file: Topics.java
     from: "byName.put("
+    runs: true
     replaces: |
       byName.put(topic.name(), count);
 
