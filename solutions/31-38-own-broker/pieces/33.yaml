@@ -4,33 +4,6 @@
   - name: state
     file: State.java
 
-  - name: entry
-    file: Entry.java
-
-  - name: journal
-    file: Journal.java
-
-  - name: journal-open
-    file: Journal.java
-    from: "Journal(Path folder)"
-    to: "private long end()"
-
-  - name: journal-append
-    file: Journal.java
-    from: "void append("
-    to: "int crcOf("
-
-  - name: disk
-    file: Disk.java
-
-  - name: force
-    file: Journal.java
-    from: "void force()"
-
-  - name: log-dir
-    file: Settings.java
-    from: "Path logDir()"
-
   - name: single-node
     file: SingleNode.java
 
@@ -68,6 +41,48 @@
     runs: true
     replaces: |
       var broker = new Broker(settings.self());
+
+  - name: entry
+    file: Entry.java
+
+  - name: journal
+    file: Journal.java
+
+  - name: journal-open
+    file: Journal.java
+    from: "Journal(Path folder)"
+    to: "private long end()"
+
+  - name: disk
+    file: Disk.java
+
+  - name: journal-append
+    file: Journal.java
+    from: "void append("
+    to: "int crcOf("
+
+  - name: force
+    file: Journal.java
+    from: "void force()"
+
+  - name: log-dir
+    file: Settings.java
+    from: "Path logDir()"
+
+  - name: write-ahead
+    file: SingleNode.java
+    from: "private final Journal journal"
+    to: "ApiMessage commit("
+    runs: true
+    replaces: |
+
+      SingleNode(Settings settings, State state) {
+          this.state = state;
+      }
+
+      ApiMessage commit(Request request) {
+          return state.apply(request);
+      }
 
   - name: journal-read
     file: Journal.java
