@@ -68,7 +68,11 @@
   - name: session
     file: Member.java
     from: "boolean isWaiting"
-    to: "void renewSession("
+    to: "long sessionEndsAtMs"
+
+  - name: renew-session
+    file: Member.java
+    from: "void renewSession("
 
   - name: heartbeat-renews
     file: Group.java
@@ -80,6 +84,7 @@
     file: Group.java
     from: "member.isWaiting = true"
     to: "member.renewSession()"
+    runs: true
     replaces: |
       while (mustWait.getAsBoolean() && members.containsKey(member.id)) {
           state.await(member.request.sessionTimeoutMs());
@@ -102,13 +107,13 @@
     file: GroupRequests.java
     from: "void tick("
 
-  - name: every-tick
-    file: State.java
-    from: "void everyTick("
-
   - name: tick-interval
     file: State.java
     from: "long TICK_MS"
+
+  - name: every-tick
+    file: State.java
+    from: "void everyTick("
 
   - name: start-ticks
     file: Broker.java

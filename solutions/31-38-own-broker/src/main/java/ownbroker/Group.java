@@ -53,8 +53,9 @@ final class Group {
         }
     }
 
-    JoinGroupResponseData join(JoinGroupRequestData asked) {
-        var member = asked.memberId().isEmpty() ? new Member() : requireMember(asked.memberId());
+    JoinGroupResponseData join(JoinGroupRequestData asked, String clientId) {
+        var isNew = asked.memberId().isEmpty();
+        var member = isNew ? new Member(clientId) : requireMember(asked.memberId());
         if (sharedProtocol(asked).isEmpty()) {
             throw Errors.INCONSISTENT_GROUP_PROTOCOL.exception();
         }
@@ -179,7 +180,8 @@ final class Group {
         var group = new DescribedGroup().setProtocolType("consumer");
         for (var member : members.values()) {
             group.members().add(new DescribedGroupMember()
-                .setMemberId(member.id).setMemberAssignment(member.assignment));
+                .setMemberId(member.id).setClientId(member.clientId)
+                .setMemberAssignment(member.assignment));
         }
         return group.setGroupState(members.isEmpty() ? "Empty" : switch (phase) {
             case STABLE -> "Stable";

@@ -35,7 +35,7 @@ final class GroupRequests {
 
     JoinGroupResponseData join(Request request) {
         var asked = request.data(JoinGroupRequestData.class);
-        return group(asked.groupId()).join(asked);
+        return group(asked.groupId()).join(asked, request.header().clientId());
     }
 
     SyncGroupResponseData sync(Request request) {

@@ -8,7 +8,9 @@ import org.apache.kafka.common.message.JoinGroupResponseData.JoinGroupResponseMe
 /** What a group knows about one consumer. */
 final class Member {
     /** It is random, so that a member from before a restart is never mistaken for a new one. */
-    final String id = UUID.randomUUID().toString();
+    final String id;
+    /** The name that its program has chosen. Several members can have the same one. */
+    final String clientId;
     /** Its last JoinGroup, which has its timeouts and its subscription. */
     JoinGroupRequestData request;
     /** The response to its JoinGroup, for the current generation. */
@@ -20,6 +22,11 @@ final class Member {
     /** True while we hold one of its requests, because it cannot send heartbeats then. */
     boolean isWaiting;
     long sessionEndsAtMs;
+
+    Member(String clientId) {
+        this.id = clientId + "-" + UUID.randomUUID();
+        this.clientId = clientId;
+    }
 
     void renewSession() {
         sessionEndsAtMs = State.nowMs() + request.sessionTimeoutMs();
