@@ -26,6 +26,7 @@
     file: SingleNode.java
     from: "nodeIds()"
     to: "leaderId()"
+    runs: true
 
   - name: metadata-of-cluster
     file: MetadataRequests.java
@@ -160,6 +161,37 @@
     from: "state.everyTick("
     runs: true
 
+  - name: cluster-term
+    file: Cluster.java
+    from: "int term()"
+
+  - name: single-node-term
+    file: SingleNode.java
+    from: "int term()"
+
+  - name: raft-leader
+    file: Raft.java
+    from: "public int leaderId("
+    to: "public int term("
+    replaces: |
+      @Override
+      public int leaderId() {
+          return NOBODY;
+      }
+
+  - name: describe-quorum
+    file: MetadataRequests.java
+    from: "describeQuorum()"
+
+  - name: offer-quorum
+    file: Versions.java
+    from: "DESCRIBE_QUORUM"
+
+  - name: handle-quorum
+    file: Broker.java
+    from: "case DESCRIBE_QUORUM"
+    runs: true
+
   - name: observe
     file: Election.java
     from: "void observe("
@@ -168,11 +200,6 @@
     file: Election.java
     from: "boolean voteFor("
     to: "void follow("
-
-  - name: majority
-    file: Election.java
-    from: "void noteSupport("
-    to: "void lead("
 
   - name: message-kinds
     file: Message.java
@@ -219,42 +246,17 @@
     file: Raft.java
     from: "boolean onVote("
     to: "boolean onAppend("
+    runs: true
+
+  - name: majority
+    file: Election.java
+    from: "void noteSupport("
+    to: "void lead("
 
   - name: count-votes
     file: Raft.java
     from: "if (sent.term() != term())"
     to: "if (sent.kind() == Kind.VOTE"
-
-  - name: raft-leader
-    file: Raft.java
-    from: "public int leaderId("
-    to: "public int term("
-    replaces: |
-      @Override
-      public int leaderId() {
-          return NOBODY;
-      }
-
-  - name: cluster-term
-    file: Cluster.java
-    from: "int term()"
-
-  - name: single-node-term
-    file: SingleNode.java
-    from: "int term()"
-    runs: true
-
-  - name: describe-quorum
-    file: MetadataRequests.java
-    from: "describeQuorum()"
-
-  - name: offer-quorum
-    file: Versions.java
-    from: "DESCRIBE_QUORUM"
-
-  - name: handle-quorum
-    file: Broker.java
-    from: "case DESCRIBE_QUORUM"
 
 3:
   - name: vote-file
