@@ -4,6 +4,27 @@
   - name: excerpt
     file: Excerpt.java
 
+  - name: term-at
+    file: Journal.java
+    from: "int termAt("
+
+  - name: replication
+    file: Replication.java
+
+  - name: journal-end
+    file: Replication.java
+    from: "int size()"
+    to: "Excerpt journalEnd("
+
+  - name: raft-has-replication
+    file: Raft.java
+    from: "private final Replication replication"
+
+  - name: raft-makes-replication
+    file: Raft.java
+    from: "this.replication ="
+    runs: true
+
   - name: excerpt-bytes
     file: Excerpt.java
     from: "void writeTo("
@@ -26,26 +47,6 @@
     file: Message.java
     from: "excerpt.writeTo("
 
-  - name: term-at
-    file: Journal.java
-    from: "int termAt("
-
-  - name: replication
-    file: Replication.java
-
-  - name: journal-end
-    file: Replication.java
-    from: "int size()"
-    to: "Excerpt journalEnd("
-
-  - name: raft-has-replication
-    file: Raft.java
-    from: "private final Replication replication"
-
-  - name: raft-makes-replication
-    file: Raft.java
-    from: "this.replication ="
-
   - name: send-journal-end
     file: Raft.java
     from: "return new Message(kind"
@@ -63,11 +64,6 @@
     from: "void lead("
     to: "> propose("
 
-  - name: excerpt-for
-    file: Replication.java
-    from: "boolean isUpToDate("
-    to: "List<Entry> entriesFrom("
-
   - name: raft-leads
     file: Raft.java
     from: "replication.lead("
@@ -80,6 +76,11 @@
     replaces: |
       // For now, a change stays on this node, and only in its memory.
       return state.apply(request);
+
+  - name: excerpt-for
+    file: Replication.java
+    from: "boolean isUpToDate("
+    to: "List<Entry> entriesFrom("
 
   - name: send-excerpt
     file: Raft.java
