@@ -48,6 +48,9 @@ final class ControllerWatch implements AutoCloseable {
     private Controller ask() throws ExecutionException, InterruptedException {
         try {
             var quorum = admin.describeMetadataQuorum().quorumInfo().get();
+            if (quorum.leaderId() < 0) {                             // the small broker answers during an election, too
+                return null;
+            }
             var isElected = quorum.leaderEpoch() > 0;                // a single mini-broker needs no election
             return new Controller(quorum.leaderId(), isElected ? quorum.leaderEpoch() : null);
         } catch (ExecutionException e) {
