@@ -201,8 +201,9 @@ public final class LearnerCode {
             lines.add("Yours in %s: %s".formatted(lab.lab().folder(), lab.hasAny() ? String.join(", ", lab.names()) : "nothing"));
             lines.addAll(lab.problems());
         }
-        lines.add(labs.isEmpty() ? "No step is green yet, so everything is the finished code."
-            : "Everything else is the finished code.");
+        lines.add(!labs.isEmpty() ? "Everything else is the finished code."
+            : greenOwnBrokerLab().isPresent() ? "Your green steps are in the small broker, so here everything is finished code."
+            : "No step is green yet, so everything is the finished code.");
         return lines;
     }
 
