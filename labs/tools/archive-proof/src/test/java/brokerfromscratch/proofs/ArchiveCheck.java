@@ -69,6 +69,16 @@ class ArchiveCheck {
     }
 
     @Test
+    @DisplayName("compiles and runs the small broker, for Kafka's tools and for JShell")
+    void smallBroker() throws IOException {
+        var address = laptop.start("run 33 --finished --port 0", "Clients can connect to ");
+        Files.writeString(laptop.course().resolve("target/small.jsh"), "produce(\"t\", \"v\")\n");
+
+        assertThat(laptop.lab(0, "kafka topics --create --topic t --bootstrap-server " + address)).contains("Created topic t");
+        assertThat(laptop.lab(0, "jshell 33 --finished --script target/small.jsh")).contains("acknowledged: t-0, offset 0");
+    }
+
+    @Test
     @DisplayName("serves the book with its playground, manuals and Javadoc, the slides, and the console")
     void pages() throws Exception {
         var book = laptop.start("book --port 0", ADDRESS);

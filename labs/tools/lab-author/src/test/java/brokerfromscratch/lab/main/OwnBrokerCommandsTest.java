@@ -1,0 +1,171 @@
+package brokerfromscratch.lab.main;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import brokerfromscratch.brokers.machine.Checkout;
+import brokerfromscratch.brokers.machine.Processes;
+import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.pieces.Pieces;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Each test has its own learner's project, in a repository whose other folders are links to the built one. The class is in this
+ * module, because it needs the jar of the lab command.
+ */
+@DisplayName("With the small broker,")
+@Tag("long")
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it uses symbolic links and SIGTERM")
+class OwnBrokerCommandsTest {
+    private static final String LISTENS = "Clients can connect to ";
+    private static final List<String> LINKED = List.of("labs/tools", "labs/31-38-own-broker/steps", "solutions", "mini-broker");
+    private static final Pieces OURS = Pieces.read(Checkout.root().resolve("solutions/31-38-own-broker"));
+
+    private Path root;
+    private Path sources;
+    private Process running;                        // null until a test starts lab run
+
+    @BeforeEach
+    void linkRepository(@TempDir Path folder) throws IOException {
+        root = folder.resolve("my course");
+        sources = Files.createDirectories(root.resolve("labs/31-38-own-broker/src/main/java"));
+        for (var part : LINKED) {
+            Files.createSymbolicLink(root.resolve(part), Checkout.root().resolve(part));
+        }
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        Processes.kill(running);
+        for (var part : LINKED) {
+            Files.delete(root.resolve(part));       // otherwise JUnit warns about each link
+        }
+    }
+
+    @Test
+    @DisplayName("lab run explains a program that does not compile or that ends, and options that do not fit")
+    void cannotStart() throws IOException {
+        Folders.write(sources.resolve("ownbroker/Main.java"),
+            "package ownbroker; class Main { public static void main(String[] a) { System.out.println(bye); } }");
+        assertThat(lab(1, "run 31 --port 0")).contains("does not compile yet", "Main.java:1");
+
+        replace("Main.java", "bye", "\"bye\"");
+        assertThat(lab(1, "run 31 --port 0")).containsSubsequence("bye", "has ended with exit code 0 before it listened");
+        assertThat(lab(2, "run 35 --port 0 --brokers 3")).contains("from lab 36 on");
+        assertThat(lab(2, "run 35 --port 0 --secure")).contains("--secure is for the large broker");
+    }
+
+    @Test
+    @DisplayName("lab run starts the first program, ends it together with itself, and keeps the data until --empty")
+    void firstProgram() throws IOException {
+        Folders.fill(sources, OURS.programAfter(OURS.named(31, "first-request")));
+        var kept = root.resolve("target/own-broker/one/broker-1/data/journal");
+        Folders.write(kept, "records");
+
+        start("run 31 --port 0", LISTENS, "Listening on port");
+        assertThat(lab(1, "run 31 --port 0 --empty")).contains("already");
+        var nodes = running.children().toList();
+        running.destroy();
+        running.onExit().join();
+        assertThat(nodes).hasSize(1).noneMatch(ProcessHandle::isAlive);
+        assertThat(kept).exists();
+
+        start("run 31 --port 0 --empty", LISTENS);
+        assertThat(kept).doesNotExist();
+    }
+
+    @Test
+    @DisplayName("lab run starts three nodes that elect nobody, and orders stop and start one of them")
+    void threeNodes() throws IOException {
+        Folders.fill(sources, OURS.programAfter(36, 1));
+        start("run 36 --brokers 3 --port 0", LISTENS, "[1] ready", "[2] ready", "[3] ready");
+
+        assertThat(lab(1, "run wipe 2")).contains("Stop it first");
+        lab(0, "run stop 2");
+        assertThat(running.children()).hasSize(2);
+        lab(0, "run start 2");
+        assertThat(running.children()).hasSize(3);
+    }
+
+    @Test
+    @DisplayName("JShell names a missing request, and shows an exception instead of waiting for the retries")
+    void halfBuilt() throws IOException {
+        Folders.fill(sources, OURS.programAfter(OURS.named(32, "handle-producer-id")));
+
+        assertThat(jshell(1, "32", """
+            topic("t", 2)
+            consume("t")
+            log("t")
+            produce("t", "v")
+            output()
+            """)).containsSubsequence("topic t has 2 partitions", "needs the request Fetch", "needs the large broker",
+                "PRODUCE has no code yet", "at ownbroker.Broker", "instead of answering Produce", "ready: ");
+    }
+
+    @Test
+    @DisplayName("JShell runs the examples of its help and survives the leader's death, without any optional request")
+    void onlyNeededRequests() throws IOException {
+        Folders.fill(sources, OURS.programAfter(38, 3));
+        replace("Versions.java", ".*(DESCRIBE_CONFIGS|_GROUPS|DELETE_TOPICS).*", "");
+        replace("Versions.java", "LIST_OFFSETS, 5", "LIST_OFFSETS, 1");
+        var help = root.resolve("labs/tools/lab-testkit/src/main/resources/brokerfromscratch/testkit/shell/help-own-broker.txt");
+        var examples = Files.readAllLines(help).stream().filter(line -> line.endsWith(";") && !line.startsWith("//")).toList();
+
+        assertThat(jshell(0, "38", String.join("\n", examples) + """
+
+            produce("t", "k", "before")
+            kill(leader())
+            produce("t", "k", "after")
+            consume("t")
+            """)).containsSubsequence("CreateTopics v4", "c7 = -18", "anna gets jobs-0, jobs-1", "anna reads", "k = before",
+                "k = after").doesNotContain("stopped waiting");
+    }
+
+    private void replace(String name, String regex, String replacement) throws IOException {
+        var file = sources.resolve("ownbroker").resolve(name);
+        assertThat(Files.readString(file)).containsPattern(regex);
+        Files.writeString(file, Files.readString(file).replaceAll(regex, replacement));
+    }
+
+    private String jshell(int exitCode, String lab, String typed) throws IOException {
+        Files.writeString(root.resolve("typed.jsh"), typed);
+        return lab(exitCode, "jshell " + lab + " --script typed.jsh");
+    }
+
+    /** Starts a command that keeps running, and waits until it has printed these texts, in any order. */
+    private void start(String arguments, String... texts) throws IOException {
+        running = command(arguments).start();
+        var printed = "";
+        while (!Stream.of(texts).allMatch(printed::contains)) {
+            var line = running.inputReader().readLine();
+            assertThat(line).as("the line after:%n%s", printed).isNotNull();
+            printed += line + "\n";
+        }
+    }
+
+    private String lab(int exitCode, String arguments) throws IOException {
+        var ended = Processes.run(command(arguments));
+        assertThat(ended.exitCode()).as(ended.output()).isEqualTo(exitCode);
+        return ended.output();
+    }
+
+    private ProcessBuilder command(String arguments) {
+        var words = Processes.java("-Dlab.root=" + root, "-jar", new Repository(root).commandJar().toString());
+        words.addAll(List.of(arguments.split(" ")));
+        return new ProcessBuilder(words).directory(root.toFile()).redirectErrorStream(true);
+    }
+}
