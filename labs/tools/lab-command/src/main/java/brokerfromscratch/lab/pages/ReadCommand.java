@@ -94,10 +94,13 @@ abstract class ReadCommand {
         }
     }
 
-    /** Returns the name that {@code 2}, {@code 02}, {@code segments} or the complete name stands for. */
+    /** Returns the name that {@code 2}, {@code 02}, {@code segments} or the complete name stands for. A complete name wins. */
     static String chosen(String typed, List<String> names, String what) {
+        if (names.contains(typed)) {
+            return typed;
+        }
         var wanted = typed.matches("\\d") ? "0" + typed : typed;
-        return names.stream().filter(name -> name.equals(wanted) || name.startsWith(wanted + "-") || name.endsWith("-" + wanted))
+        return names.stream().filter(name -> name.startsWith(wanted + "-") || name.endsWith("-" + wanted))
             .findFirst().orElseThrow(() -> new WrongUse("there is no %s '%s'; there %s: %s".formatted(what, typed,
                 names.size() == 1 ? "is" : "are", names.isEmpty() ? "none" : String.join(", ", names))));
     }

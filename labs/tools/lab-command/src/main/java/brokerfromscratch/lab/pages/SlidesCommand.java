@@ -29,7 +29,7 @@ public final class SlidesCommand extends ReadCommand implements Callable<Integer
     public Integer call() throws Exception {
         var folder = Repository.ofThisCommand().root().resolve("slides");
         var workshops = workshopsIn(folder.resolve("workshops"));
-        var decks = Stream.concat(namesIn(folder).stream(), workshops.stream()).toList();
+        var decks = decksIn(folder);
         if (typed == null) {
             var terminal = Terminal.ofThisProcess();
             terminal.say(decks.isEmpty() ? "There are no slides yet." : "The slides:");
@@ -39,6 +39,11 @@ public final class SlidesCommand extends ReadCommand implements Callable<Integer
             read(Publication.SLIDES, deck + (solutions && !workshops.contains(deck) ? "-solutions.html" : ".html"), false);
         }
         return 0;
+    }
+
+    /** Returns the names of the chapters' decks, and then those of the workshops. */
+    static List<String> decksIn(Path folder) throws IOException {
+        return Stream.concat(namesIn(folder).stream(), workshopsIn(folder.resolve("workshops")).stream()).toList();
     }
 
     private static List<String> workshopsIn(Path folder) throws IOException {
