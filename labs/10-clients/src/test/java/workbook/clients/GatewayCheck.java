@@ -54,6 +54,13 @@ class GatewayCheck {
         }
     }
 
+    private static ProducerConfig producerConfig() {
+        var settings = new HashMap<>(Gateway.settings());
+        settings.putAll(Map.of("bootstrap.servers", "127.0.0.1:0", "key.serializer", StringSerializer.class,
+            "value.serializer", StringSerializer.class));
+        return new ProducerConfig(settings);
+    }
+
     private static ScriptedProducer refusingTooLarge() {
         return new ScriptedProducer().refusing(new RecordTooLargeException("larger than max.request.size"),
             List.of(SmallTopic.reading("a2")));
@@ -285,12 +292,10 @@ class GatewayCheck {
     @DisplayName("the producer waits for all replicas, retries without duplicates, and gives up after 20 seconds")
     @Must("producer")
     void settings() {
-        var settings = new HashMap<>(Gateway.settings());
+        var settings = Gateway.settings();
         var unknown = settings.keySet().stream().filter(name -> !ProducerConfig.configNames().contains(name)).sorted().toList();
         expect("the settings that Kafka does not know", unknown).toBe(List.of(), "A producer ignores such a name.");
-        settings.putAll(Map.of("bootstrap.servers", "127.0.0.1:0", "key.serializer", StringSerializer.class,
-            "value.serializer", StringSerializer.class));
-        var config = new ProducerConfig(settings);
+        var config = producerConfig();
         expect("acks", config.getString("acks").replace("-1", "all")).toBe("all",
             "The gateway forgets what is acknowledged. If only one broker has the reading then, it is lost with this broker.");
         expect("enable.idempotence", config.getBoolean("enable.idempotence")).toBe(true,
@@ -332,6 +337,19 @@ class GatewayCheck {
             "at most 1", "Each of them waits for max.block.ms, one minute. Then send returns a future that has already failed "
                 + "(isDone() does not wait) with a RetriableException as the cause. A reading that is too large fails in the "
                 + "same way with another cause, and must not hold back the later ones.");
+    }
+
+    @Test
+    @DisplayName("the time limits the retries, and not their number")
+    @Review
+    void retriesAfterQuickErrors() {
+        var config = producerConfig();
+        var retries = config.getInt("retries");
+        var pauseMs = Math.max(1, Math.min(config.getLong("retry.backoff.ms"), config.getLong("retry.backoff.max.ms")));
+        expect("retries", retries).toSatisfy(retries >= 20_000 / pauseMs, "the default, which sets no limit",
+            "A broker can reject a batch immediately, for example while too few replicas are in sync. With the default "
+                + "pauses, three retries are then used up within a second. Leave retries out, and let delivery.timeout.ms "
+                + "decide when the producer gives up.");
     }
 
     @RandomCheck
