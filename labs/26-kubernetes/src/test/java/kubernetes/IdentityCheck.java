@@ -19,7 +19,7 @@ class IdentityCheck {
     private final Manifest manifest = Manifest.yours();
 
     @Test
-    @DisplayName("Kubernetes accepts the fields and their values")
+    @DisplayName("the fields and volumes have none of the mistakes that this check knows")
     @Must("disk")
     void valid() {
         manifest.statefulSet().get("volumeClaimTemplates").items().forEach(IdentityCheck::requireComplete);
