@@ -98,7 +98,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <junit.version>6.1.3</junit.version>
     <awaitility.version>4.3.0</awaitility.version>
-    <assertj.version>3.27.6</assertj.version>
+    <assertj.version>3.27.7</assertj.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <archunit.version>1.5.0</archunit.version>
     <pcollections.version>4.0.2</pcollections.version>
