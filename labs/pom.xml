@@ -134,6 +134,15 @@
             <groupId>com.github.johnpoth</groupId>
             <artifactId>jshell-maven-plugin</artifactId>
             <version>1.4</version>
+            <configuration>
+              <testClasspath>true</testClasspath>
+              <options>
+                <option>--startup</option>
+                <option>DEFAULT</option>
+                <option>--startup</option>
+                <option>${maven.multiModuleProjectDirectory}/labs/tools/lab-testkit/src/main/jshell/verbs.jsh</option>
+              </options>
+            </configuration>
             <executions>
               <execution>
                 <!-- bound to a phase, it opens in this module only, with this module's class path -->
@@ -141,15 +150,6 @@
                 <goals>
                   <goal>run</goal>
                 </goals>
-                <configuration>
-                  <testClasspath>true</testClasspath>
-                  <options>
-                    <option>--startup</option>
-                    <option>DEFAULT</option>
-                    <option>--startup</option>
-                    <option>${maven.multiModuleProjectDirectory}/labs/tools/lab-testkit/src/main/jshell/verbs.jsh</option>
-                  </options>
-                </configuration>
               </execution>
             </executions>
           </plugin>
