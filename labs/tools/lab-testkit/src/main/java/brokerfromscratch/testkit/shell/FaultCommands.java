@@ -8,10 +8,12 @@ import minibroker.testing.TestCluster;
 public final class FaultCommands {
     private FaultCommands() {}
 
+    /** Returns the broker that leads a partition. If that one is down, paused or cut off, this waits for the next. */
     public static int leader(String topic, int partition) {
         return Command.call(() -> Wait.during("a leader of " + topic + "-" + partition, () -> linked().leader(topic, partition)));
     }
 
+    /** Lets this broker lead a partition, and returns when it does. If it has no replica, it takes the place of another. */
     public static void moveLeader(String topic, int partition, int brokerId) {
         Command.run(() -> {
             Wait.running("broker " + brokerId + " to be in sync, and lead",
@@ -20,10 +22,12 @@ public final class FaultCommands {
         });
     }
 
+    /** Returns the broker that coordinates a group. If that one is down, paused or cut off, this waits for the next. */
     public static int coordinator(String group) {
         return Command.call(() -> Wait.during("a coordinator of " + group, () -> linked().coordinator(group)));
     }
 
+    /** Waits until a group has committed all records. After 30 seconds, it throws an error with each partition's lag. */
     public static void awaitNoLag(String group) {
         Command.run(() -> {
             Wait.running(group + " to commit all records", () -> linked().awaitNoLag(group));
@@ -31,6 +35,7 @@ public final class FaultCommands {
         });
     }
 
+    /** Stops a broker cleanly, so that it first lets others lead its partitions. */
     public static void stop(int brokerId) {
         Command.runToEnd(() -> {
             linked().stop(brokerId);
@@ -38,6 +43,7 @@ public final class FaultCommands {
         });
     }
 
+    /** Halts a broker as SIGSTOP does, until {@link #resume}. Its connections stay open, but it answers nothing. */
     public static void pause(int brokerId) {
         Command.runToEnd(() -> {
             linked().pause(brokerId);
@@ -45,6 +51,7 @@ public final class FaultCommands {
         });
     }
 
+    /** Lets a paused broker continue. */
     public static void resume(int brokerId) {
         Command.runToEnd(() -> {
             linked().resume(brokerId);
@@ -52,6 +59,7 @@ public final class FaultCommands {
         });
     }
 
+    /** Lets nothing pass between two brokers until {@link #heal}. Clients still reach both. */
     public static void cut(int oneBrokerId, int otherBrokerId) {
         Command.runToEnd(() -> {
             linked().cut(oneBrokerId, otherBrokerId);
@@ -73,6 +81,7 @@ public final class FaultCommands {
         });
     }
 
+    /** Restores the links that {@link #cut} or {@link #isolate} has cut. */
     public static void heal() {
         Command.runToEnd(() -> {
             linked().heal();
@@ -80,14 +89,17 @@ public final class FaultCommands {
         });
     }
 
+    /** Chooses the next request of a kind for a fault, as in {@code next("Produce").loseResponse()}. */
     public static NextRequests next(String kind) {
         return next(1, kind);
     }
 
+    /** Chooses the next {@code count} requests for a fault. Their kind is a name from Kafka's protocol, such as Fetch. */
     public static NextRequests next(int count, String kind) {
         return new ShellRequests(Command.call(() -> linked().next(count, kind)));
     }
 
+    /** Ends all faults, and starts the brokers that are down. The records stay. */
     public static void repair() {
         Command.runToEnd(() -> {
             Wait.running("all brokers to serve", linked()::repair);
