@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 
 /** Makes the table of {@code group(id)}, for a consumer group or a share group. */
@@ -32,10 +33,10 @@ record GroupTable(Admin admin, String id) {
     }
 
     private Rows<GroupRow> ofConsumerGroup() throws Exception {
-        var group = StateCommands.found(admin.describeConsumerGroups(List.of(id)).describedGroups().get(id), "group " + id);
+        var group = answer(admin.describeConsumerGroups(List.of(id)).describedGroups().get(id));
         var members = group.members().stream()
             .map(each -> new Member(each.clientId(), each.assignment().topicPartitions())).toList();
-        var offsets = admin.listConsumerGroupOffsets(id).partitionsToOffsetAndMetadata().get();
+        var offsets = answer(admin.listConsumerGroupOffsets(id).partitionsToOffsetAndMetadata());
         var rows = new ArrayList<GroupRow>();
         var notes = new ArrayList<String>();
         ends(members, offsets.keySet()).forEach((partition, end) -> {
@@ -52,10 +53,10 @@ record GroupTable(Admin admin, String id) {
     }
 
     private Rows<GroupRow> ofShareGroup() throws Exception {
-        var group = StateCommands.found(admin.describeShareGroups(List.of(id)).describedGroups().get(id), "group " + id);
+        var group = answer(admin.describeShareGroups(List.of(id)).describedGroups().get(id));
         var members = group.members().stream()
             .map(each -> new Member(each.clientId(), each.assignment().topicPartitions())).toList();
-        var offsets = admin.listShareGroupOffsets(Map.of(id, new ListShareGroupOffsetsSpec())).partitionsToOffsetInfo(id).get();
+        var offsets = answer(admin.listShareGroupOffsets(Map.of(id, new ListShareGroupOffsetsSpec())).partitionsToOffsetInfo(id));
         var rows = new ArrayList<GroupRow>();
         ends(members, offsets.keySet()).forEach((partition, end) -> {
             var progress = Optional.ofNullable(offsets.get(partition));
@@ -66,6 +67,10 @@ record GroupTable(Admin admin, String id) {
         rows.addAll(idle(members));
         return new Rows<>("share group %s (%s, coordinator %d)".formatted(id, group.groupState(), group.coordinator().id()), rows,
             List.of("here, committed is the first unfinished offset, and lag counts the unfinished records"));
+    }
+
+    private <T> T answer(KafkaFuture<T> request) throws Exception {
+        return StateCommands.found(request, "group " + id, "the coordinator");
     }
 
     /** Returns the high watermark of each partition that has a member or an offset, sorted by name. */

@@ -17,9 +17,11 @@ import org.apache.kafka.streams.StreamsConfig;
 /** Reads settings that are typed as {@code "name=value"}, and adds those of the shell. help("defaults") lists them. */
 final class Settings {
     static final String TRANSACTION_CHECK = "transaction.abort.timed.out.transaction.cleanup.interval.ms";
+    /** Keeps its default, because otherwise leaders would move by themselves in the middle of an experiment. */
+    private static final String LEADER_CHECK = "leader.imbalance.check.interval.seconds";
     private static final Set<String> RETENTION_TIMES = Set.of("log.retention.ms", "log.retention.minutes", "log.retention.hours");
-    private static final Map<String, String> FAST_CLEANUP =
-        Map.of("log.retention.check.interval.ms", "500", "log.cleaner.backoff.ms", "500", TRANSACTION_CHECK, "500");
+    private static final Map<String, String> FAST_CLEANUP = Map.of("log.retention.check.interval.ms", "500",
+        "log.cleaner.backoff.ms", "500", "offsets.retention.check.interval.ms", "500", TRANSACTION_CHECK, "500");
     private static final Map<String, String> FAST_GROUPS =
         Map.of("group.consumer.heartbeat.interval.ms", "1000", "group.consumer.session.timeout.ms", "10000");
     /** A name with dots, as those of topics and consumers, or a field of a record. */
@@ -51,6 +53,16 @@ final class Settings {
         }
         all.putAll(typed);
         return all;
+    }
+
+    /** Prints a remark for each broker setting that takes effect only at a check which the shell does not shorten. */
+    static void explainSlowChecks(Map<String, String> typed) {
+        if (typed.containsKey("producer.id.expiration.ms")) {
+            Screen.say("a partition looks for expired producer ids only every 10 minutes");
+        }
+        if (Boolean.parseBoolean(typed.get("auto.leader.rebalance.enable")) && !typed.containsKey(LEADER_CHECK)) {
+            Screen.say("preferred leaders return only every 5 minutes; %s changes that", LEADER_CHECK);
+        }
     }
 
     static Map<String, Object> ofProducer(String... typed) {

@@ -101,6 +101,7 @@ public final class ShellCommands {
             var all = Settings.ofBrokers(settings);
             use(Wait.during("the brokers to start", () -> LinkedCluster.inThisJvm(brokers, 0, all)));
             cluster.brokerIds().forEach(id -> out.printf("broker %d serves at %s%n", id, address(id)));
+            Settings.explainSlowChecks(settings);
         });
     }
 

@@ -58,7 +58,7 @@ public final class StateCommands {
         try (var clients = Clients.of(ClusterView.bootstrapServers())) {
             var admin = clients.admin(ShellCommands.OBSERVER);
             var described = admin.describeTopics(List.of(topic)).topicNameValues().get(topic);
-            var partitions = found(described, "topic " + topic).partitions();
+            var partitions = found(described, "topic " + topic, "the brokers").partitions();
             var names = partitions.stream().map(each -> new TopicPartition(topic, each.partition())).toList();
             var logEnds = new HashMap<Integer, Map<TopicPartition, Long>>();
             ShellCommands.cluster().brokerIds().forEach(id -> logEnds.put(id, ends(id, DEBUGGING_REPLICA_ID, names)));
@@ -92,8 +92,9 @@ public final class StateCommands {
         ClusterView.awaitMarkers();
         try (var clients = Clients.of(ClusterView.bootstrapServers())) {
             var admin = clients.admin(ShellCommands.OBSERVER);
-            var ids = admin.listTransactions().all().get().stream().map(TransactionListing::transactionalId).sorted().toList();
-            var described = admin.describeTransactions(ids).all().get();
+            var ids = found(admin.listTransactions().all(), "transactions", "the coordinators").stream()
+                .map(TransactionListing::transactionalId).sorted().toList();
+            var described = found(admin.describeTransactions(ids).all(), "transactions", "the coordinators");
             return new Rows<>("transactions", ids.stream().map(id -> {
                 var each = described.get(id);
                 return new TransactionRow(id, each.state().toString(), each.producerId(), each.producerEpoch(),
@@ -102,17 +103,16 @@ public final class StateCommands {
         }
     }
 
-    /** Waits for a description, and explains if there is none. */
-    static <T> T found(KafkaFuture<T> description, String what) throws Exception {
-        Wait.quietly(Wait.LIMIT, () -> Wait.unless(description.isDone(), "a broker to describe the " + what));
+    /** Waits for a description, and explains if there is none. The source is who was asked, such as "the coordinator". */
+    static <T> T found(KafkaFuture<T> description, String what, String source) throws Exception {
+        Wait.quietly(Wait.LIMIT, () -> Wait.unless(description.isDone(), source + " to describe the " + what));
         try {
             return description.get();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof UnknownTopicOrPartitionException || e.getCause() instanceof GroupIdNotFoundException) {
                 throw new IllegalArgumentException("there is no " + what);
             }
-            throw new IllegalStateException("cannot describe the " + what + ": " + e.getCause().getMessage() + " "
-                + Screen.list(ClusterView.faults()));
+            throw new IllegalStateException("cannot get the " + what + " from " + source + ": " + Wait.reason(e.getCause()));
         }
     }
 

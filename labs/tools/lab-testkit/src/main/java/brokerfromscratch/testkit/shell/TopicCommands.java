@@ -20,6 +20,7 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.internals.Topic;
 
 /** The commands of JShell that show topics, and the work behind {@code topic(...)}. */
 public final class TopicCommands {
@@ -33,7 +34,7 @@ public final class TopicCommands {
 
     private TopicCommands() {}
 
-    /** Returns a row for each partition of each topic but Kafka's own. */
+    /** Returns a row for each partition of each topic but Kafka's own, which are named below the table. */
     public static Rows<PartitionRow> topics() {
         return Command.call(TopicCommands::partitionRows);
     }
@@ -49,8 +50,11 @@ public final class TopicCommands {
                     offsets.start(), offsets.end()));
             }
         }
-        return new Rows<>("topics", rows,
-            rows.isEmpty() ? List.of("there is no topic, apart from Kafka's own") : ClusterView.faults());
+        var notes = new ArrayList<>(rows.isEmpty() ? List.of("there is no topic, apart from Kafka's own") : ClusterView.faults());
+        Stream.of(Topic.GROUP_METADATA_TOPIC_NAME, Topic.TRANSACTION_STATE_TOPIC_NAME)
+            .filter(topic -> !ClusterView.partitions(topic).isEmpty())
+            .forEach(topic -> notes.add("an internal topic is left out; see replicas(\"" + topic + "\")"));
+        return new Rows<>("topics", rows, notes);
     }
 
     /** Prints the settings that apply to a topic. */

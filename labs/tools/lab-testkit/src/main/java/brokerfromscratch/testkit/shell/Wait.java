@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TimeoutException;
 
 /** The waits of the commands. After a second, the status line shows what is awaited, so a transcript never depends on speed. */
 final class Wait implements AutoCloseable {
@@ -81,6 +82,15 @@ final class Wait implements AutoCloseable {
         }
     }
 
+    /** Returns why a request has failed. After a timeout, the Admin client's own message only describes its internal call. */
+    static String reason(Throwable failure) {
+        if (!(failure instanceof TimeoutException)) {
+            return failure.getMessage();
+        }
+        var faults = ClusterView.faults();
+        return "no answer in time" + (faults.isEmpty() ? "" : "; " + Screen.list(faults));
+    }
+
     static Optional<String> unless(boolean isDone, String what) {
         return isDone ? Optional.empty() : Optional.of(what);
     }
@@ -89,9 +99,9 @@ final class Wait implements AutoCloseable {
         try {
             return missing.now();
         } catch (IOException | RetriableException e) {
-            return Optional.of("the cluster (" + e.getMessage() + ")");
+            return Optional.of("the cluster (" + reason(e) + ")");
         } catch (ExecutionException e) {
-            return Optional.of("the cluster (" + e.getCause().getMessage() + ")");
+            return Optional.of("the cluster (" + reason(e.getCause()) + ")");
         }
     }
 

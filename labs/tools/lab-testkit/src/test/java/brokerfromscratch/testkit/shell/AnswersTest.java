@@ -73,6 +73,33 @@ class AnswersTest {
     }
 
     @Test
+    @DisplayName("name an internal topic as soon as it exists")
+    void internalTopic() throws Exception {
+        topic("readings");
+        assertThat(TopicCommands.topics().toString()).doesNotContain("internal");
+
+        member("anna", "monitors", "readings");
+        assertThat(TopicCommands.topics().toString()).contains("__consumer_offsets").doesNotContain("__transaction_state");
+    }
+
+    @Test
+    @DisplayName("say in plain words that a coordinator is lost")
+    void lostCoordinator() {
+        kill(1);
+
+        assertThatThrownBy(() -> StateCommands.group("monitors"))
+            .hasMessage("cannot get the group monitors from the coordinator: no answer in time; broker 1 is down");
+    }
+
+    @Test
+    @DisplayName("say if a short setting has to wait for a slow check")
+    void slowCheck() {
+        cluster(1, "producer.id.expiration.ms=1000", "auto.leader.rebalance.enable=true");
+
+        assertThat(text()).contains("producer ids only every 10 minutes", "leaders return only every 5 minutes");
+    }
+
+    @Test
     @DisplayName("show that a member commits when it leaves, but not when it crashes")
     void crash() throws Exception {
         produce("readings", "-18");
