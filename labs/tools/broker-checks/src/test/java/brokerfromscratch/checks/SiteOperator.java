@@ -117,7 +117,7 @@ final class SiteOperator implements AutoCloseable {
         }
         var tool = start(words);
         await().atMost(TIMEOUT).untilAsserted(() -> {
-            if (option(words, "--topic").endsWith("heartbeats")) {
+            if (words.contains("print.timestamp=true")) {
                 assertThat(tool.lines()).anyMatch(line -> line.matches("CreateTime:\\d+"));
             } else {
                 assertThat(tool.lines()).containsAll(written);
