@@ -1,15 +1,6 @@
 # The pieces of lab 38, by step. labs/MAKING-A-LAB.md explains this file.
 
 1:
-  - name: own-term-only
-    file: Replication.java
-    from: "if (copies >"
-    runs: true
-    replaces: |
-      if (copies > voters / 2) {
-          commitUpTo(sent.end());
-      }
-
   - name: empty-entry
     file: Replication.java
     from: "propose(new byte[0])"
