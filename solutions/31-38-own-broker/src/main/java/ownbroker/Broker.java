@@ -45,7 +45,7 @@ final class Broker {
         if (!Versions.serves(request)) {
             throw Errors.UNSUPPORTED_VERSION.exception();
         }
-        if (Redirect.needsLeader(request.api()) && !cluster.isLeader()) {
+        if (Redirect.needsLeader(request) && !cluster.isLeader()) {
             throw Errors.NOT_LEADER_OR_FOLLOWER.exception();
         }
         return switch (request.api()) {

@@ -1,16 +1,19 @@
 package ownbroker;
 
 import org.apache.kafka.common.message.FetchResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 
 /** Sends clients from a follower to the leader. */
 final class Redirect {
-    static boolean needsLeader(ApiKeys api) {
-        return switch (api) {
+    static boolean needsLeader(Request request) {
+        return switch (request.api()) {
             case API_VERSIONS, METADATA, FIND_COORDINATOR, INIT_PRODUCER_ID -> false;
             case DESCRIBE_CONFIGS, DESCRIBE_QUORUM, LIST_GROUPS -> false;
+            case LIST_OFFSETS -> request.data(ListOffsetsRequestData.class).replicaId()
+                != ListOffsetsRequest.DEBUGGING_REPLICA_ID;
             default -> true;
         };
     }
