@@ -64,7 +64,7 @@ record WorkshopDeck(Workshop workshop, Map<String, String> printed, TitleSlide t
             part.minutes(), workshop.parts().get(index + 1).title());
         return slide("break-" + index, "class=\"pause\" " + TitleSlide.DARK, part.minutes(), html.toString(),
             "By the plan, %d minutes have passed. The day has %d to spare; if you need more, end a step early, "
-                .formatted(planned, workshop.spare()) + "because our code fills in for it.");
+                .formatted(planned, workshop.spare()) + "and let them continue with our code.");
     }
 
     private String end() {

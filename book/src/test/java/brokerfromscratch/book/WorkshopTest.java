@@ -3,11 +3,15 @@ package brokerfromscratch.book;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import brokerfromscratch.lab.pieces.Pieces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -92,12 +96,34 @@ class WorkshopTest {
             for (var deck : workshop.slides().stream().map(Deck.Slide::deck).distinct().toList()) {
                 var core = new StepSlides(ROOT, deck.name()).in(deck.text()).stream()
                     .filter(step -> step.yaml().get("kind").equals("core")).map(StepSlides.Step::id).toList();
-                var planned = fewerSteps.getOrDefault(workshop.name() + " " + deck.number(), core.size());
+                // The day from scratch has its own slides for the steps; see givenFiles.
+                var planned = workshop.name().equals("scratch") ? 0
+                    : fewerSteps.getOrDefault(workshop.name() + " " + deck.number(), core.size());
                 assertThat(workshop.slides()).filteredOn(slide -> slide.deck().equals(deck)).map(Deck.Slide::id)
                     .filteredOn(core::contains).isEqualTo(core.subList(0, planned));
             }
         });
         assertThat(problems.all()).isEmpty();
+    }
+
+    @Test
+    @DisplayName("from scratch has each step of labs 31 to 33, and each file that a step changes is either written or given")
+    void givenFiles() throws IOException {
+        var changed = new TreeMap<String, TreeSet<String>>();
+        Pieces.read(ROOT.resolve(PieceBlocks.MODULE)).all().stream().filter(piece -> piece.lab() <= 33).forEach(piece ->
+            changed.computeIfAbsent("write-" + piece.lab() + "-" + piece.step(), id -> new TreeSet<>()).add(piece.file()));
+        var slides = Workshop.read(ROOT, "scratch", new Problems()).orElseThrow().slides().stream()
+            .filter(slide -> slide.id().startsWith("write-")).toList();
+
+        assertThat(slides).map(Deck.Slide::id).containsExactlyElementsOf(changed.keySet());
+        assertThat(slides).allSatisfy(slide ->
+            assertThat(filesOn(slide)).as(slide.id()).containsExactlyInAnyOrderElementsOf(changed.get(slide.id())));
+    }
+
+    private static List<String> filesOn(Deck.Slide slide) {
+        var source = slide.deck().text().split("\n== ")[slide.index()];
+        return Pattern.compile("(?:You write in `|--take )(.+)`").matcher(source).results()
+            .flatMap(names -> Pattern.compile("\\W+").splitAsStream(names.group(1))).map(name -> name + ".java").toList();
     }
 
     private static void assertRejected(String right, String wrong, String message) {

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 public final class SlidesCommand extends ReadCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "NN",
         description = "The lab, for example 02, or a workshop: storage or clusters (half a day each), "
-            + "or applications, operations, day-1 or day-2.")
+            + "or applications, operations, scratch, day-1 or day-2.")
     private String typed;
 
     @Option(names = "--solutions", description = "Add the slides with our solution at the end, for the lesson after the lab.")
