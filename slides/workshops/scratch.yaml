@@ -20,7 +20,7 @@ parts:
   - title: Retry, and wait
     slides: [33 retry, guided write-33-3, 33 wait, guided write-33-4..moment]
   - title: Kill the leader
-    slides: [36 slide-5, 37 slide-5, guided finale..kafka]
+    slides: [36 picture, 37 picture, guided finale..kafka]
 farewell: Thank you
 lessons:
   - A request is a length and some bytes.
