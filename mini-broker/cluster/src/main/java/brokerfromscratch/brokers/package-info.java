@@ -1,5 +1,3 @@
-package brokerfromscratch.brokers;
-
 /**
  * Clusters on one machine, for JUnit, JShell, the checks, incidents, the console, two sites and Part VIII.
  *
@@ -19,3 +17,4 @@ package brokerfromscratch.brokers;
  *   <li>Faults of requests are in {@code brokerfromscratch.testkit.faults}.
  * </ul>
  */
+package brokerfromscratch.brokers;
