@@ -22,7 +22,7 @@ jobs:
           - {jdk: 25, goals: verify}
           - {jdk: 17, goals: verify -Plong}
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
