@@ -70,7 +70,7 @@
 
   - name: raft-commit
     file: Raft.java
-    from: "var response = replication.propose("
+    from: "if (election.role() != Role.LEADER)"
     to: "return response.join()"
     runs: true
     replaces: |
@@ -161,10 +161,14 @@
 3:
   - name: commit-gives-up
     file: Raft.java
-    from: "var proposedIn"
+    from: "var response = replication.propose("
     to: "while (!response.isDone())"
     runs: true
     replaces: |
+      if (election.role() != Role.LEADER) {
+          throw Errors.NOT_CONTROLLER.exception();
+      }
+      var response = replication.propose(request.bytes());
       while (!response.isDone()) {
           state.await(HEARTBEAT_MS);
       }
