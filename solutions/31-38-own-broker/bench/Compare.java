@@ -74,6 +74,9 @@ final class Compare implements AutoCloseable {
     private KafkaProducer<byte[], byte[]> startWithTopic() throws Exception {
         startAll();
         try (var admin = Admin.create(settings())) {
+            while (admin.describeCluster().nodes().get().size() < nodes.size()) {
+                Thread.sleep(100);                  // three replicas need three registered brokers
+            }
             admin.createTopics(List.of(new NewTopic("readings", PARTITIONS, (short) 3))).all().get();
         }
         var producer = new KafkaProducer<>(settings(), new ByteArraySerializer(), new ByteArraySerializer());
