@@ -59,10 +59,11 @@ public final class Stamp {
         return new Stamp(root, name, Stream.concat(labs, others));
     }
 
-    /** Returns the folders that can be a module of the broker or of a tool. */
+    /** Returns the folders that can be a module of the large broker or a tool. The small broker is in none of their jars. */
     public static Stream<File> modules(Path root) {
         return Stream.concat(Stream.of(root.toFile()), filesOf(root.toFile(), "solutions", "mini-broker", "labs/tools")
-            .flatMap(part -> Stream.concat(Stream.of(part), children(part))));
+            .flatMap(part -> Stream.concat(Stream.of(part), children(part))))
+            .filter(module -> !module.equals(root.resolve("solutions/31-38-own-broker").toFile()));
     }
 
     public boolean isCurrent() throws IOException {

@@ -38,6 +38,7 @@ class StampTest {
         labs/17-raft/src/test/java/brokerfromscratch/testkit/Voter.java | false | false
         mini-broker/target/mini-broker.jar                              | false | true
         solutions/02-segments/src/test/java/SegmentTest.java            | true  | false
+        solutions/31-38-own-broker/src/main/java/Journal.java           | true  | false
         labs/tools/README.md                                            | true  | false
         .github/workflows/build.yml                                     | true  | false
         book/chapters/02-segments.adoc                                  | true  | false
