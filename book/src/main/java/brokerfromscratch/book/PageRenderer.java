@@ -4,6 +4,7 @@ import brokerfromscratch.brokers.machine.CloneAddress;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.logging.Logger;
@@ -29,6 +30,7 @@ final class PageRenderer implements AutoCloseable {
     private final Problems problems;
     private final Asciidoctor asciidoctor;
     private final Optional<String> cloneAddress;
+    private final ListingCache listings;
     private Path current;
 
     /** @param work a folder for pictures. Diagrams are written to it; the other pictures must already be there */
@@ -40,6 +42,8 @@ final class PageRenderer implements AutoCloseable {
         CONSOLE.setUseParentHandlers(false);              // its warnings are in the problems
         Locale.setDefault(Locale.ROOT);                   // PlantUML does not work with a Turkish locale
         asciidoctor = Asciidoctor.Factory.create();
+        var version = asciidoctor.getClass().getPackage().getImplementationVersion();       // its jar contains Rouge
+        listings = new ListingCache(work.resolveSibling("listing-cache"), Objects.requireNonNull(version), problems);
         asciidoctor.registerLogHandler(this::log);
         asciidoctor.requireLibrary("asciidoctor-diagram");
         asciidoctor.javaExtensionRegistry().treeprocessor(new WithoutLessonMarks()).treeprocessor(new FileNames(root));
@@ -68,7 +72,7 @@ final class PageRenderer implements AutoCloseable {
     /** Returns a listing for a manual, with the colours of those in the book. */
     String listing(String language, String code) {
         var block = "[source,%s,subs=specialchars]\n%s\n%s\n%2$s".formatted(language, "-".repeat(9), code);
-        return asciidoctor.convert(block, options("html5", false, Map.of()));
+        return listings.html(block, source -> asciidoctor.convert(source, options("html5", false, Map.of())));
     }
 
     /** Returns the HTML of a complete deck. Its text has the same line numbers as its source. */
