@@ -890,6 +890,18 @@
         </plugins>
       </build>
     </profile>
+    <!-- -Dbook.only=PATTERN skips all tests but the book's; its profile of the same name turns those on again -->
+    <profile>
+      <id>some-pages</id>
+      <activation>
+        <property>
+          <name>book.only</name>
+        </property>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
+      </properties>
+    </profile>
     <!-- `lab` builds with -Dlab.jars: no tests, no library that only our own tests need, and sources for the learner's IDE -->
     <profile>
       <id>lab-jars</id>

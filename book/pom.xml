@@ -408,6 +408,7 @@
         </dependency>
       </dependencies>
       <properties>
+        <skipTests>false</skipTests>
         <it.test>PrintedTest</it.test>
         <excludedGroups/>
       </properties>
