@@ -21,6 +21,11 @@
 
   <dependencies>
     <dependency>
+      <!-- a piece marks only the lines that change -->
+      <groupId>io.github.java-diff-utils</groupId>
+      <artifactId>java-diff-utils</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.asciidoctor</groupId>
       <artifactId>asciidoctorj</artifactId>
     </dependency>

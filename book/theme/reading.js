@@ -162,7 +162,13 @@ function copyButton(lines, label) {
 
 function addCopyButtons() {
   for (const lines of document.querySelectorAll('.piece .imports code')) lines.closest('.imports')?.append(copyButton(lines, 'Copy'));
-  for (const lines of document.querySelectorAll('.piece ins')) lines.closest('.content')?.append(copyButton(lines, 'Copy new lines'));
+  for (const listing of document.querySelectorAll('.piece > .content')) {
+    const parts = [...listing.querySelectorAll('ins')];
+    const buttons = document.createElement('div');
+    buttons.className = 'copies';
+    buttons.append(...parts.map((lines, i) => copyButton(lines, parts.length === 1 ? 'Copy new lines' : `Copy part ${i + 1}`)));
+    listing.append(buttons);
+  }
 }
 
 makeStepsFoldable();

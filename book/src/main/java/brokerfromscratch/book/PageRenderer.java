@@ -55,8 +55,8 @@ final class PageRenderer implements AutoCloseable {
             .blockMacro(new ChallengeBlocks(recordings, report));
         asciidoctor.javaExtensionRegistry().treeprocessor(new Signposts(root));
         var java = new CodeLines(code -> listing("java", code));
-        asciidoctor.javaExtensionRegistry().blockMacro(new PieceBlocks(root, java, report))
-            .blockMacro(new ProgramFiles(root, java, report));
+        asciidoctor.javaExtensionRegistry().blockMacro(new PieceBlocks("piece", root, java, report))
+            .blockMacro(new PieceBlocks("answer", root, java, report)).blockMacro(new ProgramFiles(root, java, report));
     }
 
     /** The title of a page, and its text as HTML without the frame of the page. */

@@ -6,9 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import org.asciidoctor.ast.StructuralNode;
 
-/** The macro {@code piece::accept[]}: one change to the small broker. Outside of its chapter, it needs {@code [lab=31]}. */
+/**
+ * The macros {@code piece::accept[]}, for one change to the small broker, and {@code answer::original[]}, for our answer to a
+ * task. Outside of their chapter, they need {@code [lab=31]}.
+ */
 final class PieceBlocks extends SmallBrokerMacro {
     /** A longer list of imports is folded. */
     private static final int MOST_OPEN_IMPORTS = 6;
@@ -18,8 +22,8 @@ final class PieceBlocks extends SmallBrokerMacro {
     private final CodeLines java;
     private Pieces pieces;
 
-    PieceBlocks(Path root, CodeLines java, BiConsumer<String, String> report) {
-        super("piece", report);
+    PieceBlocks(String macro, Path root, CodeLines java, BiConsumer<String, String> report) {
+        super(macro, report);
         this.module = root.resolve(MODULE);
         this.java = java;
     }
@@ -28,7 +32,7 @@ final class PieceBlocks extends SmallBrokerMacro {
     StructuralNode print(StructuralNode parent, String name, Map<String, Object> attributes) {
         var document = parent.getDocument();
         var listing = find(attributes.getOrDefault("lab", document.getAttribute("docname", "")).toString(), name);
-        var id = document.getAttribute("idprefix") + "piece-" + name;
+        var id = document.getAttribute("idprefix") + getName() + "-" + name;
         return switch (document.getAttribute("backend").toString()) {
             case "html5" -> createBlock(parent, "pass", forThePage(listing, id));
             case "revealjs" -> createBlock(parent, "pass", forASlide(listing));
@@ -43,7 +47,8 @@ final class PieceBlocks extends SmallBrokerMacro {
         if (pieces == null) {
             pieces = Pieces.read(module);
         }
-        return new PieceListing(pieces.named(Integer.parseInt(labOrChapter.substring(0, 2)), name));
+        var piece = pieces.named(Integer.parseInt(labOrChapter.substring(0, 2)), name);
+        return PieceListing.of(pieces, piece, getName().equals("answer"));
     }
 
     private String forThePage(PieceListing listing, String id) {
@@ -63,13 +68,15 @@ final class PieceBlocks extends SmallBrokerMacro {
     }
 
     private String change(PieceListing listing) {
-        return CodeLines.listing(CodeLines.joined(CodeLines.plain(listing.above()))
-            + element("del", CodeLines.plain(listing.removed())) + element("ins", java.coloured(listing.piece().added()))
-            + CodeLines.joined(CodeLines.plain(listing.below())));
+        return CodeLines.listing(partsOf(listing).stream().map(part -> switch (part.sign()) {
+            case KEPT -> CodeLines.joined(part.lines());
+            case REMOVED -> "<del>" + CodeLines.joined(part.lines()) + "</del>";
+            case ADDED -> "<ins>" + CodeLines.joined(part.lines()) + "</ins>";
+        }).collect(Collectors.joining()));
     }
 
-    private static String element(String tag, List<String> lines) {
-        return lines.isEmpty() ? "" : "<" + tag + ">" + CodeLines.joined(lines) + "</" + tag + ">";
+    private List<PieceListing.Part> partsOf(PieceListing listing) {
+        return listing.parts(java.coloured(listing.piece().added()));
     }
 
     private static String withCode(String text) {
@@ -83,10 +90,11 @@ final class PieceBlocks extends SmallBrokerMacro {
         if (!lines.isEmpty()) {
             lines.add(listing.piece().isNewFile() ? "+" : "  " + GREY.formatted("..."));
         }
-        CodeLines.plain(listing.above()).forEach(line -> lines.add("  " + around(line, GREY)));
-        CodeLines.plain(listing.removed()).forEach(line -> lines.add("- " + around(line, GREY.formatted("<del>%s</del>"))));
-        java.coloured(listing.piece().added()).forEach(line -> lines.add("+ " + inBlack(line)));
-        CodeLines.plain(listing.below()).forEach(line -> lines.add("  " + around(line, GREY)));
+        partsOf(listing).forEach(part -> part.lines().forEach(line -> lines.add(switch (part.sign()) {
+            case KEPT -> "  " + around(line, GREY);
+            case REMOVED -> "- " + around(line, GREY.formatted("<del>%s</del>"));
+            case ADDED -> "+ " + inBlack(line);
+        })));
         var block = createBlock(parent, "listing", lines);
         block.setAttribute("subs", "none", true);
         block.setId(id);

@@ -2,6 +2,11 @@ package brokerfromscratch.book;
 
 import brokerfromscratch.lab.pieces.JavaFile;
 import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.pieces.Pieces;
+import brokerfromscratch.lab.pieces.Task;
+import com.github.difflib.DiffUtils;
+import com.github.difflib.patch.DeltaType;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -9,8 +14,39 @@ import java.util.stream.Stream;
 
 /** Decides what the reader must see of a piece to make its change. In the texts, code stands between backticks. */
 record PieceListing(Piece piece) {
+    /** Stands for the body of an earlier task, so that the lines around a change fit any answer and reveal none. */
+    static final List<String> ANY_ANSWER = Task.bodyOf("// ... your answer ...");
+
+    enum Sign { KEPT, REMOVED, ADDED }
+
+    /** Consecutive lines with the same sign, as HTML. */
+    record Part(Sign sign, List<String> lines) {}
+
+    /** Lists a piece. A task is shown as its stub, or else as the change from its stub to our answer. */
+    static PieceListing of(Pieces pieces, Piece piece, boolean isAnswer) {
+        if (isAnswer && !piece.isTask()) {
+            throw new IllegalArgumentException("the piece " + piece.name() + " is no task, so it has no answer");
+        }
+        var shown = pieces.withBodies(each -> !each.equals(piece) ? ANY_ANSWER
+            : isAnswer ? each.task().body() : each.task().stub()).named(piece.lab(), piece.name());
+        return new PieceListing(isAnswer ? shown.answer() : shown);
+    }
+
+    /** Returns all lines to print. A line that the piece removes and adds again counts as kept. */
+    List<Part> parts(List<String> colouredAdded) {
+        var parts = new ArrayList<>(List.of(new Part(Sign.KEPT, CodeLines.plain(above()))));
+        for (var delta : DiffUtils.diff(removed(), piece.added(), true).getDeltas()) {
+            var isKept = delta.getType() == DeltaType.EQUAL;
+            var added = delta.getTarget();
+            parts.add(new Part(isKept ? Sign.KEPT : Sign.REMOVED, CodeLines.plain(delta.getSource().getLines())));
+            parts.add(new Part(Sign.ADDED, isKept ? List.of() : colouredAdded.subList(added.getPosition(), added.last() + 1)));
+        }
+        parts.add(new Part(Sign.KEPT, CodeLines.plain(below())));
+        return parts.stream().filter(part -> !part.lines().isEmpty()).toList();
+    }
+
     String heading() {
-        return "`" + piece.file() + "`, " + place();
+        return "Piece " + piece.number() + ": `" + piece.file() + "`, " + place();
     }
 
     private String place() {
@@ -57,7 +93,7 @@ record PieceListing(Piece piece) {
             : "You can remove the " + (names.size() == 1 ? "import" : "imports") + " of " + String.join(", ", names) + ".";
     }
 
-    List<String> removed() {
+    private List<String> removed() {
         return isWholeClass() ? List.of() : piece.removed();
     }
 

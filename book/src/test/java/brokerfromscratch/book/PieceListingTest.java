@@ -43,7 +43,7 @@ class PieceListingTest {
     @DisplayName("names its place in words")
     void place(int start, int end, String removed, String place) {
         assertThat(listing(start, end, removed == null ? List.of() : List.of(removed)).heading())
-            .isEqualTo("`Log.java`, " + place);
+            .isEqualTo("Piece 7: `Log.java`, " + place);
     }
 
     @Test
@@ -52,8 +52,18 @@ class PieceListingTest {
         assertThat(listing(10, 11, List.of()).above()).isEqualTo(CODE.subList(6, 10));
     }
 
+    @Test
+    @DisplayName("marks only the lines that really change")
+    void changedLines() {
+        var listing = listing(2, 6, List.of("    Log(int size) {", "        lock();", "    }"));
+
+        assertThat(listing.parts(listing.piece().added())).filteredOn(part -> part.sign() != PieceListing.Sign.KEPT)
+            .map(part -> part.sign() + " " + String.join("", part.lines()).strip())
+            .containsExactly("REMOVED Log(int size) {", "ADDED Log() {", "ADDED check();");
+    }
+
     private static PieceListing listing(int start, int end, List<String> removed) {
-        return new PieceListing(
-            new Piece(31, 1, "name", "Log.java", start, removed, CODE.subList(start, end), true, new JavaFile(List.of(), CODE)));
+        return new PieceListing(new Piece(31, 1, 7, "name", "Log.java", start, removed, CODE.subList(start, end), true,
+            new JavaFile(List.of(), CODE), null));
     }
 }

@@ -8,9 +8,10 @@ import java.util.regex.Pattern;
  *
  * @param header the package line and the imports to add
  * @param unused the simple names of the imports to remove
+ * @param before the grey and the struck lines
+ * @param after  the grey and the new lines
  */
-record ShownPiece(String file, String place, List<String> header, List<String> unused,
-                  List<String> above, List<String> removed, List<String> added, List<String> below) {
+record ShownPiece(String file, String place, List<String> header, List<String> unused, List<String> before, List<String> after) {
     private static final Pattern FIGURE = Pattern.compile("(?s)<figure [^>]*class=\"listingblock piece\">.*?</figure>");
     private static final Pattern CODE = Pattern.compile("<code>(\\w+)</code>");
 
@@ -19,12 +20,11 @@ record ShownPiece(String file, String place, List<String> header, List<String> u
     }
 
     private static ShownPiece read(String figure) {
-        var heading = Html.text(part(figure, "<figcaption[^>]*>(.*?)</figcaption>")).split(", ", 2);
+        var heading = Html.text(part(figure, "<figcaption[^>]*>(.*?)</figcaption>")).split(": |, ", 3);
         var unused = CODE.matcher(part(figure, "<p class=\"remark\">(.*?)</p>")).results().map(name -> name.group(1)).toList();
         var code = part(figure, "^.*<pre[^>]*>(.*)</pre>");
-        return new ShownPiece(heading[0], heading[1], lines(figure, "</summary>\n(.*?)</pre>"), unused,
-            lines(code, "^(.*?)<(?:del|ins)>"), lines(code, "<del>(.*)</del>"), lines(code, "<ins>(.*)</ins>"),
-            lines(code, "^.*</(?:del|ins)>(.*)"));
+        return new ShownPiece(heading[1], heading[2], lines(figure, "</summary>\n(.*?)</pre>"), unused,
+            lines(code.replaceAll("(?s)<ins>.*?</ins>", ""), "(.*)"), lines(code.replaceAll("(?s)<del>.*?</del>", ""), "(.*)"));
     }
 
     private static List<String> lines(String html, String regex) {

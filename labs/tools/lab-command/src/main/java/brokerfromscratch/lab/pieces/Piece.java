@@ -5,15 +5,38 @@ import java.util.List;
 /**
  * One change at one place of one file, which the book prints as one listing.
  *
+ * @param number  counts from 1 in each lab
  * @param name    unique within its lab
  * @param file    a name such as {@code Main.java}
  * @param start   the index of the first changed line in the file's {@link JavaFile#code()}
  * @param removed the lines that were there
  * @param runs    true if the program compiles after this piece, as it does at the end of each step
  * @param after   the file with this change
+ * @param task    null unless the reader writes the method that this piece adds
  */
-public record Piece(int lab, int step, String name, String file, int start, List<String> removed, List<String> added,
-                    boolean runs, JavaFile after) {
+public record Piece(int lab, int step, int number, String name, String file, int start, List<String> removed,
+                    List<String> added, boolean runs, JavaFile after, Task task) {
+    public boolean isTask() {
+        return task != null;
+    }
+
+    /** Returns the change that replaces this task's stub with its body. */
+    public Piece answer() {
+        return new Piece(lab, step, number, name, file, task.bodyIn(after.code()), task.stub(), task.body(), runs, after, null);
+    }
+
+    /** Returns this piece with another body in one task of its file. That is its own task, or an earlier one. */
+    Piece withBody(Task solved, List<String> body) {
+        var at = solved.bodyIn(after.code());
+        var changed = after.replace(at, at + solved.body().size(), body);
+        var growth = body.size() - solved.body().size();
+        var from = at < start ? start + growth : start;
+        var isOwn = solved.equals(task);
+        return new Piece(lab, step, number, name, file, from, removed,
+            changed.code().subList(from, from + added.size() + (isOwn ? growth : 0)), runs, changed,
+            isOwn ? new Task(task.signature(), body, task.alternative()) : task);
+    }
+
     /** Returns the file without this change. */
     public JavaFile before() {
         return after.replace(start, start + added.size(), removed);

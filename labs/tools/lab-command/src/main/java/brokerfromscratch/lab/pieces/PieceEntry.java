@@ -13,8 +13,9 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.YAMLException;
 
 /** A piece as a file such as {@code pieces/31.yaml} describes it. labs/MAKING-A-LAB.md explains the fields. */
-record PieceEntry(int lab, int step, boolean endsStep, Map<String, Object> fields) {
-    private static final List<String> FIELDS = List.of("name", "file", "from", "to", "lines", "replaces", "imports", "runs");
+record PieceEntry(int lab, int step, int number, boolean endsStep, Map<String, Object> fields) {
+    private static final List<String> FIELDS =
+        List.of("name", "file", "from", "to", "lines", "replaces", "imports", "runs", "task", "alternative");
 
     static List<PieceEntry> readAll(Path yaml) throws IOException {
         var lab = Integer.parseInt(yaml.getFileName().toString().replace(".yaml", ""));
@@ -22,7 +23,7 @@ record PieceEntry(int lab, int step, boolean endsStep, Map<String, Object> field
         try (var in = Files.newInputStream(yaml)) {
             new Yaml().<Map<Integer, List<Map<String, Object>>>>load(in).forEach((step, pieces) -> {
                 for (int index = 0; index < pieces.size(); index++) {
-                    entries.add(new PieceEntry(lab, step, index == pieces.size() - 1, pieces.get(index)));
+                    entries.add(new PieceEntry(lab, step, entries.size() + 1, index == pieces.size() - 1, pieces.get(index)));
                 }
             });
         } catch (YAMLException | ClassCastException e) {
@@ -61,8 +62,10 @@ record PieceEntry(int lab, int step, boolean endsStep, Map<String, Object> field
             // A new line that is not unique is named together with an old one above it.
             var isAppended = removed.size() < range.lines().size() && range.lines().subList(0, removed.size()).equals(removed);
             var kept = isAppended ? removed.size() : 0;
-            return new Piece(lab, step, text("name"), file(), range.start() + kept, removed.subList(kept, removed.size()),
-                after.code().subList(range.start() + kept, range.end()), endsStep || Boolean.parseBoolean(text("runs")), after);
+            var added = after.code().subList(range.start() + kept, range.end());
+            return new Piece(lab, step, number, text("name"), file(), range.start() + kept, removed.subList(kept, removed.size()),
+                added, endsStep || Boolean.parseBoolean(text("runs")), after,
+                Boolean.parseBoolean(text("task")) ? Task.of(added, text("alternative")) : null);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("pieces/%d.yaml, piece %s: %s".formatted(lab, text("name"), e.getMessage()), e);
         }

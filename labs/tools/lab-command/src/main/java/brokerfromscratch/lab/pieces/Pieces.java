@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -48,15 +49,48 @@ public record Pieces(Map<String, JavaFile> first, List<Piece> all) {
         for (int index = entries.size() - 1; index >= 0; index--) {
             var piece = entries.get(index).findIn(files);
             files.put(piece.file(), piece.before());
+            if (piece.isTask()) {
+                pieces.stream().filter(later -> later.file().equals(piece.file())).forEach(later -> requireKept(piece, later));
+            }
             pieces.addFirst(piece);
         }
         return new Pieces(files, List.copyOf(pieces));
+    }
+
+    /** Each reader has a different answer, so no listing could say how to edit it. */
+    private static void requireKept(Piece task, Piece later) {
+        if (task.task().bodyIn(later.above()) < 0 && task.task().bodyIn(later.below()) < 0) {
+            throw new IllegalArgumentException("pieces/%d.yaml, piece %s: it edits %s, which the reader writes in lab %d"
+                .formatted(later.lab(), later.name(), task.task().method(), task.lab()));
+        }
     }
 
     private static List<Path> filesIn(Path folder, String pattern) throws IOException {
         try (var paths = Files.list(folder)) {
             return paths.filter(path -> path.getFileName().toString().matches(pattern)).sorted().toList();
         }
+    }
+
+    public Pieces withStubs() {
+        return withBodies(piece -> piece.task().stub());
+    }
+
+    public Pieces withAlternatives() {
+        return withBodies(piece -> piece.task().alternative());
+    }
+
+    /** Returns the same pieces with other answers. The function gets each piece that is a task. */
+    public Pieces withBodies(Function<Piece, List<String>> bodyOf) {
+        var changed = new ArrayList<>(all);
+        for (int index = 0; index < all.size(); index++) {
+            var piece = all.get(index);
+            if (piece.isTask()) {
+                var body = bodyOf.apply(piece);
+                changed.subList(index, all.size())
+                    .replaceAll(later -> later.file().equals(piece.file()) ? later.withBody(piece.task(), body) : later);
+            }
+        }
+        return new Pieces(first, List.copyOf(changed));
     }
 
     public List<Piece> of(int lab, int step) {
@@ -74,7 +108,7 @@ public record Pieces(Map<String, JavaFile> first, List<Piece> all) {
     }
 
     public Map<String, String> programAfter(Piece piece) {
-        return programOf(all.stream().limit(all.indexOf(piece) + 1));
+        return programOf(all.stream().limit(all.indexOf(named(piece.lab(), piece.name())) + 1));
     }
 
     private Map<String, String> programOf(Stream<Piece> pieces) {

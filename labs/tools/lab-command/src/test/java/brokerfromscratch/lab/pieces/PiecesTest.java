@@ -43,6 +43,12 @@ class PiecesTest {
               List<String> names;
         """;
 
+    private static final String TASK = """
+        1:
+          - {name: names, file: Names.java}
+          - {name: size, file: Names.java, from: "int size(", task: true, alternative: "var all = names;\\nreturn all.size();"}
+        """;
+
     @TempDir
     private Path module;
 
@@ -76,6 +82,27 @@ class PiecesTest {
         assertThat(read(SOURCE.replace("\n", "\r\n"), PIECES.replace("\n", "\r\n"))).isEqualTo(read(SOURCE, PIECES));
     }
 
+    @Test
+    @DisplayName("keep a task's stub or other answer through the later pieces")
+    void tasks() throws IOException {
+        var source = SOURCE.replace("    }\n", "    }\n\n    int later;\n");
+        var pieces = read(source, TASK + "2: [{name: later, file: Names.java, from: later}]");
+        var other = pieces.withAlternatives();
+
+        assertThat(pieces.withStubs().programAfter(31, 2).values()).containsExactly(
+            source.replace("return names.size()", "throw new UnsupportedOperationException(\"Your turn: size\")"));
+        assertThat(other.named(31, "size").added()).endsWith("        var all = names;", "        return all.size();", "    }");
+        assertThat(other.named(31, "later").before()).isEqualTo(other.named(31, "size").after());
+    }
+
+    @Test
+    @DisplayName("are rejected if one edits the reader's answer to a task")
+    void editedTask() {
+        assertThatIllegalArgumentException()
+            .isThrownBy(() -> read(SOURCE, TASK + "2: [{name: fix, file: Names.java, from: return, replaces: return 0;}]"))
+            .withMessageContaining("piece fix: it edits size");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         {name: a, file: Names.java, from: absent}          | piece a: one line must contain "absent", but 0 do
@@ -84,6 +111,8 @@ class PiecesTest {
         {name: a, file: Names.java, from: Set, lines: 99}  | piece a: it cannot have 99 lines
         {name: a, file: Names.java, form: Set}             | the known fields are
         {name: a, file: Other.java}                        | piece a: there is no Other.java
+        {name: a, file: Names.java, task: true}            | a task must add exactly one method
+        {name: a, file: Names.java, from: int, task: true} | a second correct answer
         {name: a}, {name: a}                               | a name of its own, but one has 'a'
         {file: Names.java}                                 | needs a name
         a text                                             | a list of pieces for each step

@@ -1,0 +1,50 @@
+package brokerfromscratch.lab.pieces;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A method whose body the reader writes. All lines are indented as in the file.
+ *
+ * @param signature   up to the opening brace
+ * @param alternative another correct body, which proves that the rest of the program doesn't depend on ours
+ */
+public record Task(List<String> signature, List<String> body, List<String> alternative) {
+    private static final int BODY_INDENT = 8;
+    private static final String END = "    }";
+
+    /** @param added the lines of a piece, which must be one method with its comment */
+    static Task of(List<String> added, String alternative) {
+        var method = String.join("\n", added).stripTrailing().lines().dropWhile(line -> line.matches("\\s*([/*@].*)?")).toList();
+        var bodyStart = 1 + (int) method.stream().takeWhile(line -> !line.endsWith("{")).count();
+        if (method.indexOf(END) != method.size() - 1 || bodyStart >= method.size() || !method.get(0).matches("[^=]+\\(.*")) {
+            throw new IllegalArgumentException("a task must add exactly one method");
+        }
+        if (alternative.isBlank()) {
+            throw new IllegalArgumentException("a task needs a second correct answer, in `alternative`");
+        }
+        return new Task(method.subList(0, bodyStart), method.subList(bodyStart, method.size() - 1), bodyOf(alternative));
+    }
+
+    /** Indents some statements as the body of a method. */
+    public static List<String> bodyOf(String statements) {
+        return statements.indent(BODY_INDENT).lines().map(String::stripTrailing).toList();
+    }
+
+    /** Returns the method's name. */
+    public String method() {
+        return signature.get(0).replaceFirst(".*?(\\w+)\\(.*", "$1");
+    }
+
+    /** Returns the body that the reader starts with. */
+    public List<String> stub() {
+        return bodyOf("throw new UnsupportedOperationException(\"Your turn: " + method() + "\");");
+    }
+
+    /** Returns the index of the body's first line, or -1 if the code doesn't contain this method unchanged. */
+    int bodyIn(List<String> code) {
+        var start = Collections.indexOfSubList(code, Stream.of(signature, body, List.of(END)).flatMap(List::stream).toList());
+        return start < 0 ? -1 : start + signature.size();
+    }
+}
