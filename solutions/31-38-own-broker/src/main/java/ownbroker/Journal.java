@@ -31,7 +31,7 @@ final class Journal {
 
     Journal(Path folder) throws IOException {
         file = new RandomAccessFile(folder.resolve("journal").toFile(), "rw");
-        if (file.getChannel().tryLock() == null) {
+        if (file.getChannel().tryLock(Long.MAX_VALUE - 1, 1, false) == null) {
             throw new IOException("another broker uses " + folder);
         }
         Utils.flushDir(folder);
