@@ -150,10 +150,6 @@
     file: Sequences.java
     from: "void remember("
 
-  - name: original
-    file: Sequences.java
-    from: "originalOf("
-
   - name: require-next
     file: Sequences.java
     from: "void requireNext("
@@ -166,6 +162,19 @@
     file: Partition.java
     from: "var original ="
     to: "sequences.remember("
+
+  - name: original
+    file: Sequences.java
+    from: "originalOf("
+    task: true
+    alternative: |
+      for (var stored : fromSameProducer(batch)) {
+          var hasSameCount = stored.countOrNull().equals(batch.countOrNull());
+          if (hasSameCount && stored.baseSequence() == batch.baseSequence()) {
+              return Optional.of(stored);
+          }
+      }
+      return Optional.empty();
 
 4:
   - name: await
@@ -193,11 +202,22 @@
     replaces: |
       return readAll(asked);
 
-  - name: is-enough
-    file: ReadRequests.java
-    from: "boolean isEnough("
-    runs: true
-
   - name: notify
     file: State.java
     from: "notifyAll();"
+
+  - name: is-enough
+    file: ReadRequests.java
+    from: "boolean isEnough("
+    task: true
+    alternative: |
+      var missing = minBytes;
+      for (var topic : response.responses()) {
+          for (var partition : topic.partitions()) {
+              if (partition.errorCode() != 0) {
+                  return true;
+              }
+              missing -= partition.records().sizeInBytes();
+          }
+      }
+      return missing <= 0;
