@@ -67,7 +67,8 @@ record MetadataRequests(Topics topics, Cluster cluster) {
     FindCoordinatorResponseData findCoordinator(Request request) {
         var asked = request.data(FindCoordinatorRequestData.class);
         if (asked.keyType() != CoordinatorType.GROUP.id()) {
-            throw Errors.INVALID_REQUEST.exception("This broker has no transactions.");
+            return new FindCoordinatorResponseData().setErrorCode(Errors.INVALID_REQUEST.code())
+                .setErrorMessage("This broker has no transactions.");
         }
         var leader = cluster.nodes().stream().filter(node -> node.id() == cluster.leaderId())
             .findFirst().orElseThrow(Errors.COORDINATOR_NOT_AVAILABLE::exception);

@@ -84,6 +84,12 @@ final class Nodes implements AutoCloseable {
         return new KafkaProducer<>(settings(), new StringSerializer(), new StringSerializer());
     }
 
+    KafkaProducer<String, String> transactionalProducer() {
+        var settings = new TreeMap<>(settings());
+        settings.put("transactional.id", "monitor");
+        return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+    }
+
     KafkaConsumer<String, String> consumer() {
         return new KafkaConsumer<>(settings(), new StringDeserializer(), new StringDeserializer());
     }

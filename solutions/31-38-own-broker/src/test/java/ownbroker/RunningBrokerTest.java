@@ -1,6 +1,7 @@
 package ownbroker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static ownbroker.Nodes.READINGS;
 import static ownbroker.Nodes.TIMEOUT;
@@ -68,6 +69,14 @@ class RunningBrokerTest {
 
             admin.deleteTopics(List.of("readings")).all().get();
             assertThat(admin.listConsumerGroupOffsets("monitor").partitionsToOffsetAndMetadata().get()).isEmpty();
+        }
+    }
+
+    @Test
+    @DisplayName("tells a transactional producer that it has no transactions")
+    void transactions() throws Exception {
+        try (var nodes = new Nodes(folder, 1).start(); var producer = nodes.transactionalProducer()) {
+            assertThatThrownBy(producer::initTransactions).hasStackTraceContaining("This broker has no transactions.");
         }
     }
 
