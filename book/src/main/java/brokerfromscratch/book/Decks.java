@@ -97,7 +97,7 @@ final class Decks {
     /** Returns the HTML of each deck with its solutions, by name. */
     private Map<String, String> printed(List<Deck> decks) throws IOException {
         var pictures = target.resolve("pictures");
-        Trees.copy(root.resolve("book/pictures"), pictures);
+        Pictures.copy(Sources.of(root), pictures);
         Trees.copy(root.resolve("slides/pictures"), pictures);
         var printed = new LinkedHashMap<String, String>();
         try (var press = new PageRenderer(root, pictures, problems)) {
