@@ -158,6 +158,10 @@
     from: "catch (NotLeaderOrFollowerException"
     lines: 2
 
+  - name: disconnect
+    file: Redirect.java
+    from: "produce.acks() == 0"
+
 3:
   - name: commit-gives-up
     file: Raft.java
