@@ -48,6 +48,24 @@
     replaces: |
       return leaderId;
 
+  - name: asked-at
+    file: Election.java
+    from: "askedAtMs ="
+
+  - name: support-since-asking
+    file: Election.java
+    from: "void noteAsking("
+    to: "void noteSupport("
+    replaces: |
+      void noteSupport(int node) {
+          supportedAtMs.put(node, State.nowMs());
+      }
+
+  - name: note-asking
+    file: Raft.java
+    from: "election.noteAsking("
+    runs: true
+
   - name: dissolve
     file: Group.java
     from: "void dissolve("

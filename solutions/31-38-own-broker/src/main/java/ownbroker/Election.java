@@ -25,6 +25,7 @@ final class Election {
     private final Path file;
     /** The other nodes that support us in this term, and when they last showed it. */
     private final Map<Integer, Long> supportedAtMs = new HashMap<>();
+    private final Map<Integer, Long> askedAtMs = new HashMap<>();
     private int term;
     private int votedFor = Cluster.NOBODY;
     private Role role = Role.FOLLOWER;
@@ -124,8 +125,13 @@ final class Election {
         restartTimer();
     }
 
+    void noteAsking(int node) {
+        askedAtMs.put(node, State.nowMs());
+    }
+
     void noteSupport(int node) {
-        supportedAtMs.put(node, State.nowMs());
+        // The answer may have waited in our socket during a pause, so it counts from our asking.
+        supportedAtMs.put(node, askedAtMs.get(node));
     }
 
     private boolean hasMajority() {

@@ -54,6 +54,7 @@ final class Raft implements Cluster {
             while (State.nowMs() < deadlineMs && !hasNewsFor(peer)) {
                 state.await(deadlineMs - State.nowMs());
             }
+            election.noteAsking(peer);
             return switch (election.role()) {
                 case FOLLOWER -> message(Kind.HELLO);
                 case CANDIDATE -> message(Kind.VOTE);
