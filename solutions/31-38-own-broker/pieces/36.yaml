@@ -100,6 +100,10 @@
   - name: message
     file: Message.java
 
+  - name: decode
+    file: Message.java
+    from: "Message decode("
+
   - name: peer
     file: Peer.java
 

@@ -30,4 +30,13 @@ record Message(Kind kind, Node sender, int term, Excerpt excerpt) {
         excerpt.writeTo(out);
         return bytes.toByteArray();
     }
+
+    /** Parses a message. If it is too short, the error does not look like a closed connection. */
+    static Message decode(byte[] bytes) throws IOException {
+        try {
+            return parse(bytes);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new IOException("a message is damaged, or parse does not match toBytes", e);
+        }
+    }
 }

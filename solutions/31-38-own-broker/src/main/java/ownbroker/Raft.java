@@ -37,7 +37,7 @@ final class Raft implements Cluster {
     static Raft start(Settings settings, State state) throws IOException {
         var raft = new Raft(settings, state);
         var ownAddress = settings.voters().get(raft.self.id());
-        Server.start(ownAddress, bytes -> raft.answer(Message.parse(bytes)).toBytes());
+        Server.start(ownAddress, bytes -> raft.answer(Message.decode(bytes)).toBytes());
         settings.voters().forEach((id, address) -> {
             if (id != raft.self.id()) {
                 new Thread(new Peer(id, address, raft)).start();
