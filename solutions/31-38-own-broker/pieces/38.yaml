@@ -66,6 +66,19 @@
     from: "election.noteAsking("
     runs: true
 
+  - name: committed-at-start
+    file: Raft.java
+    from: "int committedAtStart"
+
+  - name: note-committed-at-start
+    file: Raft.java
+    from: "if (committedAtStart == -1)"
+
+  - name: catch-up-first
+    file: Raft.java
+    from: "< committedAtStart)"
+    runs: true
+
   - name: dissolve
     file: Group.java
     from: "void dissolve("

@@ -24,13 +24,15 @@ final class Raft implements Cluster {
     private final Map<Integer, Integer> journalSizes = new HashMap<>();
     private final Election election;
     private final Replication replication;
+    /** How much was committed when this process first heard from a leader, or -1 until then. */
+    private int committedAtStart = -1;
 
     private Raft(Settings settings, State state) throws IOException {
         this.self = settings.self();
         this.state = state;
         this.nodeIds = List.copyOf(settings.voters().keySet());
-        this.election = new Election(settings);
         this.replication = new Replication(new Journal(settings.logDir()), state, nodeIds.size());
+        this.election = new Election(settings);
         knownNodes.put(self.id(), self);
     }
 
@@ -91,6 +93,9 @@ final class Raft implements Cluster {
     }
 
     private boolean onAppend(Message message) {
+        if (committedAtStart == -1) {
+            committedAtStart = message.excerpt().committed();
+        }
         // Catching up can take seconds, so the election timer restarts after it.
         var isAccepted = replication.accept(message.excerpt());
         election.follow(message.sender().id());
@@ -165,6 +170,9 @@ final class Raft implements Cluster {
     public int leaderId() {
         // Until this term's first commit, our state may lack what earlier leaders have committed.
         if (!replication.hasCommittedIn(term())) {
+            return NOBODY;
+        }
+        if (replication.committed() < committedAtStart) {
             return NOBODY;
         }
         return election.leaderId();
