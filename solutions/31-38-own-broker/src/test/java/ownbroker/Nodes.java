@@ -50,18 +50,38 @@ final class Nodes implements AutoCloseable {
     }
 
     Nodes start() throws IOException {
-        var voters = ids.stream().map(id -> id + "@127.0.0.1:" + ports.get(ids.size() + id - 1)).collect(Collectors.joining(","));
-        for (int id : ids) {
+        return start(ids);
+    }
+
+    Nodes start(List<Integer> some) throws IOException {
+        var voters = ids.stream().map(id -> id + "@node-" + id + ":" + voterPort(id)).collect(Collectors.joining(","));
+        publishNames(some);
+        for (int id : some) {
             Files.write(home(id).resolve("node.properties"), List.of("node.id=" + id, "log.dirs=.",
                 "listeners=PLAINTEXT://" + address(id), "controller.quorum.voters=" + voters));
             processes.put(id, new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx64m",
+                "-Djdk.net.hosts.file=../hosts", "-Djava.security.properties=../no-cache",
                 "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), "ownbroker.Main", "node.properties")
                 .directory(home(id).toFile()).redirectErrorStream(true).redirectOutput(home(id).resolve("out").toFile()).start());
         }
-        for (int id : ids) {
+        for (int id : some) {
             await().atMost(TIMEOUT).until(() -> output(id), printed -> printed.contains("ready: "));
         }
         return this;
+    }
+
+    /** Makes the host names of these nodes known. The nodes look names up in a file, and ask no DNS server. */
+    void publishNames(List<Integer> some) throws IOException {
+        Files.writeString(Files.createDirectories(folder).resolve("no-cache"), "networkaddress.cache.negative.ttl=0");
+        Files.write(folder.resolve("hosts"), some.stream().map(id -> "127.0.0.1 node-" + id).toList());
+    }
+
+    int clientPort(int id) {
+        return ports.get(id - 1);
+    }
+
+    int voterPort(int id) {
+        return ports.get(ids.size() + id - 1);
     }
 
     Path home(int id) throws IOException {
