@@ -32,6 +32,9 @@ public final class Main {
     private static void stop(Thread thread, Throwable cause) {
         try {
             System.err.println("The broker stops, because one of its threads has failed.");
+            if (cause instanceof OutOfMemoryError) {
+                System.err.println("All records must fit in the heap. Give java a larger -Xmx.");
+            }
             cause.printStackTrace();
         } finally {
             Runtime.getRuntime().halt(1);

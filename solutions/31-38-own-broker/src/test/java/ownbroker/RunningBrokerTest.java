@@ -97,7 +97,7 @@ class RunningBrokerTest {
     }
 
     @Test
-    @DisplayName("ends when its heap is full")
+    @DisplayName("ends when its heap is full, and names the fix")
     void fullHeap() throws Exception {
         try (var nodes = new Nodes(folder, 1).start(); var admin = nodes.admin()) {
             createReadings(admin);
@@ -111,6 +111,7 @@ class RunningBrokerTest {
 
             producer.close(Duration.ZERO);
             assertThat(nodes.process(1).exitValue()).isEqualTo(1);
+            assertThat(nodes.output(1)).contains("larger -Xmx");
         }
     }
 
