@@ -2,7 +2,7 @@ lab: "31"
 name: own-topics
 title: A socket, and topics
 packageName: ownbroker
-minutes: 160
+minutes: 180
 learn: "open a socket, and answer the first requests of a Kafka client"
 moment: "An unmodified Admin creates two topics on your broker, and lists them."
 
@@ -34,7 +34,7 @@ steps:
   - number: 2
     title: Say who you are
     kind: core
-    minutes: 40
+    minutes: 50
     file: Settings.java, MetadataRequests.java
     hints:
       - level: question
@@ -54,7 +54,7 @@ steps:
   - number: 3
     title: Create topics
     kind: core
-    minutes: 35
+    minutes: 45
     file: Topics.java, Broker.java
     hints:
       - level: question

@@ -127,14 +127,10 @@
     from: "InetSocketAddress listener()"
     to: "private static InetSocketAddress address("
 
-  - name: settings-self
-    file: Settings.java
-    from: "Node self()"
-
   - name: use-settings
     file: Main.java
     from: "new Settings("
-    to: "ready:"
+    to: "Listening on port"
     runs: true
     replaces: |
       var settings = new Properties();
@@ -167,14 +163,13 @@
 
   - name: main
     file: Main.java
-    runs: true
     replaces: |
       /** Your broker. The checks start this class with one argument: a file with settings, such as config/one.properties. */
       public final class Main {
           public static void main(String[] arguments) throws Exception {
               var settings = new Settings(Path.of(arguments[0]));
               Server.start(settings.listener(), Main::answer);
-              System.out.println("ready: " + settings.self().host() + ":" + settings.self().port());
+              System.out.println("Listening on port " + settings.listener().getPort());
           }
 
           private static byte[] answer(byte[] bytes) {
@@ -186,6 +181,17 @@
               return null;
           }
       }
+
+  - name: settings-self
+    file: Settings.java
+    from: "Node self()"
+    task: true
+    alternative: |
+      var address = listener();
+      if (!file.getProperty("advertised.listeners", "").isBlank()) {
+          address = plaintextAddress("advertised.listeners");
+      }
+      return new Node(Integer.valueOf(text("node.id")), address.getHostString(), address.getPort());
 
 3:
   - name: topics
@@ -242,6 +248,22 @@
   - name: handle-create
     file: Broker.java
     from: "case CREATE_TOPICS"
+
+  - name: validate
+    file: Topics.java
+    from: "Errors validate("
+    runs: true
+    task: true
+    alternative: |
+      if (existing.stream().anyMatch(name::equals)) {
+          return Errors.TOPIC_ALREADY_EXISTS;
+      }
+      var isLegal = name.chars()
+          .allMatch(c -> c < 128 && Character.isLetterOrDigit(c) || "._-".indexOf(c) >= 0);
+      if (!isLegal || name.isEmpty() || name.length() > 249) {
+          return Errors.INVALID_TOPIC_EXCEPTION;
+      }
+      return count > 0 && count <= MAX_PARTITIONS ? Errors.NONE : Errors.INVALID_PARTITIONS;
 
   - name: lock
     file: Broker.java

@@ -62,15 +62,24 @@ final class Topics {
     /** Ignores the replication factor and the topic's settings. */
     private Errors createOne(CreatableTopic topic, boolean validateOnly) {
         var count = topic.numPartitions() == BROKER_DECIDES ? 1 : topic.numPartitions();
-        if (!topic.name().matches("[a-zA-Z0-9._-]{1,249}")) {
-            return Errors.INVALID_TOPIC_EXCEPTION;
-        } else if (byName.containsKey(topic.name())) {
-            return Errors.TOPIC_ALREADY_EXISTS;
-        } else if (count < 1 || count > MAX_PARTITIONS) {
-            return Errors.INVALID_PARTITIONS;
+        var error = validate(topic.name(), count, names());
+        if (error != Errors.NONE) {
+            return error;
         }
         if (!validateOnly) {
             byName.put(topic.name(), Stream.generate(Partition::new).limit(count).toList());
+        }
+        return Errors.NONE;
+    }
+
+    /** Returns why a topic with this name and partition count can't be created, or NONE. */
+    private static Errors validate(String name, int count, Set<String> existing) {
+        if (!name.matches("[a-zA-Z0-9._-]{1,249}")) {
+            return Errors.INVALID_TOPIC_EXCEPTION;
+        } else if (existing.contains(name)) {
+            return Errors.TOPIC_ALREADY_EXISTS;
+        } else if (count < 1 || count > MAX_PARTITIONS) {
+            return Errors.INVALID_PARTITIONS;
         }
         return Errors.NONE;
     }
