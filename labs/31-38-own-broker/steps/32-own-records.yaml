@@ -2,7 +2,7 @@ lab: "32"
 name: own-records
 title: Records in, records out
 packageName: ownbroker
-minutes: 150
+minutes: 170
 learn: "store batches in partitions, and give them to consumers"
 moment: "An unmodified producer and consumer exchange 3000 readings through your broker."
 
@@ -33,7 +33,7 @@ steps:
   - number: 2
     title: Give them back
     kind: core
-    minutes: 45
+    minutes: 55
     file: ReadRequests.java, Partition.java
     hints:
       - level: question
@@ -55,7 +55,7 @@ steps:
   - number: 3
     title: Keep the limits
     kind: core
-    minutes: 25
+    minutes: 35
     file: ReadRequests.java, Partition.java
     hints:
       - level: question

@@ -120,6 +120,23 @@
     file: Broker.java
     from: "case FETCH"
 
+  - name: batches-from
+    file: Partition.java
+    from: "> batchesFrom("
+    task: true
+    alternative: |
+      var needed = new java.util.ArrayDeque<MemoryRecords>();
+      for (var entry : byLastOffset.descendingMap().entrySet()) {
+          if (entry.getKey() < offset) {
+              break;
+          }
+          needed.addFirst(entry.getValue());
+      }
+      if (offset < 0 || needed.isEmpty() && offset != endOffset()) {
+          throw Errors.OFFSET_OUT_OF_RANGE.exception();
+      }
+      return needed;
+
 3:
   - name: read-takes-limit
     file: Partition.java
@@ -130,8 +147,7 @@
 
   - name: read-stops
     file: Partition.java
-    from: "var mayExceedLimit"
-    to: "if (size +"
+    from: "if (!maySend("
 
   - name: read-one-takes-limit
     file: ReadRequests.java
@@ -162,6 +178,18 @@
   - name: own-limit
     file: ReadRequests.java
     from: "int MAX_FETCH_BYTES"
+
+  - name: may-send
+    file: Partition.java
+    from: "boolean maySend("
+    runs: true
+    task: true
+    alternative: |
+      long room = (long) maxBytes - usedBytes;
+      if (atLeastOne && usedBytes < 1) {
+          room = Long.MAX_VALUE;
+      }
+      return room >= nextBytes;
 
   - name: stop
     file: Main.java

@@ -68,14 +68,10 @@ final class Partition {
 
     /** Returns complete batches, beginning with the one that contains this offset. */
     MemoryRecords read(long offset, int maxBytes, boolean atLeastOne) {
-        if (offset < 0 || offset > endOffset()) {
-            throw Errors.OFFSET_OUT_OF_RANGE.exception();
-        }
         var batches = new ArrayList<MemoryRecords>();
         var size = 0;
-        for (var batch : byLastOffset.tailMap(offset).values()) {
-            var mayExceedLimit = atLeastOne && batches.isEmpty();
-            if (size + batch.sizeInBytes() > maxBytes && !mayExceedLimit) {
+        for (var batch : batchesFrom(offset)) {
+            if (!maySend(batch.sizeInBytes(), size, maxBytes, atLeastOne)) {
                 break;
             }
             batches.add(batch);
@@ -84,5 +80,19 @@ final class Partition {
         var bytes = ByteBuffer.allocate(size);
         batches.forEach(batch -> bytes.put(batch.buffer()));
         return MemoryRecords.readableRecords(bytes.flip());
+    }
+
+    /** Returns the batches that a consumer at this offset needs. Throws if it can't be there. */
+    private Iterable<MemoryRecords> batchesFrom(long offset) {
+        if (offset < 0 || offset > endOffset()) {
+            throw Errors.OFFSET_OUT_OF_RANGE.exception();
+        }
+        return byLastOffset.tailMap(offset).values();
+    }
+
+    /** Returns true if the next batch may follow the bytes already taken from this partition. */
+    private static boolean maySend(int nextBytes, int usedBytes, int maxBytes, boolean atLeastOne) {
+        var mayExceedLimit = atLeastOne && usedBytes == 0;
+        return usedBytes + nextBytes <= maxBytes || mayExceedLimit;
     }
 }
