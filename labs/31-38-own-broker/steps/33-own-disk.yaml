@@ -2,7 +2,7 @@ lab: "33"
 name: own-disk
 title: Records that survive
 packageName: ownbroker
-minutes: 180
+minutes: 190
 learn: "keep records through a kill and a torn file, store a retry once, and let a Fetch wait"
 moment: "Your broker is killed twice under load, and each acknowledged reading is there once."
 
@@ -49,7 +49,7 @@ steps:
   - number: 3
     title: Store a retry once
     kind: core
-    minutes: 35
+    minutes: 40
     file: Sequences.java, Partition.java
     hints:
       - level: question
@@ -71,7 +71,7 @@ steps:
   - number: 4
     title: Let a Fetch wait
     kind: core
-    minutes: 30
+    minutes: 35
     file: ReadRequests.java, State.java
     hints:
       - level: question
