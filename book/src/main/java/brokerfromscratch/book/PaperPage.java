@@ -21,22 +21,23 @@ import java.util.regex.Pattern;
  */
 record PaperPage(Path page, Set<Path> pages, Volume volume, Sources sources, Glossary glossary) {
     private static final Pattern FENCE = Pattern.compile("-{4,}|\\.{4,}");
-    private static final Pattern ANCHOR = Pattern.compile("\\[\\[([a-z][^]]*)]]|^\\[#([a-zA-Z][a-zA-Z0-9-]*)");
+    private static final Pattern ANCHOR =
+        Pattern.compile("\\[\\[([a-z][^]]*)]]|(?<=^\\[|^\\[\\.your-turn)#([a-zA-Z][a-zA-Z0-9-]*)");
     private static final Pattern WITHIN = Pattern.compile("<<([a-zA-Z][a-zA-Z0-9-]*)(,[^>]*)?>>");
     private static final Pattern LINK = Pattern.compile("(xref|link):([^\\[\\s]+)\\[([^]]*)]");
     private static final Pattern GUIDED_WAY =
         Pattern.compile("(?ms)^\\[%collapsible(?:%open)?\\.guided]\\R\\.(\\V+)\\R=====$(.*?)^=====$");
-    private static final Pattern PIECE = Pattern.compile("(?m)^(piece::[\\w-]+)\\[]");
+    private static final Pattern PIECE = Pattern.compile("(?m)^((?:piece|answer)::[\\w-]+)\\[]");
 
     private static final Map<String, String> LABELS = Map.of("[.in-kafka]", "In Kafka", "[.then-and-now]", "Then and now",
-        "[.predict]", "Predict", "[.opinion]", "Opinion");
+        "[.predict]", "Predict", "[.opinion]", "Opinion", "[.your-turn]", "Your turn", "[.challenge-task]", "Challenge");
 
     static String anchor(Path page) {
         return "p-" + page.getFileName().toString().replaceFirst("\\.adoc$", "");
     }
 
     String of(String source) {
-        var lines = withOpenGuidedWays(source).lines().toList();
+        var lines = withOpenGuidedWays(PaperAnswers.movedToTheEnd(source)).lines().toList();
         var text = new StringBuilder();
         String fence = null;
         for (int i = 0; i < lines.size(); i++) {
@@ -69,12 +70,13 @@ record PaperPage(Path page, Set<Path> pages, Volume volume, Sources sources, Glo
         if (LABELS.containsKey(line) && after.equals("****")) {
             return line.replace("]", ",title=" + LABELS.get(line) + "]");
         }
-        return LABELS.containsKey(before) && line.startsWith(".") ? "." + LABELS.get(before) + ": " + line.substring(1) : line;
+        var label = LABELS.get(before.replaceFirst("#[\\w-]+", ""));
+        return label != null && line.startsWith(".") ? "." + label + ": " + line.substring(1) : line;
     }
 
     private String adapted(String line) {
         var anchored = ANCHOR.matcher(line).replaceAll(found -> Matcher.quoteReplacement(found.group(1) != null
-            ? "[[" + inPage(page, found.group(1)) + "]]" : "[#" + inPage(page, found.group(2))));
+            ? "[[" + inPage(page, found.group(1)) + "]]" : "#" + inPage(page, found.group(2))));
         var within = WITHIN.matcher(anchored).replaceAll(found -> Matcher.quoteReplacement("<<" + inPage(page, found.group(1))
             + (found.group(2) == null ? "" : found.group(2)) + ">>"));
         return LINK.matcher(within).replaceAll(found -> Matcher.quoteReplacement(link(found)));

@@ -44,6 +44,17 @@ class PaperPageTest {
     }
 
     @Test
+    @DisplayName("has the hint and the answer of a task at its end, and the text after them on the same line as before")
+    void tasks() {
+        var source = "[.your-turn#task-a]\n.Who wins?\n****\nDecide.\n****\n\n[%collapsible.hint]\n.A hint\n====\nCount.\n====\n"
+            + "\n[%collapsible.answer]\n.Our answer\n====\nanswer::a[]\n====\n\nGo on.\n";
+
+        assertThat(paper(source)).containsSubsequence("#p-04-wire-task-a]\n.Your turn: Who wins?", "<<p-04-wire-hints,", "Go on.",
+            "== Hints", "=== Who wins?", "Count.", "== Our answers", "=== Who wins?", "answer::a[lab=04]");
+        assertThat(paper(source).lines().toList().indexOf("Go on.")).isEqualTo(source.lines().toList().indexOf("Go on."));
+    }
+
+    @Test
     @DisplayName("has links to what is in the book, and of others only their text")
     void links() {
         assertThat(paper("xref:../answers.adoc#answers-04[the back]")).isEqualTo("xref:p-answers-answers-04[the back]\n");
