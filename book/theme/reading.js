@@ -18,7 +18,7 @@ function markCurrentSection() {
   const links = [...document.querySelectorAll('#course .sections a')];
   const current = links.filter(link => {
     const heading = targetOf(/** @type {HTMLAnchorElement} */ (link).hash);
-    return heading && heading.getBoundingClientRect().top < innerHeight / 3;
+    return heading && !heading.closest('details:not([open])') && heading.getBoundingClientRect().top < innerHeight / 3;
   }).at(-1);
   for (const link of links) link.setAttribute('aria-current', link === current ? 'location' : 'false');
 }

@@ -131,9 +131,11 @@ final class Navigation {
         if (page == null || !page.source().equals(here.source())) {
             return "";
         }
-        var sections = here.sections().stream().filter(section -> section.level() == 2).toList();
+        var deepest = here.html().contains("<details class=\"guided\"") ? 3 : 2;
+        var sections = here.sections().stream().filter(section -> section.level() <= deepest).toList();
         return sections.size() < 2 ? "" : sections.stream()
-            .map(section -> "<li><a href=\"#%s\">%s</a></li>\n".formatted(section.id(), withoutLinks(section.titleHtml())))
+            .map(section -> "<li%s><a href=\"#%s\">%s</a></li>\n"
+                .formatted(section.level() == 2 ? "" : " class=\"minor\"", section.id(), withoutLinks(section.titleHtml())))
             .collect(Collectors.joining("", "\n<ul class=\"sections\" aria-label=\"On this page\">\n", "</ul>"));
     }
 
