@@ -8,7 +8,9 @@ import brokerfromscratch.lab.course.Route;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -23,7 +25,7 @@ class RoutesTest {
     @Test
     @DisplayName("are on the first page, each with its labs and its end")
     void firstPage() throws IOException {
-        var entries = section("index.adoc", "Four routes").split("\n\n");
+        var entries = section("index.adoc", "The chapters on each route").split("\n\n");
         var routes = List.of(entries).stream().filter(entry -> entry.contains("::\n")).toList();
 
         assertThat(routes).zipSatisfy(COURSE.routes(), (entry, route) -> {
@@ -33,12 +35,16 @@ class RoutesTest {
     }
 
     @Test
-    @DisplayName("are in the README, each with its chapters")
-    void readme() throws IOException {
-        var rows = page("../README.md").lines().filter(line -> line.startsWith("| `./lab --route")).toList();
+    @DisplayName("are one table in the README and on the first page, with their evenings, and the small broker first")
+    void tables() throws IOException {
+        var numbers = Map.of(6, "six", 7, "seven", 8, "eight");
+        var routes = COURSE.routes().stream().sorted(Comparator.comparing(route -> !route.isFromScratch())).toList();
 
-        assertThat(rows).zipSatisfy(COURSE.routes(),
-            (row, route) -> assertThat(row).contains(route.name(), "| " + String.join(", ", route.stops()) + " |"));
+        for (var file : List.of("../README.md", "index.adoc")) {
+            var rows = page(file).lines().filter(line -> line.startsWith("|") && line.contains("--route")).toList();
+            assertThat(rows).zipSatisfy(routes, (row, route) ->
+                assertThat(row).contains(numbers.get(route.stops().size()), "`./lab --route " + route.name() + "`"));
+        }
     }
 
     @Test
