@@ -61,7 +61,7 @@ record ReadRequests(Topics topics, State state) {
         return response;
     }
 
-    /** Returns true if the response has this many bytes, or an error that the client must see. */
+    /** Returns true if the consumer should get this response now. */
     private static boolean isEnough(FetchResponseData response, int minBytes) {
         var partitions = response.responses().stream()
             .flatMap(topic -> topic.partitions().stream()).toList();
