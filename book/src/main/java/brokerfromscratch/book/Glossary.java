@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -33,6 +34,19 @@ record Glossary(Map<String, Term> terms) {
         TERM.matcher(page).results().forEach(term -> terms.put(term.group(1),
             new Term(term.group(2), term.group(3).isEmpty() ? List.of() : List.of(term.group(3).strip().split(", ")))));
         return new Glossary(terms);
+    }
+
+    /**
+     * Returns the glossary's page with only the terms that a text links or mentions. Our own terms are ordinary words, such as
+     * "turn", so they need a link. Links between terms become text, because their target may be gone.
+     */
+    static String onlyUsedIn(String text, String page) {
+        return TERM.matcher(page).replaceAll(term -> {
+            var mention = Pattern.compile("(?i)\\b" + Pattern.quote(term.group(2)) + "(e?s)?\\b");
+            var isUsed = text.contains("glossary.adoc#" + term.group(1) + "[")
+                || !term.group().toLowerCase(Locale.ROOT).contains("our term") && mention.matcher(text).find();
+            return isUsed ? "$0" : "";
+        }).replaceAll("<<[\\w-]+,([^>]+)>>", "$1");
     }
 
     /** Removes the links to the glossary, because slides include parts of a chapter, but have no glossary. */

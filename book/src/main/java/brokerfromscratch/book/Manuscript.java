@@ -26,7 +26,8 @@ final class Manuscript {
     Manuscript(Sources sources, Volume volume) throws IOException {
         this.sources = sources;
         this.volume = volume;
-        this.pages = sources.pages().stream().filter(page -> page.startsWith("book")).collect(Collectors.toSet());
+        this.pages = Stream.concat(sources.pages().stream(), Stream.of(Volume.THIN_PREFACE))
+            .filter(page -> page.startsWith("book")).collect(Collectors.toSet());
     }
 
     /** Copies the adapted pages to {@code work}, and returns the file that includes all of them, and then {@code end}. */
@@ -37,14 +38,24 @@ final class Manuscript {
             Files.createDirectories(copy.getParent());
             var paper = new PaperPage(page, pages, volume, sources, glossary);
             var source = Files.readString(sources.root().resolve(page)) + new Signposts(sources.root()).after(page);
-            Files.writeString(copy, paper.of(source));
+            Files.writeString(copy, paper.of(volume == Volume.THIN && page.equals(Glossary.PAGE)
+                ? Glossary.onlyUsedIn(textWithoutGlossary(), source) : source));
         }
         return Files.writeString(work.resolve("book.adoc"), wholeBook() + end);
+    }
+
+    private String textWithoutGlossary() throws IOException {
+        var text = new StringBuilder();
+        for (var page : inThisVolume(pages.stream().filter(page -> !page.equals(Glossary.PAGE)).toList())) {
+            text.append(Files.readString(sources.root().resolve(page)));
+        }
+        return text.toString();
     }
 
     private String wholeBook() throws IOException {
         var front = Stream.of("preface.adoc", "index.adoc", "playground.adoc", "outline.adoc").map(Path.of("book")::resolve);
         var whole = new StringBuilder("= " + volume.title() + "\n\n");
+        whole.append(included(List.of(Volume.THIN_PREFACE)));
         whole.append(part("front", "Before you start", Stream.concat(front, sources.beforeYouStart().stream()).toList()));
         for (var part : sources.course().parts()) {
             whole.append(part(part.key(), part.title(), Sources.pagesOf(part).toList()));
@@ -61,8 +72,12 @@ final class Manuscript {
     }
 
     private String part(String key, String title, List<Path> candidates) {
-        var included = inThisVolume(candidates);
-        return included.isEmpty() ? "" : "[#part-%s]\n= %s\n\n".formatted(key, title) + included.stream()
+        var included = included(candidates);
+        return included.isEmpty() ? "" : "[#part-%s]\n= %s\n\n".formatted(key, title) + included;
+    }
+
+    private String included(List<Path> candidates) {
+        return inThisVolume(candidates).stream()
             .map(page -> "[#%s]\ninclude::%s[leveloffset=1]\n\n".formatted(PaperPage.anchor(page), Sources.slashes(page)))
             .collect(Collectors.joining());
     }

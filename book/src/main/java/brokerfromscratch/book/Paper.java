@@ -49,7 +49,7 @@ final class Paper {
         var pictures = Files.createDirectories(work.resolve("pictures"));
         var sources = Sources.of(root);
         Pictures.copy(sources, pictures);
-        var manuscript = new Manuscript(sources, volume).writeTo(work, "[index]\n== Index\n");
+        var manuscript = new Manuscript(sources, volume).writeTo(work, volume == Volume.THIN ? "" : "[index]\n== Index\n");
 
         var colours = PaperPictures.of(pictures.resolve("picture.css"), "Noto Sans", "M+ 1mn");
         var draft = work.resolve("draft.pdf");

@@ -11,12 +11,16 @@ enum Volume {
     LARGE("broker-from-scratch", "Volume 1. Build a broker that Kafka's own clients can use", "^vol.{nbsp}2^"),
     THIN("small-broker", "Volume 2. The small broker, line by line", "^vol.{nbsp}1^");
 
+    /** Only the thin volume has this page; the site doesn't. */
+    static final Path THIN_PREFACE = Path.of("book", "parts", "viii-preface.adoc");
+
     private static final Path PROTOCOL = Path.of("book", "protocol.adoc");
     /** The pages that both volumes print, so that a reader can begin with the small broker. */
     private static final Set<Path> IN_BOTH = inTheBook("parts/viii-opening.adoc", "before-you-start/1-kafka-as-its-user.adoc",
         "before-you-start/2-bytes-in-java.adoc", "glossary.adoc");
-    /** The references for instructors and tools, which are used at a computer. */
-    private static final Set<Path> IN_NEITHER = inTheBook("teaching.adoc", "grading.adoc", "jshell.adoc", "playground.adoc");
+    /** The references for instructors and tools, which are used at a computer, and the program that repeats Part VIII. */
+    private static final Set<Path> IN_NEITHER =
+        inTheBook("teaching.adoc", "grading.adoc", "jshell.adoc", "playground.adoc", "small-broker.adoc");
 
     private final String fileName;
     private final String subtitle;
@@ -43,6 +47,9 @@ enum Volume {
     }
 
     boolean has(Path page, Course course) {
+        if (page.equals(THIN_PREFACE)) {
+            return this == THIN;
+        }
         if (this == ALL || IN_BOTH.contains(page)) {
             return true;
         }

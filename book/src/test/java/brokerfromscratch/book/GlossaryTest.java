@@ -44,6 +44,15 @@ class GlossaryTest {
     }
 
     @Test
+    @DisplayName("is printed in the thin volume only if that volume uses it")
+    void thin() throws IOException {
+        var page = Glossary.onlyUsedIn("Zombies turn to xref:../glossary.adoc#acl[a rule].",
+            Files.readString(ROOT.resolve(Glossary.PAGE)));
+
+        assertThat(Glossary.of(page).terms()).containsOnlyKeys("acl", "zombie");
+    }
+
+    @Test
     @DisplayName("is linked once in a chapter, where it is used first, and each link finds its word")
     void once() throws IOException {
         for (var chapter : chapters()) {
