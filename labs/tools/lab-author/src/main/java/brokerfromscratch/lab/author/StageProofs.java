@@ -15,6 +15,7 @@ import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.steps.LabFile;
 import java.io.File;
 import java.io.IOException;
@@ -85,18 +86,42 @@ record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine) {
         return new Proof("our broker of the evening before fails step 1", isRed ? List.of() : inWords(report));
     }
 
-    /** Compiles the program after each piece with {@code runs}, and at the end of each step. */
+    private List<Piece> pieces() {
+        return lab.pieces().all().stream().filter(piece -> piece.lab() == Integer.parseInt(lab.lab())).toList();
+    }
+
+    List<Piece> tasks() {
+        return pieces().stream().filter(Piece::isTask).toList();
+    }
+
+    Proof stubFails(Piece task) throws IOException {
+        var unsolved = lab.pieces().withBodies(each -> each.equals(task) ? each.task().stub() : each.task().body());
+        var source = new OwnBrokerSource(unsolved.programAfter(task.lab(), task.step()));
+        var report = run(source, null, Set.of(CheckJob.step(task.step())));
+        var isRed = report.checks().stream().anyMatch(check -> check.status() == Status.FAILED);
+        return new Proof("the stub of " + task.name() + " fails step " + task.step(), isRed ? List.of() : inWords(report));
+    }
+
+    /** Runs this lab's checks with the other answer to every task so far. */
+    Proof alternativesPass() throws IOException {
+        var program = lab.pieces().withAlternatives().programAfter(Integer.parseInt(lab.lab()), Integer.MAX_VALUE);
+        return passes("the broker with the other answers", new OwnBrokerSource(program), null, checkClasses(text -> true));
+    }
+
+    /** Compiles the program after each piece with {@code runs} and each step, with our answers, the stubs and the others. */
     Proof piecesCompile() throws IOException {
-        var running = lab.pieces().all().stream().filter(piece -> piece.runs() && piece.lab() == Integer.parseInt(lab.lab()))
-            .toList();
+        var running = pieces().stream().filter(Piece::runs).toList();
+        var variants = List.of(lab.pieces(), lab.pieces().withStubs(), lab.pieces().withAlternatives());
         var withKafka = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(Path::of).toList();
         var work = work();
         var against = new ArrayList<String>();
         try (var compiler = new Compilation()) {
             for (var piece : running) {
-                var sources = Folders.fill(work.resolve("after-" + piece.name()), lab.pieces().programAfter(piece));
-                compiler.compile(List.of(sources), Map.of(), withKafka, work.resolve("piece-classes")).stream().findFirst()
-                    .ifPresent(error -> against.add("after the piece " + piece.name() + ": " + error));
+                for (var program : variants.stream().map(variant -> variant.programAfter(piece)).distinct().toList()) {
+                    var sources = Folders.fill(work.resolve("after-" + piece.name()), program);
+                    compiler.compile(List.of(sources), Map.of(), withKafka, work.resolve("piece-classes")).stream().findFirst()
+                        .ifPresent(error -> against.add("after the piece " + piece.name() + ": " + error));
+                }
             }
         }
         return new Proof("our broker compiles at all " + running.size() + " points where it can be run", against);

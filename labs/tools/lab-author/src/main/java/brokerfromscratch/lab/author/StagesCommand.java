@@ -25,15 +25,15 @@ import picocli.CommandLine.Parameters;
     "and passes each step's checks as it is after that step, and each mistake is caught.",
     "The exit code is 1 if a proof fails."})
 public final class StagesCommand implements AuthorTool {
-    private enum Part { texts, pieces, before, after, moment, mistake, mistakes, exam }
+    private enum Part { texts, pieces, before, after, moment, stubs, alternatives, mistake, mistakes, exam }
 
     @Parameters(paramLabel = "NN", arity = "0..*", description = "The numbers of labs (default: all).")
     private List<String> labs = List.of();
 
     @Option(names = "--only", paramLabel = "PART", split = ",",
         description = "Some of: texts, pieces, before, after, moment (of after, only this), mistakes, mistake (only the first), "
-            + "exam (of lab 38).")
-    private Set<Part> parts = EnumSet.of(Part.texts, Part.pieces, Part.before, Part.after, Part.mistakes);
+            + "stubs (each task fails its step), alternatives (the other answers to all tasks pass), exam (of lab 38).")
+    private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.moment, Part.mistake, Part.exam));
 
     @Option(names = "--command", paramLabel = "COMMAND",
         description = "For after, moment and exam: another broker, such as the finished one. It must pass the same checks.")
@@ -83,9 +83,21 @@ public final class StagesCommand implements AuthorTool {
         } else if (parts.contains(Part.after) || parts.contains(Part.moment)) {
             tell(proofs.passes(apache == null ? command : commandForApache(), !parts.contains(Part.after)));
         }
+        proveTasks(proofs);
         var count = mistakesToProve();
         for (var name : proofs.mistakes().stream().limit(count).toList()) {
             tell(proofs.mistakeIsCaught(name));
+        }
+    }
+
+    private void proveTasks(StageProofs proofs) throws IOException {
+        if (parts.contains(Part.stubs)) {
+            for (var task : proofs.tasks()) {
+                tell(proofs.stubFails(task));
+            }
+        }
+        if (parts.contains(Part.alternatives)) {
+            tell(proofs.alternativesPass());
         }
     }
 
