@@ -59,7 +59,7 @@ final class PlainText {
         } else if (line.matches("\\[.*\\.guided.*]")) {
             until("=====", source);                         // its title
             until("=====", source);
-            block(List.of("[The guided way, with all the code: " + book + " shows it.]"));
+            block(List.of("[The guided way, piece by piece: " + book + " shows it.]"));
         } else if (line.equals("----")) {
             block(until(line, source).stream().flatMap(each -> included(each).stream()).toList());
         } else if (line.equals("|===")) {
