@@ -11,6 +11,7 @@ import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.ReportText;
+import brokerfromscratch.lab.check.RulesRun;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.marks.MarkedLayer;
@@ -158,6 +159,13 @@ record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine) {
     Proof mistakeIsCaught(String name) throws IOException, InterruptedException {
         var mistake = Catalogue.read(places).mistakes().get(name);
         var sentence = "%s is caught with \"%s\"".formatted(name, mistake.message());
+        if (mistake.caughtBy().equals(RulesRun.OPTION)) {
+            var lines = new ArrayList<String>();
+            try (var tests = new RulesRun(lab.repository(), lab.check())) {
+                var exitCode = tests.run(lab.lab(), withMistake(name).writeTo(work().resolve("sources")), lines::add);
+                return new Proof(sentence, exitCode == 1 && lines.toString().contains(mistake.message()) ? List.of() : lines);
+            }
+        }
         if (mistake.caughtBy().startsWith(SCHEDULE)) {
             var failure = failureOfExamination(withMistake(name), mistake.caughtBy().substring(SCHEDULE.length()));
             return new Proof(sentence, failure.contains(mistake.message()) ? List.of() : List.of("see the examination above"));

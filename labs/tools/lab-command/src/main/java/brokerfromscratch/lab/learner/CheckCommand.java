@@ -12,6 +12,7 @@ import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.ResultsFile;
+import brokerfromscratch.lab.check.RulesRun;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
@@ -67,6 +68,9 @@ public final class CheckCommand implements Callable<Integer> {
         description = "With --exam: play only this schedule, for example kill-followers,pause-leader.")
     private String schedule;
 
+    @Option(names = RulesRun.OPTION, description = "Labs 36 to 38: run the quick, ungraded tests of the guided way's Raft.")
+    private boolean rules;
+
     @Option(names = "--sources", paramLabel = "DIR", hidden = true, description = "Check these sources instead: for authors.")
     private Path sources;
 
@@ -74,6 +78,9 @@ public final class CheckCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         var repository = Repository.ofThisCommand();
         var terminal = Terminal.ofThisProcess();
+        if (rules) {
+            return testRules(repository, terminal);
+        }
         if (exam || schedule != null) {
             return examine(repository, terminal);
         }
@@ -112,6 +119,18 @@ public final class CheckCommand implements Callable<Integer> {
             ProgressUpdate.examinationPassed(LearnerContext.at(repository, terminal));
         }
         return exitCode;
+    }
+
+    private int testRules(Repository repository, Terminal terminal) throws IOException {
+        var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository));
+        var hasMore = exam || mine || debug || all || step != null || seed != null || command != null || schedule != null;
+        if (hasMore || !RulesRun.LABS.contains(lab.lab())) {
+            throw new WrongUse("--rules is for labs 36 to 38, without a step or another option: `./lab check 36 --rules`");
+        }
+        var job = jobFor(lab);
+        try (var tests = new RulesRun(repository, job)) {
+            return tests.run(lab.lab(), job.sources(), line -> terminal.say("%s", line));
+        }
     }
 
     private int checkMine(Repository repository, Terminal terminal) throws IOException, InterruptedException {

@@ -13,7 +13,7 @@ import java.nio.file.Path;
  * @param file     the file's name
  * @param replace  a text that is in this file exactly once
  * @param with     the text that replaces it
- * @param caughtBy {@code Class.method} of the check; in lab 38 also {@code --schedule MOVES}, for the examination
+ * @param caughtBy {@code Class.method} of the check; for the small broker also {@code --rules} or {@code --schedule MOVES}
  * @param message  a part of that check's message, or {@code must-NAME} if the failure names another requirement than the check
  * @param breaks   the broken invariant, in the words of the chapter
  * @param evidence where the mistake can be seen, for example in a file; null if {@code diagnose} cannot use it

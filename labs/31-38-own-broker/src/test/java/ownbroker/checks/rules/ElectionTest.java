@@ -1,0 +1,188 @@
+package ownbroker.checks.rules;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.Node;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Lab 36: messages and elections")
+class ElectionTest extends Scenario {
+    @Test
+    @Order(1)
+    @DisplayName("a message is the same after toBytes and parse")
+    void message() {
+        Yours.need("Message", "toBytes");
+        var fields = new ArrayList<Object>(List.of(new Node(2, "127.0.0.1", 9192)));
+        if (Yours.has("Message", "kind")) {
+            fields.add(0, Yours.type("Message$Kind").getEnumConstants()[1]);
+            fields.add(7);
+        }
+        if (Yours.has("Message", "excerpt")) {
+            fields.add(Yours.create("Excerpt", 5, 4, 3, List.of()));
+        }
+        var message = Yours.create("Message", fields.toArray());
+        tell("A message is written and read again.");
+        expect("parse", message.object(), message.call("parse", message.call("toBytes")), "Both need the same order of fields.");
+    }
+
+    @Test
+    @Order(2)
+    @DisplayName("a new node knows three ids, but only its own address")
+    void newNode() throws IOException {
+        var raft = raft(2);
+        tell("Node 2 of 3 starts.");
+        expect("nodeIds()", List.of(1, 2, 3), raft.call("nodeIds"), "The ids come from Settings.voters.");
+        expect("the ids in nodes()", List.of(2), known(raft), "The constructor notes the node's own address.");
+    }
+
+    @Test
+    @Order(3)
+    @DisplayName("after one exchange, two nodes know each other")
+    void exchange() throws IOException {
+        var first = raft(1);
+        var second = raft(2);
+        var sent = first.call("nextFor", 2);
+        first.call("onAnswer", sent, second.call("answer", sent));
+        tell("Node 1 sends a message, and node 2 answers.");
+        expect("the nodes that 2 knows", List.of(1, 2), known(second), "answer must observe the message.");
+        expect("the nodes that 1 knows", List.of(1, 2), known(first), "onAnswer must observe the answer.");
+    }
+
+    @Test
+    @Order(4)
+    @DisplayName("only a higher term turns a candidate into a follower")
+    void higherTerm() throws IOException {
+        var election = voter(settings(1, 3));
+        timeOut(election);
+        tell("Its timer runs out, and it sees another message of term 5.");
+        election.call("observe", 5);
+        expect("role()", "CANDIDATE", election.call("role"), "tick begins term 5, and observe ignores an equal term.");
+        tell("It sees a message of term 7.");
+        election.call("observe", 7);
+        expect("role and term", "FOLLOWER 7", election.call("role") + " " + election.call("term"), "A higher term always wins.");
+    }
+
+    @Test
+    @Order(5)
+    @DisplayName("a node votes for one candidate per term")
+    void oneVote() throws IOException {
+        var election = voter(settings(1, 3));
+        ask(election, 2, true, "Its vote was still free.");
+        ask(election, 3, false, "Nodes 2 and 3 would both have a majority in term 4.");
+        ask(election, 2, true, "The first answer may have been lost, and the vote still belongs to node 2.");
+        expect("term()", 4, election.call("term"), "Voting doesn't begin a new term.");
+        tell("It sees a message of term 5.");
+        election.call("observe", 5);
+        ask(election, 3, true, "Each term has a new vote.");
+        tell("Its timer runs out, and it becomes a candidate.");
+        timeOut(election);
+        ask(election, 2, false, "A candidate has voted for itself.");
+    }
+
+    @Test
+    @Order(6)
+    @DisplayName("giving a vote restarts the timer, and refusing one doesn't")
+    void timer() throws IOException {
+        var election = voter(settings(1, 3));
+        long earlierMs = election.read("deadlineMs", Long.class) - LONG_MS;
+        election.write("deadlineMs", earlierMs);
+        ask(election, 2, true, "Its vote was still free.");
+        require(election.read("deadlineMs", Long.class) > earlierMs, "The timer was not restarted.",
+            "Node 1 could begin the next election before node 2 has had time to win this one.");
+        election.write("deadlineMs", earlierMs);
+        ask(election, 3, false, "Nodes 2 and 3 would both have a majority in term 4.");
+        require(election.read("deadlineMs", Long.class) == earlierMs, "The refusal restarted the timer.",
+            "A candidate that cannot win asks ten times a second, and would keep node 1 from trying.");
+    }
+
+    @Test
+    @Order(7)
+    @DisplayName("a candidate wins with more than half of all nodes")
+    void majority() throws IOException {
+        for (int voters = 3; voters <= 5; voters++) {
+            startOver();
+            var election = candidate(voters);
+            for (int votes = 1; votes <= voters; votes++) {
+                if (votes > 1) {
+                    support(election, votes);
+                }
+                expect("hasWon()", 2 * votes > voters, election.call("hasWon"),
+                    "With its own vote, it has %d of %d. A majority is more than half.".formatted(votes, voters));
+            }
+        }
+    }
+
+    @Test
+    @Order(8)
+    @DisplayName("a vote counts only in its own term")
+    void lateVote() throws IOException {
+        Yours.need("Election", "hasWon");
+        var first = raft(1);
+        var second = raft(2);
+        var election = first.part("election");
+        timeOut(election);
+        var sent = first.call("nextFor", 2);
+        timeOut(election);
+        first.call("onAnswer", sent, second.call("answer", sent));
+        tell("Node 1 asks for a vote in term 1. When node 2's answer arrives, it is a candidate in term 2.");
+        expect("role()", "CANDIDATE", election.call("role"), "onAnswer must ignore the answers of an earlier election.");
+        sent = first.call("nextFor", 2);
+        var answer = second.get("answer", sent);
+        first.call("onAnswer", sent, answer);
+        tell("It asks again in term 2, and node 2 answers %s.", answer.call("kind"));
+        expect("role()", "LEADER", election.call("role"), "Node 2 should say YES, and two of three votes are enough.");
+    }
+
+    @Test
+    @Order(9)
+    @DisplayName("a vote survives a restart")
+    void restart() throws IOException {
+        Yours.need("Election", "save");
+        var settings = settings(1, 3);
+        ask(voter(settings), 2, true, "Its vote was still free.");
+        tell("Node 1 restarts.");
+        var election = Yours.create("Election", settings);
+        expect("term()", 4, election.call("term"), "setVote saves the term, and the constructor reads it.");
+        ask(election, 3, false, "It has voted twice. voteFor must go through setVote, and the constructor must read the vote.");
+    }
+
+    @Test
+    @Order(10)
+    @DisplayName("a leader stays exactly as long as a majority supports it")
+    void stepsDown() throws IOException {
+        Yours.need("Election", "SUPPORT_LASTS_MS");
+        var election = candidate(5);
+        List.of(2, 3, 4).forEach(node -> support(election, node));
+        election.call("lead");
+        tell("It leads.");
+        pass(election, LONG_MS);
+        List.of(2, 3).forEach(node -> support(election, node));
+        pass(election, 200);
+        election.call("tick");
+        expect("role()", "LEADER", election.call("role"), "Node 4 is silent, but nodes 1, 2 and 3 are still a majority.");
+        pass(election, LONG_MS);
+        support(election, 2);
+        election.call("tick");
+        expect("role()", "FOLLOWER", election.call("role"), "Nodes 3, 4 and 5 are silent, and may have another leader by now.");
+    }
+
+    private Yours voter(Yours settings) {
+        Yours.need("Election", "deadlineMs");
+        var election = Yours.create("Election", settings);
+        election.call("observe", 4);
+        tell("Node 1 of 3 is a follower in term 4, and hasn't voted.");
+        return election;
+    }
+
+    private void ask(Yours election, int candidate, boolean expected, String why) {
+        tell("Node %d asks for its vote.", candidate);
+        expect("voteFor(" + candidate + ")", expected, election.call("voteFor", candidate), why);
+    }
+
+    private static List<Integer> known(Yours raft) {
+        return ((List<?>) raft.call("nodes")).stream().map(node -> ((Node) node).id()).toList();
+    }
+}

@@ -1,0 +1,111 @@
+package ownbroker.checks.rules;
+
+import java.io.IOException;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Lab 38: changing the leader")
+class FailoverTest extends Scenario {
+    @Test
+    @Order(1)
+    @DisplayName("a new leader appends an entry of its own term")
+    void emptyEntry() throws IOException {
+        Yours.need("Replication", "hasCommittedIn");
+        var node = follower("1 1");
+        tell("It wins term 2.");
+        node.call("lead", 2);
+        expect("the journal", "1 1 2", termsOf(node), "Without the empty entry, it can never commit the old ones.");
+    }
+
+    @Test
+    @Order(2)
+    @DisplayName("a node is ready when it has applied all that earlier leaders committed")
+    void ready() throws IOException {
+        var node = follower("1 1");
+        expectReady(node, 3, false, "It has just started, and has applied nothing.");
+        send(node, 2, 1, 2, "");
+        expectReady(node, 3, false, "It has applied its whole journal, but an earlier leader may have committed more.");
+        send(node, 2, 1, 2, "2 3 3");
+        expectReady(node, 3, false, "It has stored entries of term 3, but hasn't even applied the one of term 2.");
+        send(node, 5, 3, 3, "");
+        expectReady(node, 3, false, "No entry of term 3 is committed yet.");
+        send(node, 5, 3, 4, "");
+        expectReady(node, 3, true, "An entry of term 3 is applied. A busy node always has later ones that aren't.");
+        tell("Term 4 begins.");
+        expectReady(node, 4, false, "The leader of term 3 may have committed the last entry, too.");
+    }
+
+    @Test
+    @Order(3)
+    @DisplayName("a voter refuses a candidate that may lack a committed entry")
+    void staleCandidate() throws IOException {
+        compare("1 1 1", "1 1", true, "The voter's last entry may be committed.");
+        compare("1 1 2", "1 1 1 1", true, "The entry of term 2 may be committed, and the longer journal lacks it.");
+        compare("1 3", "1 2", true, "The entry of term 3 may be committed.");
+        compare("1 2 4", "1 3", true, "This is the second ending of figure 8: the voter's entries are committed.");
+        compare("1", "", true, "The voter's entry may be committed.");
+    }
+
+    @Test
+    @Order(4)
+    @DisplayName("a voter accepts every other candidate")
+    void goodCandidate() throws IOException {
+        compare("1 2", "1 2", false, "If equal journals refused each other, a healthy cluster could elect nobody.");
+        compare("", "", false, "A new cluster must be able to elect its first leader.");
+        compare("1 1", "1 1 1", false, "The candidate has everything that the voter has.");
+        compare("1 1 1 1", "1 1 2", false, "Term 2 was won without the voter's last two entries, so they were never committed.");
+    }
+
+    @Test
+    @Order(5)
+    @DisplayName("a follower replaces entries that its leader doesn't have")
+    void truncates() throws IOException {
+        Yours.need("Journal", "truncate");
+        var follower = follower("1 1 1 1");
+        send(follower, 1, 1, 0, "1");
+        expect("the journal", "1 1 1 1", termsOf(follower), "An entry with the same term stays, and so do those after it.");
+        send(follower, 1, 1, 0, "1 2");
+        expect("the journal", "1 1 2", termsOf(follower), "The first entry with another term goes, and so do those after it.");
+    }
+
+    @Test
+    @Order(6)
+    @DisplayName("a client never gets the response to another leader's entry")
+    void replacedEntry() throws IOException {
+        Yours.need("Election", "noteAsking");
+        var leader = leader("1", 3);
+        tell("A client waits for index 1, and node 1 is replaced.");
+        var response = (Future<?>) leader.call("propose", request());
+        send(leader, 1, 1, 2, "2");
+        expect("isDone()", false, response.isDone(), "Its request was removed, so accept must drop the waiting futures.");
+    }
+
+    @Test
+    @Order(7)
+    @DisplayName("an answer from before a pause doesn't keep a leader in office")
+    void lateSupport() throws IOException {
+        Yours.need("Election", "noteAsking");
+        var election = candidate(3);
+        support(election, 2);
+        election.call("lead");
+        tell("It leads, sends node 2 a heartbeat, and is paused.");
+        election.call("noteAsking", 2);
+        pass(election, LONG_MS);
+        tell("It wakes up, and reads the answer.");
+        election.call("noteSupport", 2);
+        expect("leaderId()", -1, election.call("leaderId"), "That support is old, so node 1 would serve stale reads.");
+    }
+
+    private void expectReady(Yours node, int term, boolean expected, String why) {
+        expect("hasCommittedIn(" + term + ")", expected, node.call("hasCommittedIn", term), why);
+    }
+
+    private void compare(String ofVoter, String ofCandidate, boolean expected, String why) throws IOException {
+        startOver();
+        tell("The voter has entries of the terms [%s], and the candidate has [%s].", ofVoter, ofCandidate);
+        var otherEnd = replication(ofCandidate, 3).call("journalEnd");
+        expect("isNewerThan", expected, replication(ofVoter, 3).call("isNewerThan", otherEnd), why);
+    }
+}

@@ -1,0 +1,154 @@
+package ownbroker.checks.rules;
+
+import java.io.IOException;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Lab 37: copying and committing")
+class ReplicationTest extends Scenario {
+    @Test
+    @Order(1)
+    @DisplayName("a proposal is stored, and its client waits")
+    void proposal() throws IOException {
+        var leader = leader("1 2", 3);
+        tell("A client proposes a request.");
+        var response = (Future<?>) leader.call("propose", request());
+        expect("the journal", "1 2 2", termsOf(leader), "propose appends one entry of the leader's term.");
+        expect("isDone()", false, response.isDone(), "No follower has the entry yet.");
+    }
+
+    @Test
+    @Order(2)
+    @DisplayName("a new leader guesses that a follower has everything")
+    void firstGuess() throws IOException {
+        var excerpt = leader("1 1 2", 3).get("excerptFor", 2);
+        expect("the first excerpt", "from 3 to 3", rangeOf(excerpt), "It starts at the end of the journal, and has no entries.");
+        expect("termBefore()", 2, excerpt.call("termBefore"), "That is the term of the entry before start.");
+    }
+
+    @Test
+    @Order(3)
+    @DisplayName("a follower accepts only what continues its journal")
+    void accepts() throws IOException {
+        var follower = follower("1 1");
+        expect("accept", false, send(follower, 3, 2, 0, "2"), "That would leave a gap at index 2.");
+        expect("accept", false, send(follower, 2, 2, 0, "2"), "Its entry before start has the term 1.");
+        expect("accept", true, send(follower, 2, 1, 0, "2 2"), "This excerpt starts exactly where its journal ends.");
+        expect("the journal", "1 1 2 2", termsOf(follower), "It appends all entries that it lacks.");
+        expect("committed()", 0, follower.call("committed"), "The leader hasn't committed anything.");
+        expect("accept", true, send(follower, 1, 1, 4, "1 2"), "A late message still fits.");
+        expect("the journal", "1 1 2 2", termsOf(follower), "A late message neither adds nor removes entries.");
+        expect("committed()", 3, follower.call("committed"), "It applies what is committed, but only up to the excerpt's end.");
+    }
+
+    @Test
+    @Order(4)
+    @DisplayName("a leader finds the end of a short journal quickly")
+    void shortJournal() throws IOException {
+        var why = "The follower's answer says where its journal ends, and it might lack a million entries.";
+        search("1 1 2 2 2 2 2 2", "1 1", 2, why);
+        search("1 1 1 1", "", 2, why);
+    }
+
+    @Test
+    @Order(5)
+    @DisplayName("a leader goes back to where two different journals agree")
+    void differentJournal() throws IOException {
+        var why = "Each refusal must lead to an earlier start, however long the follower's journal is.";
+        search("1 1 1 3 3", "1 1 1 2 2 2", 4, why);
+        search("1 1 1 3 3 3", "1 1 1 2", 4, why);
+    }
+
+    @Test
+    @Order(6)
+    @DisplayName("a follower that refuses no longer counts as a copy")
+    void refusalForgets() throws IOException {
+        var leader = leader("1 1 1", 3);
+        leader.byNode("matching").put(2, 3);
+        leader.byNode("next").put(2, 3);
+        tell("Node 2 has confirmed all three. Now it refuses a heartbeat, and its journal has one entry.");
+        leader.call("onRefused", 2, leader.call("excerptFor", 2), 1);
+        require(leader.<Integer>byNode("matching").getOrDefault(2, 0) == 0, "matching is " + leader.byNode("matching"),
+            "A refusal confirms nothing, so the leader no longer knows which entries node 2 has.");
+    }
+
+    @Test
+    @Order(7)
+    @DisplayName("after a YES, the leader continues where that excerpt ended")
+    void continues() throws IOException {
+        var leader = leader("1 1 1", 3);
+        for (int count = 0; count <= 3; count++) {
+            confirm(leader, 2, count);
+            expect("the next excerpt", "from " + count + " to 3", rangeOf(leader.get("excerptFor", 2)),
+                "excerptFor starts at next, and sends entries only to a follower that is in matching.");
+            expect("isUpToDate(2)", count == 3, leader.call("isUpToDate", 2), "matching says how many entries node 2 has.");
+        }
+    }
+
+    @Test
+    @Order(8)
+    @DisplayName("two of three nodes commit an entry, and its client gets the response")
+    void commits() throws IOException {
+        var leader = leader("1 1", 3);
+        tell("A client proposes a third entry while an excerpt is on its way.");
+        var response = (Future<?>) leader.call("propose", request());
+        confirm(leader, 2, 2);
+        expect("committed()", 2, leader.call("committed"), "Nodes 1 and 2 have two entries. Only the leader has the third.");
+        confirm(leader, 3, 3);
+        expect("committed()", 3, leader.call("committed"), "Nodes 1 and 3 have all three entries.");
+        expect("isDone()", true, response.isDone(), "commitUpTo applies an entry, and completes the future of its index.");
+    }
+
+    @Test
+    @Order(9)
+    @DisplayName("four or five nodes need three copies")
+    void largerCluster() throws IOException {
+        for (int voters = 4; voters <= 5; voters++) {
+            startOver();
+            var leader = leader("1 1 1", voters);
+            confirm(leader, 4, 0);
+            confirm(leader, 2, 3);
+            confirm(leader, 2, 3);
+            expect("committed()", 0, leader.call("committed"), "Only nodes 1 and 2 have any entries, which is no majority.");
+            confirm(leader, 3, 2);
+            expect("committed()", 2, leader.call("committed"), "Nodes 1, 2 and 3 all have the first two entries.");
+        }
+    }
+
+    @Test
+    @Order(10)
+    @DisplayName("an old entry is committed only together with a new one (figure 8)")
+    void figure8() throws IOException {
+        var leader = leader("1 2 4", 3);
+        tell("Node 3 is away, with [1 3].");
+        confirm(leader, 2, 2);
+        expect("committed()", 0, leader.call("committed"),
+            "The entry of term 2 is on a majority, but node 3 could still win node 2's vote and replace it.");
+        confirm(leader, 2, 3);
+        expect("committed()", 3, leader.call("committed"), "A majority has an entry of term 4, which protects all before it.");
+    }
+
+    private void search(String ofLeader, String ofFollower, int maxRefusals, String why) throws IOException {
+        Yours.need("Replication", "onRefused");
+        startOver();
+        var leader = leader(ofLeader, 3);
+        var follower = follower(ofFollower);
+        var sent = leader.get("excerptFor", 2);
+        for (int refusals = 1; follower.call("accept", sent).equals(false); refusals++) {
+            tell("It refuses an excerpt with start %s.", sent.call("start"));
+            require(refusals <= maxRefusals, "That makes " + refusals + " refusals.", why);
+            leader.call("onRefused", 2, sent, follower.call("size"));
+            int next = leader.<Integer>byNode("next").getOrDefault(2, (int) leader.call("size"));
+            require(next >= 0, "next is " + next, "No excerpt can start before index 0.");
+            require(next < (int) sent.call("start"), "next is " + next, "Each refusal must lead to an earlier start.");
+            require(next > 0 || ofFollower.isEmpty(), "next is 0", "The leader would send its whole journal again.");
+            sent = leader.get("excerptFor", 2);
+        }
+    }
+
+    private static String rangeOf(Yours excerpt) {
+        return "from " + excerpt.call("start") + " to " + excerpt.call("end");
+    }
+}

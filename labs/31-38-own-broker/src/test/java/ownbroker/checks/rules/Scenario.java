@@ -1,0 +1,176 @@
+package ownbroker.checks.rules;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.requests.CreateTopicsRequest;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Builds the situation of a test, and describes it if the test fails. A journal is written as the terms of its entries. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class Scenario {
+    /** Longer than any election timeout, and longer than support lasts. */
+    static final long LONG_MS = 4_000;
+
+    private final List<String> story = new ArrayList<>();
+    private final List<Yours> journals = new ArrayList<>();
+    @RegisterExtension
+    private final TestExecutionExceptionHandler storyFirst = (context, thrown) -> {
+        if (thrown instanceof AssertionError) {
+            var message = String.join("\n", story) + "\n    " + thrown.getMessage();
+            throw new AssertionError(message.strip(), Objects.requireNonNullElse(thrown.getCause(), thrown));
+        }
+        throw thrown;
+    };
+    @TempDir
+    private Path folder;
+
+    /** Windows cannot delete an open file. */
+    @AfterEach
+    void closeJournals() throws IOException {
+        for (var journal : journals) {
+            journal.read("file", Closeable.class).close();
+        }
+    }
+
+    void tell(String format, Object... arguments) {
+        story.add(format.formatted(arguments));
+    }
+
+    /** Begins another situation in the same test. */
+    void startOver() {
+        story.clear();
+    }
+
+    /** Compares the two values as texts. */
+    void expect(String what, Object expected, Object got, String why) {
+        require(String.valueOf(expected).equals(String.valueOf(got)), "%s: expected %s, got %s".formatted(what, expected, got),
+            why);
+    }
+
+    void require(boolean holds, String finding, String why) {
+        if (!holds) {
+            throw new AssertionError(finding + "\n" + why);
+        }
+    }
+
+    /** No test opens the ports in these settings. */
+    Yours settings(int id, int voters) throws IOException {
+        Yours.need("Settings", "voters");
+        var data = Files.createTempDirectory(folder, "node");
+        var addresses = IntStream.rangeClosed(1, voters).mapToObj(each -> each + "@127.0.0.1:920" + each).toList();
+        return Yours.create("Settings", Files.write(data.resolve("node.properties"), List.of("node.id=" + id,
+            "listeners=PLAINTEXT://127.0.0.1:910" + id, "log.dirs=" + data.toString().replace('\\', '/'),
+            "controller.quorum.voters=" + String.join(",", addresses))));
+    }
+
+    /** Returns one of three nodes, without its threads. */
+    Yours raft(int id) throws IOException {
+        Yours.need("Raft", "knownNodes");
+        var raft = Yours.create("Raft", settings(id, 3), Yours.create("State"));
+        if (Yours.has("Raft", "replication")) {
+            journals.add(raft.part("replication").part("journal"));
+        }
+        return raft;
+    }
+
+    Yours candidate(int voters) throws IOException {
+        Yours.need("Election", "hasWon");
+        var election = Yours.create("Election", settings(1, voters));
+        timeOut(election);
+        tell("Node 1 of %d becomes a candidate.", voters);
+        return election;
+    }
+
+    void support(Yours election, int node) {
+        tell("Node %d supports it.", node);
+        if (Yours.has("Election", "noteAsking")) {
+            election.call("noteAsking", node);
+        }
+        election.call("noteSupport", node);
+    }
+
+    static void timeOut(Yours election) {
+        election.write("deadlineMs", election.read("deadlineMs", Long.class) - LONG_MS);
+        election.call("tick");
+    }
+
+    /** Moves the times of an election's messages into the past, so that no test has to wait. */
+    void pass(Yours election, long ms) {
+        tell("%d ms pass.", ms);
+        Stream.of("supportedAtMs", "askedAtMs").filter(field -> Yours.has("Election", field))
+            .forEach(field -> election.<Long>byNode(field).replaceAll((node, atMs) -> atMs - ms));
+    }
+
+    Yours follower(String terms) throws IOException {
+        tell("A follower has entries of the terms [%s].", terms);
+        return replication(terms, 3);
+    }
+
+    /** Returns the leader of the last entry's term. From lab 38 on, {@code lead} appends that entry itself. */
+    Yours leader(String terms, int voters) throws IOException {
+        var last = terms.lastIndexOf(' ') + 1;
+        var leader = replication(terms.substring(0, last), voters);
+        leader.call("lead", Integer.parseInt(terms.substring(last)));
+        if (!termsOf(leader).equals(terms)) {
+            leader.call("propose", request());
+        }
+        tell("Node 1 of %d leads term %s, with entries of the terms [%s].", voters, terms.substring(last), terms);
+        return leader;
+    }
+
+    Yours replication(String terms, int voters) throws IOException {
+        Yours.need("Replication", "journalEnd");
+        var journal = Yours.create("Journal", Files.createTempDirectory(folder, "journal"));
+        journals.add(journal);
+        entries(terms).forEach(entry -> journal.call("append", entry));
+        return Yours.create("Replication", journal, Yours.create("State"), voters);
+    }
+
+    /** Gives a follower an excerpt, and returns its answer. */
+    Object send(Yours follower, int start, int termBefore, int committed, String terms) {
+        tell("It gets an excerpt: start %d, termBefore %d, committed %d, entries [%s].", start, termBefore, committed, terms);
+        return follower.call("accept", Yours.create("Excerpt", start, termBefore, committed, entries(terms)));
+    }
+
+    /** Gives a leader the YES to an excerpt with the last of this many entries. */
+    void confirm(Yours leader, int node, int count) {
+        tell("Node %d accepts an excerpt whose end() is %d.", node, count);
+        var journal = leader.part("journal");
+        var start = Math.max(0, count - 1);
+        var entries = IntStream.range(start, count).mapToObj(index -> journal.call("read", index)).toList();
+        var sent = Yours.create("Excerpt", start, journal.call("termAt", start - 1), leader.call("committed"), entries);
+        leader.call("onAccepted", node, sent);
+    }
+
+    static String termsOf(Yours replication) {
+        return IntStream.range(0, (int) replication.call("size"))
+            .mapToObj(index -> replication.part("journal").call("termAt", index).toString()).collect(Collectors.joining(" "));
+    }
+
+    static List<Object> entries(String terms) {
+        return Stream.of(terms.split(" ")).filter(term -> !term.isEmpty())
+            .map(term -> Yours.create("Entry", Integer.parseInt(term), request()).object()).toList();
+    }
+
+    /** Returns a request that changes nothing: CreateTopics without a topic. */
+    static byte[] request() {
+        var request = new CreateTopicsRequest(new CreateTopicsRequestData(), (short) 4);
+        return Utils.toArray(request.serializeWithHeader(new RequestHeader(request.apiKey(), request.version(), "test", 1)));
+    }
+}
