@@ -2,7 +2,7 @@ lab: "36"
 name: own-election
 title: Three processes, one leader
 packageName: ownbroker
-minutes: 180
+minutes: 210
 learn: "let three processes find each other, and elect one leader"
 moment: "An unmodified Admin sees a leader, and another one after it is killed."
 
@@ -10,7 +10,7 @@ steps:
   - number: 1
     title: Let the nodes meet
     kind: core
-    minutes: 70
+    minutes: 75
     file: Peer.java, Message.java
     hints:
       - level: question
@@ -32,7 +32,7 @@ steps:
   - number: 2
     title: Elect a leader
     kind: core
-    minutes: 60
+    minutes: 75
     file: Election.java, Raft.java
     hints:
       - level: question
@@ -52,7 +52,7 @@ steps:
   - number: 3
     title: Replace it
     kind: core
-    minutes: 30
+    minutes: 40
     file: Election.java
     hints:
       - level: question

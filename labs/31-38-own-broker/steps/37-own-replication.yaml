@@ -2,7 +2,7 @@ lab: "37"
 name: own-replication
 title: A majority has it
 packageName: ownbroker
-minutes: 170
+minutes: 205
 learn: "copy the journal to the followers, and acknowledge what a majority has"
 moment: "A producer writes while the followers are killed in turn, and nothing is lost."
 
@@ -10,7 +10,7 @@ steps:
   - number: 1
     title: Copy the journal
     kind: core
-    minutes: 80
+    minutes: 115
     file: Replication.java, Excerpt.java
     hints:
       - level: question

@@ -2,7 +2,7 @@ lab: "38"
 name: own-failures
 title: Nothing is lost
 packageName: ownbroker
-minutes: 160
+minutes: 185
 learn: "keep every acknowledged record when leaders die, pause and return"
 moment: "Leaders are killed and paused while clients write and read, and nothing is lost or doubled."
 
@@ -10,7 +10,7 @@ steps:
   - number: 1
     title: Take over
     kind: core
-    minutes: 40
+    minutes: 45
     file: Replication.java, Raft.java
     hints:
       - level: question
@@ -29,7 +29,7 @@ steps:
   - number: 2
     title: Deal with a stale node
     kind: core
-    minutes: 50
+    minutes: 55
     file: Replication.java
     hints:
       - level: question
@@ -48,7 +48,7 @@ steps:
   - number: 3
     title: Survive a pause
     kind: core
-    minutes: 30
+    minutes: 45
     file: Replication.java, Election.java
     hints:
       - level: question

@@ -103,20 +103,16 @@
   - name: decode
     file: Message.java
     from: "Message decode("
-
-  - name: peer
-    file: Peer.java
-
-  - name: exchange
-    file: Peer.java
-    from: "void exchangeMessages("
+    runs: true
 
   - name: raft
     file: Raft.java
 
-  - name: raft-start
+  - name: raft-is-cluster
     file: Raft.java
-    from: "static Raft start("
+    from: "ApiMessage commit("
+    to: "int leaderId("
+    runs: true
 
   - name: next-for
     file: Raft.java
@@ -126,11 +122,18 @@
     file: Raft.java
     from: "private Message answer("
     to: "void observe("
+    runs: true
 
-  - name: raft-is-cluster
+  - name: peer
+    file: Peer.java
+
+  - name: exchange
+    file: Peer.java
+    from: "void exchangeMessages("
+
+  - name: raft-start
     file: Raft.java
-    from: "ApiMessage commit("
-    to: "int leaderId("
+    from: "static Raft start("
 
   - name: main-chooses
     file: Main.java
@@ -200,10 +203,22 @@
     file: Election.java
     from: "void observe("
 
+  - name: follow
+    file: Election.java
+    from: "void follow("
+
   - name: vote
     file: Election.java
     from: "boolean voteFor("
-    to: "void follow("
+    runs: true
+    task: true
+    alternative: |
+      if (votedFor != Cluster.NOBODY && votedFor != candidate) {
+          return false;
+      }
+      setVote(term, candidate);
+      restartTimer();
+      return true;
 
   - name: message-kinds
     file: Message.java
@@ -285,13 +300,6 @@
     file: Election.java
     from: "long SUPPORT_LASTS_MS"
 
-  - name: recent-majority
-    file: Election.java
-    from: "var others ="
-    to: "return 1 + others"
-    replaces: |
-      return 1 + supportedAtMs.size() > voters / 2;
-
   - name: answers-are-support
     file: Raft.java
     from: "if (sent.kind() == Kind.APPEND"
@@ -299,7 +307,20 @@
   - name: step-down
     file: Election.java
     from: "if (role == Role.LEADER && !hasMajority())"
+
+  - name: recent-majority
+    file: Election.java
+    from: "boolean hasMajority("
+    replaces: |
+      private boolean hasMajority() {
+          return 1 + supportedAtMs.size() > voters / 2;
+      }
     runs: true
+    task: true
+    alternative: |
+      supportedAtMs.values().removeIf(atMs -> atMs + SUPPORT_LASTS_MS <= State.nowMs());
+      var silent = voters - 1 - supportedAtMs.size();
+      return 2 * silent < voters;
 
   - name: absent-after
     file: Raft.java

@@ -85,8 +85,13 @@
   - name: send-excerpt
     file: Raft.java
     from: "case LEADER"
+    runs: true
     replaces: |
       case LEADER -> message(Kind.APPEND);
+
+  - name: commit-up-to
+    file: Replication.java
+    from: "void commitUpTo("
 
   - name: accept
     file: Replication.java
@@ -96,6 +101,7 @@
     file: Raft.java
     from: "var isAccepted = replication"
     to: "return isAccepted"
+    runs: true
     replaces: |
       election.follow(message.sender().id());
       return true;
@@ -103,14 +109,34 @@
   - name: on-refused
     file: Replication.java
     from: "void onRefused("
+    runs: true
+    task: true
+    alternative: |
+      matching.remove(follower);
+      var start = sent.start();
+      if (followerSize < start) {
+          start = followerSize;
+      } else {
+          while (start > 0 && journal.termAt(start - 1) == sent.termBefore()) {
+              start--;
+          }
+      }
+      next.put(follower, start);
 
   - name: on-accepted
     file: Replication.java
     from: "void onAccepted("
-
-  - name: commit-up-to
-    file: Replication.java
-    from: "void commitUpTo("
+    runs: true
+    task: true
+    alternative: |
+      matching.put(follower, sent.end());
+      next.put(follower, sent.end());
+      var sizes = new ArrayList<>(matching.values());
+      sizes.add(size());
+      sizes.sort(java.util.Comparator.reverseOrder());
+      if (sizes.size() > voters / 2 && journal.termAt(sizes.get(voters / 2) - 1) == term) {
+          commitUpTo(sizes.get(voters / 2));
+      }
 
   - name: raft-passes-answers
     file: Raft.java

@@ -10,23 +10,36 @@
     from: "if (request.length == 0)"
     runs: true
 
-  - name: has-committed
-    file: Replication.java
-    from: "boolean hasCommittedIn("
-
   - name: lead-after-commit
     file: Raft.java
     from: "if (!replication.hasCommittedIn("
 
-2:
-  - name: is-newer
+  - name: has-committed
     file: Replication.java
-    from: "boolean isNewerThan("
+    from: "boolean hasCommittedIn("
+    runs: true
+    task: true
+    alternative: |
+      for (int index = committed - 1; index >= 0 && journal.termAt(index) >= someTerm; index--) {
+          if (journal.termAt(index) == someTerm) {
+              return true;
+          }
+      }
+      return false;
 
+2:
   - name: refuse-stale
     file: Raft.java
     from: "if (replication.isNewerThan("
+
+  - name: is-newer
+    file: Replication.java
+    from: "boolean isNewerThan("
     runs: true
+    task: true
+    alternative: |
+      var byAge = java.util.Comparator.comparingInt(Excerpt::termBefore).thenComparingInt(Excerpt::end);
+      return byAge.compare(journalEnd(), otherEnd) > 0;
 
   - name: truncate
     file: Journal.java

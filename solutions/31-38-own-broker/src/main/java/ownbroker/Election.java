@@ -134,6 +134,7 @@ final class Election {
         supportedAtMs.put(node, askedAtMs.get(node));
     }
 
+    /** Returns true if this node can still count on a majority. */
     private boolean hasMajority() {
         var others = supportedAtMs.values().stream()
             .filter(atMs -> State.nowMs() - atMs < SUPPORT_LASTS_MS).count();

@@ -119,12 +119,13 @@ final class Replication {
         return true;
     }
 
-    /** Goes back by one entry, or to the end of the follower's journal if that is earlier. */
+    /** Handles a follower's NO: chooses where the next excerpt for it starts. */
     void onRefused(int follower, Excerpt sent, int followerSize) {
         next.put(follower, Math.min(sent.start() - 1, followerSize));
         matching.remove(follower);
     }
 
+    /** Handles a follower's YES: notes its progress, and commits what is now safe. */
     void onAccepted(int follower, Excerpt sent) {
         next.put(follower, sent.end());
         matching.put(follower, sent.end());
@@ -146,6 +147,7 @@ final class Replication {
         }
     }
 
+    /** Returns true if our state surely has all that was committed before this term. */
     boolean hasCommittedIn(int someTerm) {
         return committed > 0 && journal.termAt(committed - 1) == someTerm;
     }
