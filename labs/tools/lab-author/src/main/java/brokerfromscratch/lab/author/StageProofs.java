@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 
 /** The proofs of one of the labs 31 to 38. */
 record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine) {
-    private static final int MAX_MINUTES = 180;
+    private static final int MAX_MINUTES = 210;
     private static final int MAX_LINES_OF_CODE = 1_600;
     private static final String SCHEDULE = "--schedule ";
 
