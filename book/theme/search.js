@@ -151,7 +151,9 @@ const show = async () => {
   const wanted = field.value.trim();
   const search = await prepare();
   if (field.value.trim() !== wanted) return;                 // typed on in the meantime
-  const hits = wanted.length < 2 ? [] : hitsFor(search, wanted).slice(0, PLACES);
+  // A stack trace names each exception with its package, which our pages leave out.
+  const words = wanted.replace(/\b(?:[a-z]+\.){2,}(?=[A-Z]\w*Exception)/g, '');
+  const hits = wanted.length < 2 ? [] : hitsFor(search, words).slice(0, PLACES);
   found.innerHTML = hits.length ? hits.map(entry).join('') : '<li class="nothing">Nothing found.</li>';
   found.hidden = wanted.length < 2;
 };
