@@ -166,7 +166,7 @@ function addCopyButtons() {
     const parts = [...listing.querySelectorAll('ins')];
     const buttons = document.createElement('div');
     buttons.className = 'copies';
-    buttons.append(...parts.map((lines, i) => copyButton(lines, parts.length === 1 ? 'Copy new lines' : `Copy part ${i + 1}`)));
+    buttons.append(...parts.map((lines, i) => copyButton(lines, parts.length === 1 ? 'Copy new lines' : `Copy ${i + 1}`)));
     listing.append(buttons);
   }
 }

@@ -66,7 +66,8 @@ record PieceListing(Piece piece) {
         if (changed.size() > 2) {
             return "from " + first.inWords() + " to " + last.inWords();
         }
-        return (start <= first.start() && last.end() <= end ? "replace " : "in ")
+        var keepsNothing = Collections.disjoint(piece.removed(), piece.added());
+        return (keepsNothing && start <= first.start() && last.end() <= end ? "replace " : "in ")
             + changed.stream().map(Declaration::inWords).collect(Collectors.joining(" and "));
     }
 
