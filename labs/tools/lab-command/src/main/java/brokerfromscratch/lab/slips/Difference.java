@@ -1,0 +1,91 @@
+package brokerfromscratch.lab.slips;
+
+import com.github.difflib.DiffUtils;
+import com.github.difflib.patch.AbstractDelta;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * A statement that differs between two versions of a member. One side is empty if only the other has the statement, and the
+ * two sides match if it has only moved.
+ *
+ * @param near the reader's token after which our statement belongs; null if the reader lacks the whole member
+ */
+record Difference(Code yours, Code ours, Token near) {
+    /** Tries it with and without renaming, because swapped parameters look like two renamed variables. */
+    static List<Difference> between(Code yours, Code ours) {
+        var asTyped = between(yours.statements(), ours.statements());
+        var renamed = asTyped.isEmpty() ? asTyped : between(withOurNames(yours, ours).statements(), ours.statements());
+        var all = renamed.size() < asTyped.size() || renamed.size() == asTyped.size() && !localsOf(ours).containsAll(
+            localsOf(yours)) ? renamed : asTyped;
+        var causes = all.stream().filter(each -> !each.isSideEffect()).toList();
+        return causes.isEmpty() ? all : causes;
+    }
+
+    private static List<Difference> between(List<Code> yours, List<Code> ours) {
+        var deltas = DiffUtils.diff(yours, ours, Code::matches).getDeltas();
+        var extra = new ArrayList<>(deltas.stream().flatMap(delta -> delta.getSource().getLines().stream()).toList());
+        var found = new ArrayList<Difference>();
+        for (var delta : deltas) {
+            var above = yours.isEmpty() ? null : yours.get(Math.max(0, delta.getSource().getPosition() - 1));
+            for (var our : delta.getTarget().getLines()) {
+                var your = extra.stream().filter(our::matches).findFirst().orElseGet(() -> partnerOf(our, delta, extra));
+                extra.remove(your);
+                found.add(new Difference(your, our, above == null ? null : above.tokens().get(above.size() - 1)));
+            }
+        }
+        extra.forEach(your -> found.add(new Difference(your, Code.NONE, your.first())));
+        return found;
+    }
+
+    private static Code partnerOf(Code our, AbstractDelta<Code> delta, List<Code> free) {
+        var isOneForOne = delta.getSource().size() == 1 && delta.getTarget().size() == 1;
+        return delta.getSource().getLines().stream().filter(your -> free.contains(your) && (isOneForOne || your.resembles(our)))
+            .filter(your -> delta.getTarget().getLines().stream().allMatch(each -> each.distanceTo(your) >= our.distanceTo(your)))
+            .min(Comparator.comparingInt(our::distanceTo)).orElse(Code.NONE);
+    }
+
+    /** Gives each local variable the name of the one that we declare at the same place. */
+    private static Code withOurNames(Code yours, Code ours) {
+        var names = new HashMap<Integer, String>();
+        var unnamed = new ArrayList<>(yours.statements().stream().filter(each -> !declaredIn(each).isEmpty()).toList());
+        var named = new ArrayList<>(ours.statements().stream().filter(each -> !declaredIn(each).isEmpty()).toList());
+        for (var isExact : List.of(true, false)) {
+            for (var our : List.copyOf(named)) {
+                unnamed.stream().filter(your -> isExact ? your.distanceTo(our) == 0 : your.resembles(our))
+                    .min(Comparator.comparingInt(our::distanceTo)).ifPresent(your -> {
+                        IntStream.range(0, Math.min(declaredIn(your).size(), declaredIn(our).size()))
+                            .forEach(at -> names.put(declaredIn(your).get(at).variable(), declaredIn(our).get(at).word()));
+                        unnamed.remove(your);
+                        named.remove(our);
+                    });
+            }
+        }
+        return new Code(yours.tokens().stream().map(each -> each.as(names.getOrDefault(each.variable(), each.word()))).toList());
+    }
+
+    private static List<Token> declaredIn(Code code) {
+        return code.tokens().stream().filter(token -> token.variable() == token.offset()).toList();
+    }
+
+    private static List<String> localsOf(Code code) {
+        return new Code(declaredIn(code)).words();
+    }
+
+    /** True for the brace of a missing block, and for each use of a variable whose declaration is missing. */
+    private boolean isSideEffect() {
+        return yours.size() + ours.size() == 1 || !isMove() && yours.words().equals(ours.words());
+    }
+
+    boolean isMove() {
+        return yours.matches(ours);
+    }
+
+    /** Returns the first token that differs on one of the two sides, or null if that side is empty. */
+    Token firstIn(Code side) {
+        return side.isEmpty() ? null : side.tokens().get(isMove() ? 0 : Math.min(yours.commonStart(ours), side.size() - 1));
+    }
+}

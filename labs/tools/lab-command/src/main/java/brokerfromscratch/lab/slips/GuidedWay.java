@@ -1,0 +1,129 @@
+package brokerfromscratch.lab.slips;
+
+import brokerfromscratch.lab.EditorText;
+import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.pieces.JavaFile;
+import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.pieces.Pieces;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Every version of every member of our small broker, with a stub in each task. Making one parses all pieces, so keep it. */
+public final class GuidedWay {
+    /** The index of the program before the first piece. */
+    static final int START = -1;
+
+    /** A member as it is after the piece with this index. */
+    record Version(int index, Code code) {}
+
+    private final List<Piece> pieces;
+    private final Map<String, List<Version>> history = new LinkedHashMap<>();       // by member, oldest first
+    private final Map<Integer, List<String>> changed = new HashMap<>();             // members, by the index of a piece
+    private final Map<String, Piece> tasks = new LinkedHashMap<>();                 // by member
+    private final Map<Source, List<Piece>> authors = new HashMap<>();               // the piece that wrote each line
+
+    public GuidedWay(Pieces all) {
+        pieces = all.withStubs().all();
+        var outlines = Outline.of(pieces.stream().map(piece -> sourceOf(piece, piece.after())).toList());
+        var latest = new HashMap<String, Outline>();
+        Outline.of(List.of(sourceOf(pieces.get(0), pieces.get(0).before()))).get(0).members()
+            .forEach((member, code) -> history.put(member, new ArrayList<>(List.of(new Version(START, code)))));
+        for (int index = 0; index < pieces.size(); index++) {
+            var after = outlines.get(index);
+            var before = latest.put(after.source().name(), after);
+            noteAuthors(pieces.get(index));
+            for (var outline : before == null ? List.of(after) : List.of(before, after)) {
+                for (var member : outline.members().keySet()) {
+                    note(member, new Version(index, after.members().getOrDefault(member, Code.NONE)));
+                }
+            }
+        }
+    }
+
+    /**
+     * Returns the lines that show where a project differs from the book. There are none if it has another design.
+     *
+     * @param sources the folder {@code src/main/java}
+     */
+    public List<String> compare(Path sources, Occasion occasion) throws IOException {
+        var files = new ArrayList<Source>();
+        for (var path : MarkedLayer.sourceFiles(sources)) {
+            if (path.toString().endsWith(".java")) {
+                files.add(new Source(path.getFileName().toString(), EditorText.decoded(Files.readAllBytes(path))));
+            }
+        }
+        return new ComparisonText(new Comparison(this, Outline.of(files)), occasion).lines();
+    }
+
+    static Source sourceOf(Piece piece, JavaFile file) {
+        return new Source(piece.file(), String.join("\n", file.code()));
+    }
+
+    private void note(String member, Version version) {
+        var versions = history.computeIfAbsent(member, any -> new ArrayList<>(List.of(new Version(START, Code.NONE))));
+        if (!versions.get(versions.size() - 1).code().matches(version.code())) {
+            versions.add(version);
+            changed.computeIfAbsent(version.index(), any -> new ArrayList<>()).add(member);
+            if (pieces.get(version.index()).isTask()) {
+                tasks.put(member, pieces.get(version.index()));
+            }
+        }
+    }
+
+    /** A line that a piece removes and adds again keeps its first author. */
+    private void noteAuthors(Piece piece) {
+        var lines = new ArrayList<>(authors.computeIfAbsent(sourceOf(piece, piece.before()),
+            first -> Collections.nCopies(piece.before().code().size(), piece)));
+        var replaced = lines.subList(piece.start(), piece.start() + piece.removed().size());
+        var removed = piece.removed().stream().map(String::strip).toList();
+        var added = piece.added().stream().map(line -> removed.indexOf(line.strip()))
+            .map(old -> old < 0 ? piece : replaced.get(old)).toList();
+        replaced.clear();
+        replaced.addAll(added);
+        authors.put(sourceOf(piece, piece.after()), lines);
+    }
+
+    List<Piece> pieces() {
+        return pieces;
+    }
+
+    Map<String, List<Version>> history() {
+        return history;
+    }
+
+    Map<String, Piece> tasks() {
+        return tasks;
+    }
+
+    List<String> changedBy(int index) {
+        return changed.getOrDefault(index, List.of());
+    }
+
+    Piece authorOf(Token ours) {
+        return authors.get(ours.source()).get(ours.lineNumber() - 1);
+    }
+
+    Version versionAt(String member, int index) {
+        return history.get(member).stream().filter(each -> each.index() <= index).reduce((older, newer) -> newer).orElseThrow();
+    }
+
+    /** Returns the piece, up to this index, that has removed a statement from a member for good. */
+    Optional<Piece> removerOf(Code statement, String member, int index) {
+        Piece remover = null;
+        var wasThere = false;
+        for (var version : history.get(member).stream().filter(each -> each.index() <= index).toList()) {
+            var isThere = version.code().statements().stream().anyMatch(each -> each.shape().equals(statement.shape()));
+            remover = isThere ? null : wasThere ? pieces.get(version.index()) : remover;
+            wasThere = isThere;
+        }
+        return Optional.ofNullable(remover);
+    }
+}

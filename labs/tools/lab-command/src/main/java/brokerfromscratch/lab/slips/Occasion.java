@@ -1,0 +1,26 @@
+package brokerfromscratch.lab.slips;
+
+import brokerfromscratch.lab.pieces.Piece;
+import java.util.regex.Pattern;
+
+/**
+ * Why a project is compared with the book.
+ *
+ * @param step    the step that failed or was asked for, or {@link #WHOLE_LAB}
+ * @param failure the failure's text. Differences at the lines that it names come first
+ */
+public record Occasion(Kind kind, int lab, int step, String failure) {
+    public static final int WHOLE_LAB = 0;
+
+    /** Only a request gets all differences. */
+    public enum Kind { FAILED_CHECK, COMPILE_ERROR, REQUEST }
+
+    /** Returns a negative number for a piece of an earlier step, and a positive one for a later step. */
+    int orderOf(Piece piece) {
+        return piece.lab() != lab || step == WHOLE_LAB ? piece.lab() - lab : piece.step() - step;
+    }
+
+    boolean names(String placeOrName) {
+        return Pattern.compile("\\b" + Pattern.quote(placeOrName) + "\\b").matcher(failure).find();
+    }
+}

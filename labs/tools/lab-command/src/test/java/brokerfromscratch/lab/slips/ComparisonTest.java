@@ -1,0 +1,187 @@
+package brokerfromscratch.lab.slips;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.pieces.Pieces;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisplayName("The comparison with the guided way")
+class ComparisonTest {
+    private static final Pieces OURS = Pieces.read(Path.of("../../../solutions/31-38-own-broker"));
+    private static final GuidedWay BOOK = new GuidedWay(OURS);
+    private static final String MATCHES = "The code that the book gives you matches.";
+
+    @TempDir
+    private Path sources;
+    private Map<String, String> project = OURS.programAfter(31, 1);
+
+    @ParameterizedTest
+    @DisplayName("shows the file, the line and the piece of a slip, with the reader's line above ours")
+    @CsvSource(delimiter = '|', textBlock = """
+        Frames | frames        | length > MAX_BYTES         | length >= MAX_BYTES
+        Frames | write-frame   | out.write(frame);          | out.write(frame)
+        Frames | write-frame   | void write(                | void wirte(
+        Server | server-accept | serve(socket, handler)     | serve(listener, handler)
+        Server | server        | java.net.InetSocketAddress | other.InetSocketAddress
+        """)
+    void slip(String file, String piece, String right, String wrong) throws IOException {
+        var line = edit(file, right, wrong);
+
+        assertThat(afterFailureOf(31, 1))
+            .containsSubsequence(file + ".java:" + line + ", " + piece(31, piece), "yours", wrong, " ours", right, "\n");
+    }
+
+    @Test
+    @DisplayName("finds a lost brace where it belongs, and not where javac misses it")
+    void brace() throws IOException {
+        var line = edit("Frames", "EOFException();\n        }", "EOFException();");
+
+        assertThat(afterFailureOf(31, 1)).contains("Frames.java:" + line, "missing after this line", "ours   }");
+    }
+
+    @Test
+    @DisplayName("says where a line belongs that is in the wrong place")
+    void moved() throws IOException {
+        var line = edit("Frames", "out.flush();", "");
+        edit("Frames", "out.writeInt(", "out.flush(); out.writeInt(");
+
+        assertThat(afterFailureOf(31, 1)).contains("comes after your line " + (line - 1), "yours  out.flush();");
+    }
+
+    @ParameterizedTest
+    @DisplayName("ignores style, local names, prints, helpers, the order of members, and how the editor saves")
+    @CsvSource({"UTF-8, true", "UTF-16LE, true", "windows-1252, false"})
+    void taste(Charset encoding, boolean hasBom) throws IOException {
+        var text = (hasBom ? "\ufeff" : "") + """
+            package ownbroker;
+            import java.io.*;
+            class Frames {
+                static void write(String text) { }      // my own "overload
+                static void write(final java.io.DataOutputStream to, byte[] bytes)
+                    throws IOException
+                {
+                    to.writeInt( bytes.length ); to.write(bytes); /* now! */ to.flush();
+                }
+                static byte[] read(DataInputStream in) throws IOException {
+                    int l\u00e4nge = in.readInt();
+                    System.out.println("got " + l\u00e4nge);
+                    if (l\u00e4nge < 0 || l\u00e4nge > MAX_BYTES) throw new IOException("too long: " + l\u00e4nge + " B");
+                    byte[] all = in.readNBytes(l\u00e4nge);
+                    if (all.length < l\u00e4nge) { throw new EOFException(); }
+                    return all;
+                }
+                static final int MAX_BYTES = 100 * 1_024 * 1_024;
+            }
+            """.replace("    ", "\t").replace("\n", "\r\n");
+        Files.writeString(Folders.fill(sources, project).resolve("ownbroker/Frames.java"), text, encoding);
+
+        assertThat(BOOK.compare(sources, new Occasion(Occasion.Kind.REQUEST, 31, 1, ""))).hasSize(2).endsWith("  " + MATCHES);
+    }
+
+    @Test
+    @DisplayName("tells a skipped piece from one that isn't reached yet")
+    void skipped() throws IOException {
+        project = OURS.programAfter(OURS.named(31, "server"));
+        edit("Frames", String.join("\n", OURS.named(31, "write-frame").added()), "");
+
+        assertThat(afterFailureOf(31, 1))
+            .contains(piece(31, "write-frame") + ": skipped?", "haven't reached " + piece(31, "server-accept"));
+    }
+
+    @Test
+    @DisplayName("doesn't take a later case of a switch for a misspelling of a skipped one")
+    void skippedCase() throws IOException {
+        project = OURS.programAfter(31, 3);
+        edit("Broker", "case CREATE_TOPICS -> topics.create(request);", "");
+
+        assertThat(afterFailureOf(31, 3)).contains(piece(31, "handle-create") + ": skipped?").doesNotContain("yours", "reached");
+    }
+
+    @Test
+    @DisplayName("accepts a reader who is ahead of the failing step")
+    void ahead() throws IOException {
+        project = OURS.programAfter(34, 2);
+
+        assertThat(afterFailureOf(31, 1)).contains(MATCHES);
+    }
+
+    @Test
+    @DisplayName("names a stub, points to an answer if all else matches, and never shows ours")
+    void tasks() throws IOException {
+        project = OURS.withStubs().programAfter(33, 3);
+        assertThat(afterFailureOf(33, 3)).contains("originalOf is still the stub").doesNotContain("ours ");
+
+        project = OURS.withAlternatives().programAfter(33, 3);
+        assertThat(afterFailureOf(33, 3)).contains(MATCHES, "look at your answer in originalOf").doesNotContain("ours ");
+
+        project = OURS.programAfter(33, 3);
+        edit("Sequences", ".findFirst();", ".findFirst()");
+        assertThat(afterFailureOf(33, 3)).isBlank();
+    }
+
+    @Test
+    @DisplayName("puts the failing step before older differences, and fits on a screen")
+    void olderDifferences() throws IOException {
+        project = OURS.programAfter(33, 2);
+        project.replaceAll((name, text) -> text.replace("ArrayList", "LinkedList").replace("1024", "1000"));
+        edit("Journal", "!= crcOf", "== crcOf");
+
+        var text = afterFailureOf(33, 2);
+        assertThat(text).containsSubsequence("== crcOf", "possibly unrelated", "more.");
+        assertThat(text.lines()).hasSizeLessThan(16).allMatch(line -> line.length() < 80);
+    }
+
+    @Test
+    @DisplayName("is quiet for an empty project, and for another design with our file names")
+    void anotherDesign() throws IOException {
+        project = OURS.programAfter(31, 0);
+        assertThat(afterFailureOf(31, 1)).isBlank();
+
+        edit("Main", "Exception {", "Exception { new Server(Config.load(arguments[0])).run();");
+        project.put("ownbroker/Server.java", "final class Server { void run() { while (true) { selector.select(); } } }");
+        assertThat(afterFailureOf(31, 1)).isBlank();
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("finds no difference wherever the book runs the program, even with other answers")
+    void everyRun() throws IOException {
+        var theirs = OURS.withAlternatives();
+        for (var piece : theirs.all().stream().filter(Piece::runs).toList()) {
+            project = theirs.programAfter(piece);
+
+            assertThat(afterFailureOf(piece.lab(), piece.step())).as(piece.name()).doesNotContain("ours ")
+                .containsAnyOf(MATCHES, "You haven't reached");
+        }
+    }
+
+    /** Returns the line of the change. */
+    private long edit(String file, String old, String replacement) {
+        var name = "ownbroker/" + file + ".java";
+        var text = project.get(name);
+        assertThat(text).containsOnlyOnce(old);
+        project.put(name, text.replace(old, replacement));
+        return text.substring(0, text.indexOf(old) + 1).lines().count();
+    }
+
+    private String afterFailureOf(int lab, int step) throws IOException {
+        var occasion = new Occasion(Occasion.Kind.FAILED_CHECK, lab, step, "");
+        return String.join("\n", BOOK.compare(Folders.fill(sources, project), occasion)) + "\n";
+    }
+
+    private static String piece(int lab, String name) {
+        return "piece " + OURS.named(lab, name).number();
+    }
+}
