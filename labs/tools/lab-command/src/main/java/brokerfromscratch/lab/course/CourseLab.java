@@ -78,6 +78,11 @@ public abstract sealed class CourseLab permits LayerLab, OwnBrokerLab {
     /** Returns the files that a learner begins with. */
     public abstract StarterFiles starters();
 
+    /** Returns lines that show where the sources differ from the book's, if the report has a failure and the lab is guided. */
+    public List<String> differences(Path sources, LabReport report) {
+        return List.of();
+    }
+
     /** Shows the finished code of a step. */
     public abstract void showSolution(LabFile.Step step, LearnerContext context) throws IOException;
 

@@ -8,15 +8,22 @@ import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.OutsideRun;
+import brokerfromscratch.lab.check.Problem;
 import brokerfromscratch.lab.check.ReportText;
+import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.Pieces;
+import brokerfromscratch.lab.slips.GuidedWay;
+import brokerfromscratch.lab.slips.Occasion;
 import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 
 /**
  * A lab in which the learner extends a whole program of their own, and its checks judge that from outside. All these labs share
@@ -24,6 +31,7 @@ import java.util.Set;
  */
 public final class OwnBrokerLab extends CourseLab {
     private Pieces pieces;                          // null until they are needed
+    private GuidedWay guidedWay;                    // the same
 
     OwnBrokerLab(Repository repository, Row row) {
         super(repository, row);
@@ -115,6 +123,39 @@ public final class OwnBrokerLab extends CourseLab {
     @Override
     public void showSolution(LabFile.Step step, LearnerContext context) throws IOException {
         new OwnBrokerStep(this, step.number(), context).show();
+    }
+
+    @Override
+    public List<String> differences(Path sources, LabReport report) {
+        if (report.judge() instanceof OutsideRun run && !run.command().isEmpty()) {
+            return List.of();
+        }
+        if (report.problem() != null) {
+            return report.problem().kind() != Problem.Kind.DOES_NOT_COMPILE ? List.of() : differences(sources,
+                Occasion.Kind.COMPILE_ERROR, Occasion.WHOLE_LAB, String.join("\n", report.problem().lines()));
+        }
+        return report.checks().stream().filter(check -> check.status() == Status.FAILED && !check.isReview()).findFirst()
+            .map(check -> differences(sources, check.step(), check.message() + "\n" + String.join("\n", check.output())))
+            .orElse(List.of());
+    }
+
+    /** Returns lines that show where the sources differ from the book's, after a test of this step has failed. */
+    public List<String> differences(Path sources, int step, String failure) {
+        return differences(sources, Occasion.Kind.FAILED_CHECK, step, failure);
+    }
+
+    /** The lines begin with an empty one, which separates them from the report. */
+    synchronized List<String> differences(Path sources, Occasion.Kind kind, int step, String failure) {
+        if (ToolProvider.getSystemJavaCompiler() == null) {
+            return List.of();
+        }
+        try {
+            guidedWay = guidedWay == null ? new GuidedWay(pieces()) : guidedWay;
+            var lines = guidedWay.compare(sources, new Occasion(kind, Integer.parseInt(lab()), step, failure));
+            return lines.isEmpty() ? lines : Stream.concat(Stream.of(""), lines.stream()).toList();
+        } catch (IOException | UncheckedIOException | LabException e) {
+            return List.of();                       // an editor is replacing a file, or ours are missing: the verdict stands
+        }
     }
 
     /** The failure is our own broker as it is before the lab. */

@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.WrongUse;
-import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.slips.Occasion;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -22,22 +22,8 @@ public record OwnBrokerStep(OwnBrokerLab lab, int step, LearnerContext context) 
         var folder = after.writeTo(lab.home().resolve("target/ours-after-" + lab.lab() + "-" + step));
         say("%nThis is one design of many. The guided way explains it: %s", LearnerContext.type("book", lab.lab()));
         say("Our complete program after this step, to compare with yours:%n  %s", context.repository().show(folder));
-        sayWhatDiffers(new StarterFiles(lab, after.files()));
         say("To save your files, and take ours: %s", LearnerContext.type("solution", lab.lab(), step, "--take"));
-    }
-
-    private void sayWhatDiffers(StarterFiles ours) {
-        var different = ours.texts().keySet().stream().filter(name -> ours.isMissing(name)
-            || !bare(MarkedLayer.text(ours.path(name))).equals(bare(ours.texts().get(name)))).toList();
-        if (different.size() < ours.texts().size()) {
-            say("%s", Paragraph.indented("", "Apart from blanks, comments and imports, your project "
-                + (different.isEmpty() ? "has the same code." : "differs in " + inWords(different) + ".")));
-        }
-    }
-
-    /** Removes blanks, comments and imports, but leaves strings as they are. */
-    private static String bare(String source) {
-        return source.replaceAll("(\"[^\"\n]*\")|//.*|(?s:/\\*.*?\\*/)|\\bimport [^;]*;|\\s", "$1");
+        lab.differences(lab.sourceRoot(), Occasion.Kind.REQUEST, step, "").forEach(line -> say("%s", line));
     }
 
     void takeBefore() throws IOException {

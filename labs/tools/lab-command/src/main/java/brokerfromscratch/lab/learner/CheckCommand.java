@@ -99,6 +99,7 @@ public final class CheckCommand implements Callable<Integer> {
             ResultsFile.write(report, job.work());
             ReportText.of(report, lab.home(), all, step != null, terminal.showsBlocks())
                 .forEach(line -> terminal.say("%s", line));
+            lab.differences(job.sources(), report).forEach(line -> terminal.say("%s", line));
             if (seed != null && report.checks().stream().noneMatch(check -> check.status() == Status.FAILED)) {
                 terminal.say("Seed %d: nothing fails now.", seed);
             }

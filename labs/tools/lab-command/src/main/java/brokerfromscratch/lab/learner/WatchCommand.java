@@ -113,6 +113,7 @@ public final class WatchCommand implements Callable<Integer> {
         terminal.say("");
         terminal.say("%s  %s after the change", now(), seconds(result));
         ReportText.of(report, lab.home(), false, false, terminal.showsBlocks()).forEach(line -> terminal.say("%s", line));
+        lab.differences(lab.sourceRoot(), report).forEach(line -> terminal.say("%s", line));
         ProgressUpdate.in(Progress.of(repository), report, terminal);
     }
 

@@ -87,7 +87,8 @@ final class WatchSession implements JobListener {
         if (result.isComplete()) {
             ResultsFile.write(result.report(), lab.home().resolve("target/lab"));
         }
-        events.add(() -> state.checked(result));
+        var differences = lab.differences(lab.sourceRoot(), result.report());
+        events.add(() -> state.checked(result, differences));
     }
 
     @Override

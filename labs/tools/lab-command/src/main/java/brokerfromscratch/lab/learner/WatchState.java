@@ -41,6 +41,7 @@ final class WatchState {
     private final Path holdingFile;         // so that a new start does not celebrate old wins
     private final List<String> ofMoment = new ArrayList<>();
     private Standing standing;
+    private List<String> differences = List.of();       // from the guided way, after a failure
     private String status = "";
     private String answer;                  // takes the place of the status until the next key or result; null for none
     private Page page;                      // null while the main screen is shown
@@ -61,7 +62,7 @@ final class WatchState {
 
     List<Line> lines(Window window) {
         var shown = answer == null ? status : answer;
-        return page != null ? page.lines(window, shown) : WatchScreen.lines(standing, afterwards(), shown, window);
+        return page != null ? page.lines(window, shown) : WatchScreen.lines(standing, differences, afterwards(), shown, window);
     }
 
     boolean isOver() {
@@ -90,7 +91,8 @@ final class WatchState {
     }
 
     /** A win closes the page that is open. After other results, the learner can read on. */
-    void checked(Watch.Result result) {
+    void checked(Watch.Result result, List<String> fromBook) {
+        differences = fromBook;
         var wasDone = standing.isDone();
         standing = new Standing(result.report(), lab.home(), isBeforeMoment ? standing.before() : standing.holding());
         isBeforeMoment = !result.isComplete();
@@ -195,8 +197,9 @@ final class WatchState {
     }
 
     private void report(Window window) {
-        page = new Page(REPORT + ". To copy from it: " + LearnerContext.type("check", lab.lab()),
-            ReportText.inWidth(standing.report(), lab.home(), window.symbols(), window.width() - 1), 0);
+        var lines = new ArrayList<>(ReportText.inWidth(standing.report(), lab.home(), window.symbols(), window.width() - 1));
+        lines.addAll(differences);
+        page = new Page(REPORT + ". To copy from it: " + LearnerContext.type("check", lab.lab()), lines, 0);
     }
 
     /** {@code lab moment} cannot start a program in another language, but the report has its moment. */

@@ -20,18 +20,23 @@ public final class WatchScreen {
 
     private final Standing standing;
     private final LabReport report;
+    private final List<String> differences;
     private final Window window;
     private final List<Line> body = new ArrayList<>();
 
-    private WatchScreen(Standing standing, Window window) {
+    private WatchScreen(Standing standing, List<String> differences, Window window) {
+        this.differences = differences;
         this.standing = standing;
         this.report = standing.report();
         this.window = window;
     }
 
-    /** @param afterwards the sentence for a learner who has finished the lab */
-    public static List<Line> lines(Standing standing, String afterwards, String status, Window window) {
-        var screen = new WatchScreen(standing, window);
+    /**
+     * @param differences where the learner's code differs from the book's, most important first
+     * @param afterwards  the sentence for a learner who has finished the lab
+     */
+    public static List<Line> lines(Standing standing, List<String> differences, String afterwards, String status, Window window) {
+        var screen = new WatchScreen(standing, differences, window);
         screen.fill(afterwards);
         return window.frame(screen.title(), screen.body, status, KEYS);
     }
@@ -71,6 +76,21 @@ public final class WatchScreen {
         var lines = ReportText.of(report, standing.home(), false, false, window.symbols());
         add(Tone.BAD, lines.get(0).replaceFirst(" {2,}\\S+$", "") + "\n");
         lines.stream().skip(1).forEach(line -> add(Tone.PLAIN, line));
+        body.addAll(differencesIn(window.room(KEYS) - body.size()));
+    }
+
+    /** Cuts the comparison between two of its entries, whose listings are indented further. */
+    private List<Line> differencesIn(int room) {
+        var lines = differences.stream().flatMap(line -> Line.of(Tone.PLAIN, line, window.width()).stream()).toList();
+        if (lines.size() <= room || lines.isEmpty()) {
+            return lines;
+        }
+        var end = Math.max(0, room - 1);
+        while (end > 0 && (lines.get(end).text().startsWith("    ") || lines.get(end - 1).text().endsWith(":"))) {
+            end--;
+        }
+        var more = Line.of(Tone.FAINT, "  Press r for more differences from the book.", window.width());
+        return Stream.concat(lines.stream().limit(end), more.stream()).toList();
     }
 
     // ---- what is green ----
@@ -136,7 +156,10 @@ public final class WatchScreen {
             add(Tone.BAD, "Failing check:  " + check.name()
                 + (rule.isPresent() && !check.breaksAnother() ? ": " + check.title() : ""));
             var failure = new Failure(check, report.judge() instanceof OutsideRun, window.width());
-            body.addAll(failure.in(window.room(KEYS) - body.size()));
+            var room = window.room(KEYS) - body.size();
+            var compared = differencesIn(room * 2 / 3);
+            body.addAll(failure.in(room - compared.size()));
+            body.addAll(compared);
             if (check.output().isEmpty()) {
                 printed(check);
             }

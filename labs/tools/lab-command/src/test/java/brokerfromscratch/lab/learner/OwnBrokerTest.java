@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.OutsideRun;
+import brokerfromscratch.lab.check.Problem;
+import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
@@ -13,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -93,9 +98,26 @@ class OwnBrokerTest {
 
         assertThat(course.say(new SolutionCommand(), "33", "2")).doesNotContain("Main.java", "Sequences")
             .contains("==== Entry.java", "==== Journal.java", "ours-after-33-2")
-            .containsIgnoringWhitespaces("differs in Journal.java.");
+            .containsPattern("Journal.java:\\d+, piece \\d+\\s+yours .* == crcOf.*\\s+ours .* != crcOf");
         assertThat(sourcesIn(root.resolve("labs/31-38-own-broker/target/ours-after-33-2"))).isEqualTo(OURS.programAfter(33, 2));
         assertThat(course.say(new SolutionCommand(), "31", "2")).contains("Settings.java (a new file)", "- import java.net.URI;");
+    }
+
+    @Test
+    @DisplayName("is compared with the book after a failure, unless a command is judged, and that isn't a look at the solution")
+    void afterFailure() throws Exception {
+        var course = course(root);
+        course.say(new StartCommand(), "31", "2", "--ours");
+        course.write(MAIN.replace("Main", "Frames"), project().get("ownbroker/Frames.java").replace("flush", "flash"));
+        var lab = Course.of(course.repository()).lab("31");
+        var error = new Problem(Problem.Kind.DOES_NOT_COMPILE, List.of());
+        BiFunction<String, Problem, List<String>> after = (command, problem) -> lab.differences(lab.sourceRoot(),
+            new LabReport(lab.file(), OutsideRun.complete().of(command), problem, List.of(), 0));
+
+        assertThat(after.apply(null, error)).contains("    ours   out.flush();");
+        assertThat(after.apply("python3 broker.py", error)).isEmpty();
+        assertThat(after.apply(null, null)).isEmpty();
+        assertThat(course.progress().lab("31").wasSolutionShown(1)).isFalse();
     }
 
     @Test

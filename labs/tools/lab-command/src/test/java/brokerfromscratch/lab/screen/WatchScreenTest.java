@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ class WatchScreenTest {
     private static final String FIRST = "visit every batch in order";
 
     private Set<String> holding = Set.of();
+    private List<String> differences = List.of();
 
     @Test
     @DisplayName("begins with the text of the first requirement, and the place to write it")
@@ -130,6 +132,16 @@ class WatchScreenTest {
             .contains("0 of 2", "your code must return false at an incomplete header", "Failing check:  A.a");
     }
 
+    @Test
+    @DisplayName("shares its room between a failure and the first differences from the book, and cuts none in half")
+    void differences() {
+        differences = Stream.of("A", "B", "C", "D", "E", "F")
+            .flatMap(name -> Stream.of("  " + name + ".java:1", "    yours  " + name, "    ours   " + name)).toList();
+
+        assertThat(after(FAILED, FAILED, FAILED, TODO)).contains("message of scan-all", "ours   A").doesNotContain("F.java")
+            .containsPattern("ours   .\n  Press r for more");
+    }
+
     private String after(CheckResult... checks) {
         return text(new LabReport(LAB, new InsideRun(), null, List.of(checks), 0), USUAL);
     }
@@ -141,7 +153,7 @@ class WatchScreenTest {
     private String text(LabReport report, Window window) {
         var standing = new Standing(report, HOME, holding);
         holding = standing.holding();
-        return text(WatchScreen.lines(standing, "", "", window));
+        return text(WatchScreen.lines(standing, differences, "", "", window));
     }
 
     private static String text(List<Line> lines) {
