@@ -4,4 +4,4 @@ file: Topics.java
 replace: "count < 1"
 with: "count < 0"
 caughtBy: CreateCheck.refused
-message: "empty NONE"
+message: "at least one partition"

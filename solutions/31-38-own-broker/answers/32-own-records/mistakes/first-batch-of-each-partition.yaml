@@ -4,4 +4,4 @@ file: Partition.java
 replace: "atLeastOne && usedBytes == 0"
 with: "usedBytes == 0"
 caughtBy: LimitsCheck.limits
-message: "not the first one of each partition"
+message: "first batch of the whole response"

@@ -4,4 +4,4 @@ file: Partition.java
 replace: "tailMap(offset)"
 with: "tailMap(offset, false)"
 caughtBy: FetchCheck.batches
-message: "offset 4"
+message: "begins with the batch that contains the offset"

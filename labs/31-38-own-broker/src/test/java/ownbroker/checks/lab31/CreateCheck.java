@@ -60,7 +60,8 @@ class CreateCheck {
         caller.expect("the result for each topic",
             results.stream().map(topic -> topic.name() + " " + Errors.forCode(topic.errorCode())).sorted().toList(),
             List.of("../up INVALID_TOPIC_EXCEPTION", "alarms NONE", "empty INVALID_PARTITIONS", "readings TOPIC_ALREADY_EXISTS"),
-            "Each topic succeeds or fails alone. A name has only letters, digits, dots, underscores and hyphens.");
+            "Each topic succeeds or fails alone. It needs at least one partition and a name that is not taken. "
+                + "A name has only letters, digits, dots, underscores and hyphens.");
         caller.expect("the number of partitions of readings", readings.awaitAt(1, "").size(), 3,
             "A refused request changes nothing.");
         Topic.create(brokers, caller, "Cold_room-7.b", 1);

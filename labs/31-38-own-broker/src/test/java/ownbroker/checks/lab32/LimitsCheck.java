@@ -33,7 +33,7 @@ class LimitsCheck {
             count(caller, Requests.fetch("readings", 0, 2_500, 0, 1)), 4, "Each partition has a limit: partitionMaxBytes.");
         caller.expect("the number of batches with a limit of 2,500 bytes for the response",
             count(caller, Requests.fetch("readings", 0, Requests.NO_LIMIT, 0, 1).setMaxBytes(2_500)), 2,
-            "All partitions together have a limit, too: maxBytes.");
+            "All partitions together have a limit, too: maxBytes. Only the first batch of the whole response may exceed it.");
         caller.expect("the number of batches with a limit of 100 bytes for each of two partitions",
             count(caller, Requests.fetch("readings", 0, 100, 0, 1)), 1,
             "Only the first batch of the response may be larger than the limits, not the first one of each partition.");
