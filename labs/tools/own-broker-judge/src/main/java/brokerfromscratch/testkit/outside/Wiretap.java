@@ -146,11 +146,28 @@ final class Wiretap implements Link.Tap {
             transcript.answered(exchange, response);
         } else {
             wrong(exchange, "the response to " + exchange.api().name, "a response in version " + header.apiVersion(), problem,
-                exchange.api() == ApiKeys.API_VERSIONS
-                    ? "Answer in the version of the request. If you do not know that one, answer in version 0, with the error "
-                        + "UNSUPPORTED_VERSION (35). In all versions, the header is only the correlation id."
-                    : "Write the response in the version of its request, with the header that belongs to that version. "
-                        + "One missing field shifts all later ones; book/protocol.adoc lists them.");
+                whyUnreadable(exchange.api(), frame));
+        }
+    }
+
+    /** Blames the version of a Fetch only if the bytes fit another one, because its records are the likelier cause. */
+    private static String whyUnreadable(ApiKeys api, ByteBuffer frame) {
+        if (api == ApiKeys.API_VERSIONS) {
+            return "Answer in the version of the request. If you do not know that one, answer in version 0, with the error "
+                + "UNSUPPORTED_VERSION (35). In all versions, the header is only the correlation id.";
+        }
+        var cause = api == ApiKeys.FETCH && api.allVersions().stream().noneMatch(version -> isFetch(frame, version))
+            ? "If you fill a ByteBuffer with the batches, do you flip it? Without that, their size is sent, but not their bytes."
+            : "Write the response in the version of its request, with the header that belongs to that version.";
+        return cause + " One missing field shifts all later ones; book/protocol.adoc lists them.";
+    }
+
+    private static boolean isFetch(ByteBuffer frame, short version) {
+        try {
+            AbstractResponse.parseResponse(frame.rewind(), new RequestHeader(ApiKeys.FETCH, version, CLIENT, frame.getInt(0)));
+            return !frame.hasRemaining();
+        } catch (RuntimeException unreadable) {
+            return false;
         }
     }
 
@@ -166,10 +183,18 @@ final class Wiretap implements Link.Tap {
             exchange.instead = "the connection was closed";
             if (!isIgnored && mustAnswer.getAsBoolean()) {
                 transcript.wrong(exchange, new CheckFailure("the answer to " + exchange.api().name, "a response",
-                    "the connection was closed", "Is this request written yet? If it has thrown an exception, see your output."));
+                    "the connection was closed", whyClosed(exchange.header)));
             }
             exchange.isClosed = true;
         }
+    }
+
+    private static String whyClosed(RequestHeader header) {
+        var isOnlyHeader = header.apiKey() == ApiKeys.API_VERSIONS && header.headerVersion() == 1;
+        return isOnlyHeader
+            ? "If your program has thrown an exception, see its output. If you parse the bytes yourself: in version "
+                + header.apiVersion() + ", this request ends after the client id. It has no tagged fields and no body."
+            : "Is this request written yet? If it has thrown an exception, see your output.";
     }
 
     private void wrong(Exchange exchange, String what, String expected, String got, String why) {
