@@ -89,16 +89,18 @@ class OwnBrokerCommandsTest {
     }
 
     @Test
-    @DisplayName("lab run starts three nodes that elect nobody, and orders stop and start one of them")
+    @DisplayName("lab run starts three nodes that elect nobody, stops and starts one of them, and notices an edit")
     void threeNodes() throws IOException {
         Folders.fill(sources, OURS.programAfter(36, 1));
-        start("run 36 --brokers 3 --port 0", LISTENS, "[1] ready", "[2] ready", "[3] ready");
+        start("run 36 --brokers 3 --port 0", LISTENS, "[1] ready", "[2] ready", "[3] ready", "Until lab 37");
 
         assertThat(lab(1, "run wipe 2")).contains("Stop it first");
         lab(0, "run stop 2");
         assertThat(running.children()).hasSize(2);
-        lab(0, "run start 2");
+        assertThat(lab(0, "run start 2")).doesNotContain("old code");
         assertThat(running.children()).hasSize(3);
+        replace("Main.java", "ready: ", "listening: ");
+        assertThat(lab(0, "run restart 2")).contains("runs the old code");
     }
 
     @Test
@@ -112,8 +114,10 @@ class OwnBrokerCommandsTest {
             log("t")
             produce("t", "v")
             output()
+            kill()
+            restart()
             """)).containsSubsequence("topic t has 2 partitions", "needs the request Fetch", "needs the large broker",
-                "PRODUCE has no code yet", "at ownbroker.Broker", "instead of answering Produce", "ready: ");
+                "PRODUCE has no code yet", "at ownbroker.Broker", "instead of answering Produce", "ready: ", "until lab 33");
     }
 
     @Test
@@ -133,6 +137,33 @@ class OwnBrokerCommandsTest {
             consume("t")
             """)).containsSubsequence("CreateTopics v4", "c7 = -18", "anna gets jobs-0, jobs-1", "anna reads", "k = before",
                 "k = after").doesNotContain("stopped waiting");
+    }
+
+    @Test
+    @DisplayName("JShell confirms no ignored setting, names the lab that adds a feature, and notices an edit")
+    void tooEarly() throws IOException {
+        Folders.fill(sources, OURS.programAfter(34, 3));
+
+        assertThat(jshell(1, "34", """
+            topic("t", 2, "max.message.bytes=100", "replication.factor=1")
+            consume("__consumer_offsets")
+            group("g")
+            member("sam", "g", "t", "group.instance.id=s")
+            var anna = member("anna", "g", "t")
+            var ben = member("ben", "g", "t")
+            ben.crash()
+            Files.writeString(Path.of("%s", "ownbroker", "Added.java"), "class Added {}")
+            cluster(1, "num.partitions=3")
+            """.formatted(sources))).containsSubsequence("t has 2 partitions, replication.factor=1", "ignores max.message.bytes",
+                "no internal topics", "optional in lab 35", "a static member needs", "until lab 35, a group has room for one",
+                "crashed; until lab 35", "sources have changed", "with the old code", "ignores it").containsOnlyOnce("old code")
+            .doesNotContain("stopped waiting");
+    }
+
+    @Test
+    @DisplayName("JShell doesn't blame three nodes of lab 36 for not copying a topic")
+    void noReplicationYet() throws IOException {
+        assertThat(jshell(1, "36 --finished --brokers 3", "topic(\"t\")\n")).contains("different topics: until lab 37");
     }
 
     private void replace(String name, String regex, String replacement) throws IOException {

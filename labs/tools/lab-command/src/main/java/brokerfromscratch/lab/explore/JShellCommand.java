@@ -76,7 +76,10 @@ public final class JShellCommand implements Callable<Integer> {
         var work = Files.createTempDirectory(Files.createDirectories(repository.root().resolve("target/lab")), "jshell-own-");
         try {
             var options = options(Layers.classPath(repository), startup(repository, null, work));
-            options.addAll(List.of("-R-Dlab.own.classpath=" + choice.compile(work), "-R-Dlab.own.brokers=" + choice.nodes()));
+            choice.sources().ifPresent(sources -> options.addAll(
+                List.of("-R-Dlab.own.sources=" + sources.folder(), "-R-Dlab.own.checksum=" + sources.checksum())));
+            options.addAll(List.of("-R-Dlab.own.classpath=" + choice.compile(work), "-R-Dlab.own.brokers=" + choice.nodes(),
+                "-R-Dlab.own.lab=" + choice.lab().lab()));
             Terminal.ofThisProcess().say("Starting %s, with empty data.", choice.inWords());
             return open(repository, options);
         } finally {

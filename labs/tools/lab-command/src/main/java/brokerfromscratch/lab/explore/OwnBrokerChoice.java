@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.explore;
 
 import brokerfromscratch.brokers.BrokerCluster;
+import brokerfromscratch.brokers.CompiledSources;
 import brokerfromscratch.lab.ChildProcess;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
@@ -37,6 +38,21 @@ record OwnBrokerChoice(Repository repository, OwnBrokerLab lab, boolean isFinish
     String compile(Path work) throws IOException {
         var sources = isFinished ? lab.oursAfter().writeTo(work.resolve("sources")) : lab.sourceRoot();
         return ChildProcess.joined(Layers.compileOwnBroker(repository, sources, work.resolve("classes")));
+    }
+
+    /** Returns the learner's sources as they are now, or nothing if the program is ours. Call it before {@link #compile}. */
+    Optional<CompiledSources> sources() {
+        return isFinished ? Optional.empty() : Optional.of(CompiledSources.in(lab.sourceRoot()));
+    }
+
+    /** Returns a sentence on what the lab's broker can't do with its data yet. */
+    Optional<String> limit() {
+        return Optional.ofNullable(switch (lab.lab()) {
+            case "31", "32" -> "Until lab 33, the broker keeps everything in memory, so it starts empty.";
+            case "36" -> nodes == 1 ? null : "Until lab 37, three nodes only elect a leader: they don't copy or store topics.";
+            case "37" -> nodes == 1 ? null : "Until lab 38, a new leader may lack acknowledged records.";
+            default -> null;
+        });
     }
 
     String inWords() {

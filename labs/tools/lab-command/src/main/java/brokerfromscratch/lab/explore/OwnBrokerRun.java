@@ -2,6 +2,7 @@ package brokerfromscratch.lab.explore;
 
 import brokerfromscratch.brokers.BrokerCluster;
 import brokerfromscratch.brokers.ClusterPlan;
+import brokerfromscratch.brokers.CompiledSources;
 import brokerfromscratch.brokers.LiveNode;
 import brokerfromscratch.brokers.machine.Ports;
 import brokerfromscratch.brokers.machine.Processes;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -22,10 +24,15 @@ final class OwnBrokerRun implements LiveNode.Watcher {
     /** Ctrl-C reaches the nodes, too, and a JVM then ends with this code. */
     private static final int INTERRUPTED = 130;
     private static final int SLOW_START_SECONDS = 10;
+    private static final String OLD_CODE = """
+        , but it runs the old code.
+        Your sources have changed. To use them, press Ctrl-C in the first terminal and run that command again.""";
+    private static final String WIPED = ". It has forgotten its vote and its journal, so acknowledged records can be lost";
 
     private final OwnBrokerChoice choice;
     private final Path folder;
     private final Terminal terminal;
+    private final Optional<CompiledSources> sources;
     private ControlPort control;                    // both are set before the first node starts
     private BrokerCluster cluster;
 
@@ -33,6 +40,7 @@ final class OwnBrokerRun implements LiveNode.Watcher {
         this.choice = choice;
         this.folder = folder;
         this.terminal = terminal;
+        this.sources = choice.sources();
     }
 
     /** Returns when the last node has ended without an order, which is an error: Ctrl-C ends this process before. */
@@ -61,7 +69,8 @@ final class OwnBrokerRun implements LiveNode.Watcher {
 
     private void start() throws IOException {
         terminal.say("Starting %s. Ctrl-C stops %s.", choice.inWords(), cluster.isReplicated() ? "them" : "it");
-        terminal.say("The data stays in %s; --empty deletes it.", choice.repository().show(cluster.data()));
+        terminal.say("Files stay in %s; --empty deletes them.", choice.repository().show(cluster.data()));
+        choice.limit().ifPresent(limit -> terminal.say("%s", limit));
         if (cluster.isReplicated()) {
             terminal.say("In another terminal, you can kill one: %s", order("stop", 2));
         }
@@ -91,12 +100,13 @@ final class OwnBrokerRun implements LiveNode.Watcher {
             case STOP -> " has stopped";
             case WIPE -> {
                 Folders.empty(cluster.dataOf(id));
-                yield " has an empty disk";
+                yield " has an empty disk" + (cluster.isReplicated() ? WIPED : "");
             }
             case START, RESTART -> {
                 RunCommand.requireFreePort(cluster.node(id).port());
                 cluster.start(List.of(id));
-                yield " is ready at 127.0.0.1:" + cluster.node(id).port();
+                yield " is ready at 127.0.0.1:" + cluster.node(id).port()
+                    + (sources.filter(CompiledSources::haveChanged).isPresent() ? OLD_CODE : "");
             }
         };
     }

@@ -46,6 +46,10 @@ final class Background {
     private void awaitGroup(String group) {
         OwnBroker.prepareFor(ApiKeys.METADATA);
         var own = members.stream().filter(member -> member.group().equals(group)).toList();
+        if (own.size() > 1 && LaterFeature.SEVERAL_MEMBERS.isMissing() && !OwnBroker.offers(ApiKeys.DESCRIBE_GROUPS)) {
+            events.add(LaterFeature.SEVERAL_MEMBERS.inWords());
+            return;                                         // this group would never come to rest
+        }
         ClusterView.awaitMarkers();
         own.forEach(member -> member.partitions().forEach(ClusterView::awaitReplication));
         try (var clients = Clients.of(ClusterView.bootstrapServers())) {

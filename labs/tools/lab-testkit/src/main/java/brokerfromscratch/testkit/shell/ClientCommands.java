@@ -21,6 +21,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
  */
 public final class ClientCommands {
     private static final String STRATEGY = "partition.assignment.strategy";
+    private static final int FIRST_STATIC_JOIN_VERSION = 5;
 
     private ClientCommands() {}
 
@@ -97,6 +98,9 @@ public final class ClientCommands {
         var hasNewProtocol = "consumer".equalsIgnoreCase((String) all.get("group.protocol"));
         OwnBroker.prepareFor(ApiKeys.FIND_COORDINATOR, hasNewProtocol ? ApiKeys.CONSUMER_GROUP_HEARTBEAT : ApiKeys.JOIN_GROUP,
             ApiKeys.SYNC_GROUP, ApiKeys.OFFSET_FETCH);
+        if (all.containsKey("group.instance.id") && OwnBroker.highestVersion(ApiKeys.JOIN_GROUP) < FIRST_STATIC_JOIN_VERSION) {
+            OwnBroker.requireLarge("a static member needs JoinGroup in version " + FIRST_STATIC_JOIN_VERSION);
+        }
         all.putIfAbsent("client.id", name);
         all.putIfAbsent("group.id", group);
         all.computeIfPresent(STRATEGY, (same, classes) ->                   // Kafka's assignors need no package here
@@ -146,7 +150,8 @@ public final class ClientCommands {
         var lines = Warnings.take();
         lines.forEach(line -> Screen.say("%s", line));
         if (lines.isEmpty()) {
-            Screen.say("no client or broker has logged a new warning");
+            Screen.say(OwnBroker.isInUse() ? "no client has logged a new warning; output() shows what the broker prints"
+                : "no client or broker has logged a new warning");
         }
     }
 }

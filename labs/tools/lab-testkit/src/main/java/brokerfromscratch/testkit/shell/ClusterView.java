@@ -69,6 +69,15 @@ final class ClusterView {
             .flatMap(id -> faultOf(id).map(fault -> "broker " + id + " is " + fault).stream()).toList();
     }
 
+    /** Returns the notes below a table with in-sync replicas. */
+    static List<String> notesOnReplicas() {
+        var notes = new ArrayList<>(faults());
+        if (OwnBroker.isInUse() && ShellCommands.cluster().brokerIds().size() > 1) {
+            notes.add("the small broker commits with a majority, so a node that it calls in sync may still be behind");
+        }
+        return notes;
+    }
+
     static List<Integer> healthy() {
         return ShellCommands.cluster().brokerIds().stream().filter(id -> faultOf(id).isEmpty()).toList();
     }
@@ -142,6 +151,10 @@ final class ClusterView {
         return new TreeSet<>(askEach(new Topics(direct())::names));
     }
 
+    static boolean agreeOnTopics() {
+        return Set.copyOf(askEach(id -> List.of(Set.copyOf(new Topics(direct()).names(id))))).size() == 1;
+    }
+
     /** Returns the settings of a topic or a broker, once for each broker that answers. */
     static List<Map<String, String>> settings(ConfigResource.Type type, String name) {
         var request = new DescribeConfigsRequestData().setResources(List.of(new DescribeConfigsResource()
@@ -161,7 +174,9 @@ final class ClusterView {
     }
 
     static String noSuchTopic(String topic) {
-        if (topic.equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME)) {
+        if (OwnBroker.isInUse() && Topic.isInternal(topic)) {
+            return "there is no topic " + topic + ": the small broker has no internal topics";
+        } else if (topic.equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME)) {
             return "only Apache Kafka has " + topic + "; our broker keeps that state in " + Topic.GROUP_METADATA_TOPIC_NAME;
         } else if (Topic.isInternal(topic)) {
             return "there is no topic " + topic + " yet: the broker creates it when a client first needs it";

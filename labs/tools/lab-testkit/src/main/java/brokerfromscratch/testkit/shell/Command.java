@@ -95,6 +95,9 @@ final class Command<T> {
             LAST.get().end();
         }
         LAST.set(this);
+        if (OwnBroker.runsOldCode()) {
+            Screen.sayOnce("your sources have changed; to run the new code, type /exit and open the shell again");
+        }
         OwnBroker.watcher().beginCommand();
         try {
             thread.start();

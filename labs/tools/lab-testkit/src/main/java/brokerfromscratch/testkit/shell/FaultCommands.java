@@ -29,7 +29,10 @@ public final class FaultCommands {
 
     /** Returns the broker that coordinates a group. If that one is down, paused or cut off, this waits for the next. */
     public static int coordinator(String group) {
-        return Command.call(() -> Wait.during("a coordinator of " + group, () -> linked().coordinator(group)));
+        return Command.call(() -> {
+            OwnBroker.prepareFor(ApiKeys.FIND_COORDINATOR);
+            return Wait.during("a coordinator of " + group, () -> linked().coordinator(group));
+        });
     }
 
     /** Waits until a group has committed all records. After 30 seconds, it throws an error with each partition's lag. */
@@ -45,7 +48,9 @@ public final class FaultCommands {
     public static void stop(int brokerId) {
         Command.runToEnd(() -> {
             linked().stop(brokerId);
-            System.out.printf("broker %d has stopped%n", brokerId);
+            System.out.printf("broker %d has stopped%s%n", brokerId,
+                OwnBroker.isInUse() ? "; the small broker has no clean stop, so it was killed" : "");
+            OwnBrokerCommands.remarkOnLossOf(brokerId);
         });
     }
 
@@ -57,6 +62,7 @@ public final class FaultCommands {
                 ShellCommands.background().producer.forget();       // it would wait for this node until its delivery times out
             }
             System.out.printf("broker %d is paused%n", brokerId);
+            OwnBrokerCommands.remarkOnLossOf(brokerId);
         });
     }
 
@@ -111,12 +117,18 @@ public final class FaultCommands {
 
     /** Chooses the next {@code count} requests for a fault. Their kind is a name from Kafka's protocol, such as Fetch. */
     public static NextRequests next(int count, String kind) {
+        if (ApiKeys.PRODUCE.name.equalsIgnoreCase(kind)) {
+            LaterFeature.RETRIES.remarkIfMissing();
+        }
         return new ShellRequests(Command.call(() -> linked().next(count, kind)));
     }
 
     /** Ends all faults, and starts the brokers that are down. The records stay. */
     public static void repair() {
         Command.runToEnd(() -> {
+            if (linked().faultOf(1).filter("down"::equals).isPresent()) {
+                LaterFeature.DISK.remarkIfMissing();
+            }
             Wait.running("all brokers to serve", linked()::repair);
             System.out.println("all brokers serve, and no rule is left");
         });

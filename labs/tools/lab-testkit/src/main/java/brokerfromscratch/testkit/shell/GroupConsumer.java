@@ -107,7 +107,8 @@ public final class GroupConsumer {
     public void crash() {
         var id = Command.call(this::id);
         Command.runToEnd(this::closeUnnoticed);
-        Screen.say("%s has crashed; the coordinator notices that after %s", name, sessionTimeout());
+        Screen.say("%s has crashed; %s", name, LaterFeature.SESSIONS.isMissing() ? LaterFeature.SESSIONS.inWords()
+            : "the coordinator notices that after " + sessionTimeout());
         Command.run(() -> awaitRemoval(id, "the session of " + name + " to time out"));
     }
 

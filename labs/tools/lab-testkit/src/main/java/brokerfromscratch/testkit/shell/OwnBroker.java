@@ -1,5 +1,6 @@
 package brokerfromscratch.testkit.shell;
 
+import brokerfromscratch.brokers.CompiledSources;
 import brokerfromscratch.brokers.LiveNode;
 import brokerfromscratch.brokers.Pause;
 import brokerfromscratch.brokers.admin.DirectRequests;
@@ -29,7 +30,12 @@ public final class OwnBroker {
     /** {@code lab jshell NN} sets these system properties: the program's class path, and the number of nodes to begin with. */
     private static final String CLASS_PATH = "lab.own.classpath";
     private static final String NODES = "lab.own.brokers";
+    /** Unless the program is ours, it also sets these: the learner's sources, and their checksum when they were compiled. */
+    private static final String SOURCES = "lab.own.sources";
+    private static final String CHECKSUM = "lab.own.checksum";
     private static final Duration SILENT_AFTER = Duration.ofSeconds(3);
+    /** The requests that no check demands, and the lab whose chapter shows how to add each. */
+    private static final Map<ApiKeys, Integer> OPTIONAL = Map.of(ApiKeys.DESCRIBE_CONFIGS, 31, ApiKeys.DESCRIBE_GROUPS, 35);
 
     private static volatile OwnBrokerWatcher watcher = new OwnBrokerWatcher(false);
     private static volatile ApiVersionsResponseData offer;      // null until a command needs it; the same for all nodes
@@ -75,6 +81,12 @@ public final class OwnBroker {
         return watcher;
     }
 
+    /** Returns true if the learner has edited the program since the shell compiled it. */
+    static boolean runsOldCode() {
+        var folder = System.getProperty(SOURCES);
+        return folder != null && new CompiledSources(Path.of(folder), Long.getLong(CHECKSUM)).haveChanged();
+    }
+
     // ---- what it can serve ----
 
     /** Fails in a session with the small broker. {@code because} completes the message. */
@@ -89,18 +101,36 @@ public final class OwnBroker {
         require(kinds);
         if (isInUse() && ShellCommands.cluster().brokerIds().size() > 1 && ClusterView.hasMajority()) {
             OwnBrokerCommands.leader();
+            if (LaterFeature.REPLICATION.isMissing()) {
+                requireSharedTopics();
+            }
         }
+    }
+
+    /** Fails if a topic exists on only some nodes, because what a client gets then depends on the node that it asks. */
+    private static void requireSharedTopics() {
+        Wait.quietly(SILENT_AFTER, () -> Wait.unless(ClusterView.agreeOnTopics(), "all nodes to list the same topics"))
+            .ifPresent(missing -> {
+                throw new IllegalStateException("the nodes list different topics: " + LaterFeature.REPLICATION.inWords());
+            });
     }
 
     /** Fails unless the broker offers these requests. */
     static void require(ApiKeys... kinds) {
         for (var kind : kinds) {
             if (!offers(kind)) {
-                throw new IllegalStateException("this command needs the request %s, which this broker does not offer%s".formatted(
-                    kind.name, Needed.ALL.stream().filter(needed -> needed.api() == kind).findFirst()
-                        .map(needed -> " yet (lab " + needed.lab() + ")").orElse("; the large broker does")));
+                throw new IllegalStateException("this command needs the request %s, which this broker does not offer%s"
+                    .formatted(kind.name, whereToGet(kind)));
             }
         }
+    }
+
+    private static String whereToGet(ApiKeys kind) {
+        if (OPTIONAL.containsKey(kind)) {
+            return " yet (optional in lab " + OPTIONAL.get(kind) + ")";
+        }
+        return Needed.ALL.stream().filter(needed -> needed.api() == kind).findFirst()
+            .map(needed -> " yet (lab " + needed.lab() + ")").orElse("; the large broker does");
     }
 
     static boolean offers(ApiKeys kind) {

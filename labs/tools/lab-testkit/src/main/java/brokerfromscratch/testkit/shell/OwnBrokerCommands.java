@@ -18,6 +18,8 @@ public final class OwnBrokerCommands {
     /** The leader and the term that one node reports. The leader is -1 if the node names none. */
     public record QuorumRow(int broker, int leader, int term) {}
 
+    private static volatile int lastLeader = NOBODY;                            // of three nodes
+
     private OwnBrokerCommands() {}
 
     /** Prints what the nodes have printed since the last call, up to the last 200 lines. */
@@ -59,7 +61,15 @@ public final class OwnBrokerCommands {
             throw new IllegalStateException("the nodes have not agreed on a running leader within %d s; see quorum() and output()"
                 .formatted(ELECTION_LIMIT.toSeconds()));
         });
-        return named.iterator().next();
+        lastLeader = named.iterator().next();
+        return lastLeader;
+    }
+
+    /** Prints a remark if this node has led three that copy their data but can't fail over safely yet. */
+    static void remarkOnLossOf(int id) {
+        if (id == lastLeader && ShellCommands.cluster().brokerIds().size() > 1 && !LaterFeature.REPLICATION.isMissing()) {
+            LaterFeature.FAIL_OVER.remarkIfMissing();
+        }
     }
 
     private static List<QuorumRow> rows() throws IOException {

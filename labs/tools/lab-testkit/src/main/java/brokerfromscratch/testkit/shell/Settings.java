@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,6 +25,10 @@ final class Settings {
         "log.cleaner.backoff.ms", "500", "offsets.retention.check.interval.ms", "500", TRANSACTION_CHECK, "500");
     private static final Map<String, String> FAST_GROUPS =
         Map.of("group.consumer.heartbeat.interval.ms", "1000", "group.consumer.session.timeout.ms", "10000");
+    private static final Set<String> OF_SMALL_BROKER =
+        Set.of("node.id", "listeners", "advertised.listeners", "log.dirs", "controller.quorum.voters");
+    private static final Map<String, LaterFeature> NEEDED_BY_CLIENT = Map.of("group.id", LaterFeature.GROUPS,
+        "fetch.max.wait.ms", LaterFeature.WAITING_FETCH, "fetch.min.bytes", LaterFeature.WAITING_FETCH);
     /** A name with dots, as those of topics and consumers, or a field of a record. */
     private static final Pattern SETTING_LIKE = Pattern.compile("[a-z]+(\\.[a-z]+)+|partition|timestamp|key|headers?");
     private static final Pattern CLIENT_PREFIX = Pattern.compile("^(((main|restore|global)\\.)?consumer|producer|admin)\\.");
@@ -55,8 +60,18 @@ final class Settings {
         return all;
     }
 
-    /** Prints a remark for each broker setting that takes effect only at a check which the shell does not shorten. */
-    static void explainSlowChecks(Map<String, String> typed) {
+    /** Prints a remark for broker settings that take effect late, or not at all. */
+    static void explainEffect(Map<String, String> typed) {
+        if (!OwnBroker.isInUse()) {
+            explainSlowChecks(typed);
+            return;
+        }
+        typed.keySet().stream().filter(name -> !OF_SMALL_BROKER.contains(name)).forEach(name ->
+            Screen.say("%s is in the program's file, but the small broker ignores it unless you add code for it", name));
+    }
+
+    /** These settings take effect only at a check which the shell does not shorten. */
+    private static void explainSlowChecks(Map<String, String> typed) {
         if (typed.containsKey("producer.id.expiration.ms")) {
             Screen.say("a partition looks for expired producer ids only every 10 minutes");
         }
@@ -105,6 +120,8 @@ final class Settings {
             }
             all.put(name, value);
         });
+        parse(typed).keySet().stream().map(NEEDED_BY_CLIENT::get).filter(Objects::nonNull).distinct()
+            .forEach(LaterFeature::remarkIfMissing);
         return all;
     }
 }

@@ -100,8 +100,11 @@ public final class ShellCommands {
             close();
             use(Wait.during("the brokers to start", () -> OwnBroker.isInUse() ? OwnBroker.start(brokers, settings)
                 : LinkedCluster.inThisJvm(brokers, 0, Settings.ofBrokers(settings))));
-            cluster.brokerIds().forEach(id -> out.printf("broker %d serves at %s%n", id, address(id)));
-            Settings.explainSlowChecks(settings);
+            cluster.brokerIds().forEach(id -> out.printf("broker %d serves at %s%s%n", id, address(id), whichCode()));
+            Settings.explainEffect(settings);
+            if (brokers > 1) {
+                LaterFeature.CLUSTER.remarkIfMissing();
+            }
         });
     }
 
@@ -141,6 +144,7 @@ public final class ShellCommands {
             requireBroker(brokerId);
             cluster().kill(brokerId);
             out.printf("broker %d is gone%n", brokerId);
+            OwnBrokerCommands.remarkOnLossOf(brokerId);
         });
     }
 
@@ -154,8 +158,13 @@ public final class ShellCommands {
         Command.runToEnd(() -> {
             requireBroker(brokerId);
             Wait.running("broker " + brokerId + " to serve", () -> cluster().restart(brokerId));
-            out.printf("broker %d serves again at %s%n", brokerId, address(brokerId));
+            out.printf("broker %d serves again at %s%s%n", brokerId, address(brokerId), whichCode());
+            LaterFeature.DISK.remarkIfMissing();
         });
+    }
+
+    private static String whichCode() {
+        return OwnBroker.runsOldCode() ? ", with the old code" : "";
     }
 
     static void requireBroker(int brokerId) {
@@ -240,6 +249,10 @@ public final class ShellCommands {
     public static void produce(Producer<String, String> producer, String topic, String key, String value) {
         Command.run(() -> {
             OwnBroker.prepareFor(ApiKeys.PRODUCE);
+            if (OwnBroker.isInUse() && ClusterView.hasMajority() && ClusterView.partitions(topic).isEmpty()) {
+                Screen.say("%s; no lab makes the broker create it, so your producer may wait for max.block.ms",
+                    ClusterView.noSuchTopic(topic));
+            }
             var events = background().events;
             new Delivery(producer, List.of(new ProducerRecord<>(topic, key, value))).send(outcome -> {
                 outcome.thenAccept(words -> events.add("in the end, " + words));
@@ -313,7 +326,7 @@ public final class ShellCommands {
     /** Returns the newest log file of a topic's first partition, on the first broker. */
     public static Path segment(String topic) throws IOException {
         var ids = cluster().brokerIds();
-        if (ids.size() > 1) {
+        if (ids.size() > 1 && !OwnBroker.isInUse()) {
             Screen.say("this is the file of broker %d; segment(topic, %d) returns another", ids.get(0), ids.get(1));
         }
         return segment(topic, ids.get(0));

@@ -75,7 +75,7 @@ public final class StateCommands {
                         leads ? highWatermarks.getOrDefault(name, UNKNOWN) : UNKNOWN));
                 }
             }
-            return new Rows<>("replicas of " + topic, rows, ClusterView.faults());
+            return new Rows<>("replicas of " + topic, rows, ClusterView.notesOnReplicas());
         }
     }
 

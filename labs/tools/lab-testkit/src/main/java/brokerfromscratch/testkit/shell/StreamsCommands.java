@@ -53,14 +53,18 @@ public final class StreamsCommands {
     }
 
     private static KafkaStreams start(Topology topology, String... settings) {
-        OwnBroker.prepareFor(ApiKeys.JOIN_GROUP, ApiKeys.DESCRIBE_GROUPS);
+        if (StreamsConfig.EXACTLY_ONCE_V2.equals(Settings.parse(settings).get(StreamsConfig.PROCESSING_GUARANTEE_CONFIG))) {
+            OwnBroker.require(ApiKeys.END_TXN);
+        }
+        OwnBroker.prepareFor(ApiKeys.DESCRIBE_GROUPS, ApiKeys.JOIN_GROUP);
         var background = ShellCommands.background();
         var name = "app-" + (background.instances.size() + 1);
         var all = new HashMap<>(CHANGED_DEFAULTS);
         all.putAll(FaultCommands.linked().streamsSettings(name));
         all.put("state.dir", all.get("state.dir") + "-" + name);            // two instances cannot share one
         all.putAll(Settings.ofStreams(settings));
-        Screen.sayOnce("unlike Kafka's defaults: stores in memory, no cache, frequent commits, strings; see help(\"defaults\")");
+        Screen.sayOnce("unlike Kafka's defaults: stores in memory, no cache, frequent commits, strings"
+            + (OwnBroker.isInUse() ? "" : "; see help(\"defaults\")"));
         createInputs(topology);
         var instance = background.own(new StreamsInstance(topology, new StreamsConfig(all), background.events),
             StreamsInstance::close);

@@ -52,7 +52,11 @@ public final class TopicCommands {
                     offsets.start(), offsets.end()));
             }
         }
-        var notes = new ArrayList<>(rows.isEmpty() ? List.of("there is no topic, apart from Kafka's own") : ClusterView.faults());
+        var none = OwnBroker.isInUse() ? "there is no topic" : "there is no topic, apart from Kafka's own";
+        var notes = new ArrayList<>(rows.isEmpty() ? List.of(none) : ClusterView.notesOnReplicas());
+        if (!rows.isEmpty() && !OwnBroker.offers(ApiKeys.LIST_OFFSETS)) {
+            notes.add("start and end are -1 until the broker offers ListOffsets (lab 32)");
+        }
         Stream.of(Topic.GROUP_METADATA_TOPIC_NAME, Topic.TRANSACTION_STATE_TOPIC_NAME)
             .filter(topic -> !ClusterView.partitions(topic).isEmpty())
             .forEach(topic -> notes.add("an internal topic is left out; see replicas(\"" + topic + "\")"));
@@ -81,6 +85,9 @@ public final class TopicCommands {
     static void define(String name, OptionalInt partitions, Map<String, String> typed) {
         OwnBroker.prepareFor(ApiKeys.METADATA, ApiKeys.CREATE_TOPICS);
         var before = ClusterView.partitions(name).size();
+        if (typed.containsKey(REPLICAS) || before > 0 && typed.containsKey(FACTOR)) {
+            OwnBroker.requireLarge("the small one keeps every partition on every node");
+        }
         var count = partitions.orElseGet(() -> before > 0 ? before : defaultPartitions());
         if (!ClusterView.hasMajority()) {
             throw new IllegalStateException("topics cannot change without a controller: " + Screen.list(ClusterView.faults()));
@@ -95,16 +102,34 @@ public final class TopicCommands {
                 change(admin, name, before, count, typed);
             }
         }
+        OwnBroker.prepareFor(ApiKeys.METADATA);             // fails if three nodes don't share topics yet
         ClusterView.awaitPartitions(name, count);
         Wait.upTo(Wait.LIMIT, () -> Wait.unless(OwnBroker.isInUse() || Set.copyOf(ClusterView.settings(TOPIC, name)).size() == 1,
             "all brokers to learn that"));
-        Screen.say("topic %s has %s%s", name, Screen.count(ClusterView.partitions(name).size(), "partition"),
-            typed.isEmpty() ? "" : ", " + Screen.list(typed.entrySet()));
+        confirm(name, typed);
         if (before > 0 && count > before) {
             Screen.say("producers and classic groups notice that within metadata.max.age.ms (5 minutes); "
                 + "produce(topic, ...) does so now");
             ShellCommands.background().report();
         }
+    }
+
+    /** The small broker accepts any setting, so only those that it reports back are confirmed. */
+    private static void confirm(String name, Map<String, String> typed) {
+        var byEffect = typed.entrySet().stream()
+            .collect(Collectors.partitioningBy(setting -> !OwnBroker.isInUse() || isReported(name, setting)));
+        Screen.say("topic %s has %s%s", name, Screen.count(ClusterView.partitions(name).size(), "partition"),
+            byEffect.get(true).isEmpty() ? "" : ", " + Screen.list(byEffect.get(true)));
+        if (!byEffect.get(false).isEmpty()) {
+            Screen.say("the small broker ignores %s; topic settings need the large broker", Screen.list(byEffect.get(false)));
+        }
+    }
+
+    private static boolean isReported(String topic, Map.Entry<String, String> setting) {
+        if (setting.getKey().equals(FACTOR)) {
+            return ClusterView.partitions(topic).get(0).replicaNodes().size() == Integer.parseInt(setting.getValue());
+        }
+        return OwnBroker.offers(ApiKeys.DESCRIBE_CONFIGS) && valuesOf(topic).entrySet().contains(setting);
     }
 
     private static int defaultPartitions() {
