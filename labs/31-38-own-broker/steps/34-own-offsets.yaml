@@ -2,7 +2,7 @@ lab: "34"
 name: own-offsets
 title: A group of one
 packageName: ownbroker
-minutes: 130
+minutes: 150
 learn: "keep the offsets of a group, and let one consumer join it"
 moment: "An unmodified consumer commits, your broker is killed, and the next consumer continues there."
 
@@ -10,7 +10,7 @@ steps:
   - number: 1
     title: Remember offsets
     kind: core
-    minutes: 45
+    minutes: 50
     file: Offsets.java, State.java
     hints:
       - level: question
@@ -30,7 +30,7 @@ steps:
   - number: 2
     title: Let one consumer join
     kind: core
-    minutes: 40
+    minutes: 55
     file: Group.java, Member.java
     hints:
       - level: question

@@ -40,7 +40,6 @@
   - name: fetch
     file: Offsets.java
     from: "OffsetFetchResponseData fetch("
-    to: "OffsetFetchResponsePartition fetchOne("
 
   - name: partitions-of
     file: Offsets.java
@@ -49,7 +48,16 @@
   - name: handle-fetch
     file: Broker.java
     from: "case OFFSET_FETCH"
+
+  - name: fetch-one
+    file: Offsets.java
+    from: "OffsetFetchResponsePartition fetchOne("
     runs: true
+    task: true
+    alternative: |
+      var last = committed.getOrDefault(key, new OffsetCommitRequestPartition().setCommittedOffset(-1));
+      return new OffsetFetchResponsePartition().setPartitionIndex(key.partition())
+          .setCommittedOffset(last.committedOffset()).setMetadata(last.committedMetadata());
 
   - name: forget
     file: Offsets.java
@@ -73,10 +81,6 @@
     from: "JoinGroupResponseData join("
     to: "Optional<String> sharedProtocol("
 
-  - name: begin-generation
-    file: Group.java
-    from: "void beginGeneration("
-
   - name: group-requests
     file: GroupRequests.java
 
@@ -96,7 +100,6 @@
   - name: handle-join
     file: Broker.java
     from: "case JOIN_GROUP"
-    runs: true
 
   - name: sync
     file: Group.java
@@ -110,6 +113,21 @@
   - name: handle-sync
     file: Broker.java
     from: "case SYNC_GROUP"
+
+  - name: begin-generation
+    file: Group.java
+    from: "void beginGeneration("
+    task: true
+    alternative: |
+      var all = new java.util.ArrayList<>(members.values());
+      var newestWish = sharedProtocol(all.get(all.size() - 1).request).get();
+      var common = new JoinGroupResponseData()
+          .setGenerationId(++generation).setLeader(all.get(0).id).setProtocolName(newestWish);
+      members.forEach((id, member) -> {
+          member.response = common.duplicate().setMemberId(id);
+          member.assignment = new byte[0];
+          all.get(0).response.members().add(member.subscription(newestWish));
+      });
 
 3:
   - name: heartbeat-and-leave

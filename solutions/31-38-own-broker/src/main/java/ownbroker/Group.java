@@ -68,7 +68,7 @@ final class Group {
         return member.response;
     }
 
-    /** Asks all members to join again, and begins the next generation if they all have. */
+    /** Moves the group towards its next generation, after a member has joined or left. */
     private void rebalance() {
         if (phase != Phase.JOINING) {
             enter(Phase.JOINING);
@@ -99,7 +99,7 @@ final class Group {
             .findFirst();
     }
 
-    /** Prepares each member's response to JoinGroup. Only the leader gets the subscriptions. */
+    /** Begins the next generation, and prepares each member's response to JoinGroup. */
     private void beginGeneration() {
         generation++;
         var protocol = sharedProtocol(leader().request).orElseThrow();

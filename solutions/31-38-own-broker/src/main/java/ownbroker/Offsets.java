@@ -67,6 +67,7 @@ final class Offsets {
         return response;
     }
 
+    /** Tells a group where to continue in one partition. */
     private OffsetFetchResponsePartition fetchOne(Key key) {
         var result = new OffsetFetchResponsePartition().setPartitionIndex(key.partition());
         var offset = committed.get(key);
