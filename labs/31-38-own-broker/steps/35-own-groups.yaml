@@ -2,7 +2,7 @@ lab: "35"
 name: own-groups
 title: Consumers that share
 packageName: ownbroker
-minutes: 170
+minutes: 200
 learn: "rebalance a group, notice members that die, and run Kafka Streams"
 moment: "The word count of lab 12 runs on your broker."
 
@@ -10,7 +10,7 @@ steps:
   - number: 1
     title: Rebalance
     kind: core
-    minutes: 70
+    minutes: 80
     file: Group.java
     hints:
       - level: question
@@ -37,7 +37,7 @@ steps:
   - number: 2
     title: Notice the dead
     kind: core
-    minutes: 40
+    minutes: 50
     file: Group.java, State.java
     hints:
       - level: question
@@ -56,7 +56,7 @@ steps:
   - number: 3
     title: Refuse the late
     kind: core
-    minutes: 35
+    minutes: 45
     file: GroupRequests.java, Group.java
     hints:
       - level: question

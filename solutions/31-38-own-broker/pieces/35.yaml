@@ -36,10 +36,6 @@
       members.put(member.id, member);
       beginGeneration();
 
-  - name: rebalance
-    file: Group.java
-    from: "void rebalance()"
-
   - name: wait-while
     file: Group.java
     from: "void waitWhile("
@@ -48,14 +44,12 @@
     file: Group.java
     from: "if (phase == Phase.SYNCING && member"
     to: "if (phase != Phase.STABLE"
-    runs: true
     replaces: |
       storePlan(asked);
 
   - name: heartbeat-tells
     file: Group.java
     from: "if (phase == Phase.JOINING)"
-    runs: true
 
   - name: leave-rebalances
     file: Group.java
@@ -63,6 +57,22 @@
     to: "rebalance();"
     replaces: |
       members.remove(memberId);
+
+  - name: rebalance
+    file: Group.java
+    from: "void rebalance()"
+    task: true
+    alternative: |
+      var missing = members.values().stream().filter(member -> !member.hasRejoined).count();
+      if (members.isEmpty()) {
+          enter(Phase.STABLE);
+      } else if (missing == 0) {
+          enter(Phase.SYNCING);
+          members.forEach((id, member) -> member.hasRejoined = false);
+          beginGeneration();
+      } else if (phase != Phase.JOINING) {
+          enter(Phase.JOINING);
+      }
 
 2:
   - name: session
@@ -98,10 +108,9 @@
     file: Group.java
     from: "phaseBeganMs ="
 
-  - name: expire
+  - name: is-empty
     file: Group.java
-    from: "void expireMembers("
-    to: "boolean isEmpty("
+    from: "boolean isEmpty("
 
   - name: tick
     file: GroupRequests.java
@@ -119,6 +128,20 @@
     file: Broker.java
     from: "state.everyTick("
 
+  - name: expire
+    file: Group.java
+    from: "void expireMembers("
+    task: true
+    alternative: |
+      var someoneLeft = members.values().removeIf(member -> {
+          var deadlineMs = phase == Phase.STABLE ? member.sessionEndsAtMs
+              : Math.min(member.sessionEndsAtMs, phaseBeganMs + member.request.rebalanceTimeoutMs());
+          return !member.isWaiting && State.nowMs() >= deadlineMs;
+      });
+      if (someoneLeft) {
+          rebalance();
+      }
+
 3:
   - name: require-generation
     file: Group.java
@@ -134,10 +157,6 @@
     to: "requireGeneration("
     replaces: |
       requireMember(asked.memberId()).renewSession();
-
-  - name: right-to-commit
-    file: Group.java
-    from: "void requireRightToCommit("
 
   - name: fence-commit
     file: GroupRequests.java
@@ -162,9 +181,22 @@
   - name: handle-commit
     file: Broker.java
     from: "case OFFSET_COMMIT"
-    runs: true
     replaces: |
       case OFFSET_COMMIT -> cluster.commit(request);
+
+  - name: right-to-commit
+    file: Group.java
+    from: "void requireRightToCommit("
+    runs: true
+    task: true
+    alternative: |
+      if (members.containsKey(memberId)) {
+          if (memberGeneration != generation) {
+              throw Errors.ILLEGAL_GENERATION.exception();
+          }
+      } else if (!(isEmpty() && memberGeneration == -1)) {
+          throw Errors.UNKNOWN_MEMBER_ID.exception();
+      }
 
   - name: describe
     file: Group.java
