@@ -88,6 +88,7 @@ public final class CheckRun {
             .configurationParameter("junit.jupiter.testmethod.order.default", InSourceOrder.class.getName())
             .configurationParameter(InSourceOrder.PARAMETER + type.getName(), String.join(",", methods))
             .configurationParameter("junit.platform.stacktrace.pruning.enabled", "false")
+            .configurationParameter(SkipWithRemark.ENABLED, "false")
             .configurationParameter(TempDir.DEFAULT_DELETION_STRATEGY_PROPERTY_NAME, IfPossible.class.getName())
             .build();
         var order = methods.stream().filter(wanted::contains).toList();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.DisplayName;
@@ -59,6 +60,26 @@ class PlainJUnitTest {
         }
     }
 
+    @Step(3)
+    @EnabledIf(IS_EXAMPLE)
+    static class Reviewed {
+        @Test
+        @Review
+        void hasName() {
+            throw new AssertionError("the topic has no name");
+        }
+    }
+
+    @Test
+    @DisplayName("a remark from the code review counts as skipped for the learner, but fails our own solutions")
+    void remark() {
+        var ofLearner = run(Map.of(SkipWithRemark.ENABLED, "true"), Reviewed.class);
+
+        assertThat(ofLearner.getFailures()).isEmpty();
+        assertThat(ofLearner.getTestsAbortedCount()).isOne();
+        assertThat(run(Reviewed.class).getFailures().get(0).getException()).hasMessage("the topic has no name");
+    }
+
     @Test
     @DisplayName("the steps run in their order, each in that of its source, and the moment last")
     void order() {
@@ -82,15 +103,19 @@ class PlainJUnitTest {
         assertThat(ProgramWatch.died("it", output)).hasMessage("it has died: Oops: 7\n  at Tally.add");
     }
 
-    /** An IDE also finds the examples when it runs this package, and one of them fails. */
+    /** An IDE also finds the examples when it runs this package, and some of them fail. */
     static boolean isExample(ExtensionContext context) {
         return context.getConfigurationParameter(IS_EXAMPLE).isPresent();
     }
 
     private static TestExecutionSummary run(Class<?>... checks) {
+        return run(Map.of(), checks);
+    }
+
+    private static TestExecutionSummary run(Map<String, String> settings, Class<?>... checks) {
         RAN.clear();
         var listener = new SummaryGeneratingListener();
-        LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
+        LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request().configurationParameters(settings)
             .selectors(DiscoverySelectors.selectClasses(checks)).configurationParameter(IS_EXAMPLE, "true")
             .configurationParameter(ClassOrderer.DEFAULT_ORDER_PROPERTY_NAME, InStepOrder.class.getName()).build(), listener);
         return listener.getSummary();
