@@ -4,6 +4,9 @@ import brokerfromscratch.lab.marks.MarkedLayer;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A lab's chapter as plain text, so that nobody has to build the book in order to read. A paragraph is one line.
@@ -12,11 +15,25 @@ import java.util.Map;
  * @param headings the first line of each section, in ascending order
  */
 public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Integer> headings) {
+    /** Matches a folded block. The group is its title. */
+    private static final Pattern FOLDED = Pattern.compile("(?m)^\\[%collapsible.*\\R(\\..*)\\R====$(?s:.*?)^====$");
+
     /** It has no lines if this copy of the course has no book. */
     public static Chapter of(CourseLab lab) {
+        return of(lab, UnaryOperator.identity());
+    }
+
+    /** Keeps the questions, but replaces each folded answer with a line that says where to read it. */
+    static Chapter withoutAnswers(CourseLab lab) {
+        var note = "[Think first, then look it up: key c in " + LearnerContext.type("watch", lab.lab()) + ".]";
+        return of(lab, text -> FOLDED.matcher(text).replaceAll("$1\n----\n" + Matcher.quoteReplacement(note) + "\n----"));
+    }
+
+    private static Chapter of(CourseLab lab, UnaryOperator<String> edit) {
         var root = lab.repository().root();
         var file = root.resolve("book/chapters/" + lab.folder() + ".adoc");
-        return new PlainText(root, LearnerContext.type("book", lab.lab())).of(Files.exists(file) ? MarkedLayer.text(file) : "");
+        var text = Files.exists(file) ? MarkedLayer.text(file) : "";
+        return new PlainText(root, LearnerContext.type("book", lab.lab())).of(edit.apply(text));
     }
 
     /** Returns the first line of the section that has this requirement, or else of the step. */

@@ -40,7 +40,7 @@ record LabStart(CourseLab lab, LearnerContext context) {
 
     private void sayWhatToOpen(LabFile file, LabFile.Step step, Function<LabFile.Step, String> place) {
         var terminal = context.terminal();
-        var chapter = Chapter.of(lab);
+        var chapter = Chapter.withoutAnswers(lab);
         var section = chapter.sectionOf(step.number(), "");
         chapter.section(section).stream().flatMap(line -> Paragraph.broken(line, Paragraph.WIDTH).stream())
             .forEach(line -> terminal.say("%s", line));

@@ -42,6 +42,17 @@ class ChapterTest {
     }
 
     @Test
+    @DisplayName("asks a folded question without its answer when a lab starts, and has the answer when it is read in full")
+    void folded() {
+        var lab = COURSE.lab("00");
+        var answer = "Think of an event that always submits another one.";
+
+        assertThat(String.join(" ", Chapter.withoutAnswers(lab).lines())).doesNotContain(answer)
+            .containsSubsequence("Why not run an event in the turn", "key c in", "lab watch 00", "Step 2: Run what is due");
+        assertThat(String.join(" ", Chapter.of(lab).lines())).contains(answer);
+    }
+
+    @Test
     @DisplayName("opens at a requirement's section, or where the reading for it begins")
     void places() {
         var chapter = Chapter.of(COURSE.lab("02"));
