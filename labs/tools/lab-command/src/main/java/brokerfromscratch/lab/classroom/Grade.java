@@ -22,6 +22,9 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
     /** The key of the moment in {@link #scores}. */
     static final int MOMENT = 0;
 
+    /** Follows the number in the note on our share of a project. Saved grade books contain these words, so don't change them. */
+    static final String PERCENT_OURS = "% of the project's longer lines are ours.";
+
     enum State {
         CORE_GREEN, INCOMPLETE, NOT_GRADED, RUN_AGAIN, MISSING;
 
@@ -94,6 +97,11 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
     /** Returns a text that is the same for all people in one download. The next week's can have the same name. */
     String download() {
         return lab + " " + origin.folder + "/" + origin.file.substring(0, origin.file.lastIndexOf('/') + 1);
+    }
+
+    /** Returns the note that says how much of a small broker is our code, or an empty text. */
+    String ourShare() {
+        return notes.stream().filter(note -> note.endsWith(PERCENT_OURS)).findFirst().orElse("");
     }
 
     String firstFailure() {

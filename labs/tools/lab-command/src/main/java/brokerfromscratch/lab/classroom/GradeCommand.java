@@ -196,6 +196,8 @@ public final class GradeCommand implements Callable<Integer> {
         }
         tellWho("pairs", "", term, row -> row.people().size() > 1 && grades.contains(row.grade()), terminal);
         tellWho("copies", "notes on ", term, row -> grades.contains(row.grade()) && !row.copies().isEmpty(), terminal);
+        term.rows().stream().filter(row -> grades.contains(row.grade()) && !row.grade().ourShare().isEmpty())
+            .forEach(row -> terminal.tell("our code", "%s, %s: %s", row.name(), row.grade().lab(), row.grade().ourShare()));
         terminal.tell("page", "%s", repository.show(out.resolve(GradeTable.PAGE)));
         terminal.tell("CSV", "%s", repository.show(out.resolve(GradeTable.CSV)));
         terminal.tell("totals", "%s", repository.show(out.resolve(GradeTable.TOTALS)));

@@ -67,7 +67,7 @@ record GradeTable(Term term, Feedback feedback) {
         putPoints(columns, "optional points", person -> Optional.of(term.sum(person, Grade::optional)));
         columns.put("core percent", person -> term.sum(person, Grade::core).percent());
         columns.put("copies", person -> notesOf(person, Term.Row::copies));
-        columns.put("notes", person -> notesOf(person, term::arrival));
+        columns.put("notes", person -> notesOf(person, term::notesInTotals));
         return TableEscapes.csv(term.everybody(), columns);
     }
 
@@ -116,7 +116,7 @@ record GradeTable(Term term, Feedback feedback) {
             term.sum(person, Grade::optional).points(), term.points(person), copies.isEmpty() ? "" : " <mark>same code</mark>",
             each(labs, lab -> term.counted(person, lab).map(Term.Row::grade).map(grade ->
                 grade.core().map(TableEscapes::cell).orElse("<td>" + grade.result() + "</td>")).orElse("<td>missing</td>")),
-            html(copies), html(notesOf(person, term::arrival)));
+            html(copies), html(notesOf(person, term::notesInTotals)));
     }
 
     private String notesOf(String person, Function<Term.Row, String> kind) {

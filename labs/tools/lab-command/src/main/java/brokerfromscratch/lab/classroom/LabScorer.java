@@ -95,7 +95,7 @@ record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra, List<O
             note("No points for the finished code from `lab start --step`", given.and(finished)),
             note("Filled in by `lab start --step`, and changed since", given.and(finished.negate())),
             note("Has our code, which the book's guided way prints", step -> key.isPrinted() && finished.test(step)),
-            key.percentOurs(submission.written()).map(percent -> percent + "% of the project's longer lines are ours.").stream())
+            key.percentOurs(submission.written()).map(percent -> percent + Grade.PERCENT_OURS).stream())
             .flatMap(notes -> notes).toList();
     }
 

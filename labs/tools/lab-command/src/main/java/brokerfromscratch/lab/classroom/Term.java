@@ -162,9 +162,10 @@ final class Term {
         return withMostChecks.values().stream().map(part).flatMap(Optional::stream).mapToInt(Grade.Score::maxPoints).sum();
     }
 
-    /** Returns the notes of a row on whose work it is, and on lateness. */
-    String arrival(Row row) {
+    /** Returns the notes of a row on whose work it is, on lateness, and on our share of the code. */
+    String notesInTotals(Row row) {
         return row.grade.state() == Grade.State.MISSING ? ""
-            : ofOrigin(row.grade.origin()).collect(Collectors.joining(" ")).strip();
+            : Stream.concat(ofOrigin(row.grade.origin()), Stream.of(row.grade.ourShare())).filter(note -> !note.isEmpty())
+                .collect(Collectors.joining(" "));
     }
 }

@@ -81,6 +81,21 @@ class GradeBookTest {
     }
 
     @Test
+    @DisplayName("shows our share of a small broker beside the totals, and doesn't call it a copy")
+    void ourShare() throws IOException {
+        var share = "97% of the project's longer lines are ours.";
+        var full = grade("31-a", "A", 5);
+        run(new Grade(full.origin(), "31-a", full.state(), full.scores(), List.of(), List.of(), List.of(share), full.copies()));
+        var term = run();
+
+        assertThat(totals()).containsExactly("A,,5,5,5,,");
+        assertThat(term.rows().get(0).copies()).isEmpty();
+        assertThat(out.resolve("totals.csv")).content().contains("31-a: " + share);
+        assertThat(out.resolve("grades.html")).content().containsSubsequence("Totals", "31-a: 97% of", "<h2>Lab 31-a")
+            .doesNotContain("<mark>");
+    }
+
+    @Test
     @DisplayName("reads a book of schema 1, and does not write over one that is damaged")
     void sample() throws IOException {
         TextFiles.write(out.resolve("book/02-a.json"), """
