@@ -6,9 +6,10 @@ parts:
     slides: [common log..replicas, operators setup]
   - title: Kafka's tools
     slides: [operators create..tool-names]
+  - break: 10
   - title: What survives a failure?
     slides: [19 title, 19 failure, 13 in-sync, operators committed, 13 acks-all..minimum, 19 settings..noticing, 19 voters, 19 failures, 19 racks..move]
-  - break: 10
+  - break: 5
   - title: Brokers on Kubernetes
     slides: [26 title..failure, 26 replaced, 26 address, 26 liveness..budget, operators given, 26 step-3, 26 solution-3, 26 moment, operators dead-node..new-pod, 26 operator]
   - lunch: 60
@@ -16,7 +17,7 @@ parts:
     slides: [27 four-questions..certificate, operators refused..acl]
   - title: Sizing and alerts
     slides: [28 title..segments, 28 catch-up, operators paper, 28 alerts..verdicts]
-  - break: 10
+  - break: 5
   - title: A second site
     slides: [29 title..stretch, 29 mirror..drill-lose, 29 syncs, 29 own-topic..drill-back]
   - break: 10

@@ -1,0 +1,73 @@
+package brokerfromscratch.book;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import brokerfromscratch.brokers.machine.Processes;
+import brokerfromscratch.testkit.Clients;
+import brokerfromscratch.testkit.Cluster;
+import brokerfromscratch.testkit.ClusterTest;
+import brokerfromscratch.testkit.PublicProtocol;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("On the days for developers and operators")
+class WorkshopDaysTest {
+    private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
+    private static final Pattern EXERCISE = Pattern.compile("chapter (\\d\\d), \"(.+?)\"");
+
+    @ParameterizedTest
+    @ValueSource(strings = {"applications", "operations"})
+    @DisplayName("nobody works for more than 90 minutes without a break")
+    void breaks(String day) {
+        var minutes = 0;
+        for (var part : Workshop.read(ROOT, day, new Problems()).orElseThrow().parts()) {
+            minutes = part.isBreak() ? 0 : minutes + part.minutes();
+            assertThat(minutes).as(part.title()).isLessThanOrEqualTo(90);
+        }
+    }
+
+    @Test
+    @DisplayName("each homework exercise is in the book under the quoted heading, and starts its own cluster")
+    void homework() throws IOException {
+        var exercises = EXERCISE.matcher(Files.readString(ROOT.resolve("slides/workshops/operators.adoc"))).results();
+
+        assertThat(exercises).isNotEmpty().allSatisfy(exercise -> assertThat(sectionsOf(exercise.group(1)))
+            .filteredOn(section -> section.startsWith("Exercise: " + exercise.group(2)))
+            .singleElement().asString().contains("./lab run --brokers 3"));
+    }
+
+    @Nested
+    @Tag("long")
+    @PublicProtocol
+    @ClusterTest(settings = {"group.initial.rebalance.delay.ms=0", "offsets.topic.num.partitions=1"})
+    @DisplayName("the whole consumer")
+    class WholeConsumer {
+        @Test
+        @DisplayName("runs with the command in its slide's notes, and prints a reading that was sent earlier")
+        void prints(Cluster cluster, Clients clients) throws Exception {
+            clients.createTopic("readings", 1);
+            clients.producer().send(new ProducerRecord<>("readings", "c7", "-18")).get();
+            var command = Processes.java("-cp", "mini-broker/target/mini-broker.jar", "slides/workshops/PrintReadings.java",
+                cluster.bootstrapServers());
+
+            try (var program = new RunningCommand(command, ROOT)) {
+                assertThat(program.awaitLine("c7", 120).strip()).isEqualTo("c7 = -18");
+            }
+        }
+    }
+
+    private static String[] sectionsOf(String number) throws IOException {
+        var chapter = Sources.of(ROOT).pages().stream()
+            .filter(page -> Sources.slashes(page).startsWith("book/chapters/" + number)).findFirst().orElseThrow();
+        return Files.readString(ROOT.resolve(chapter)).split("(?m)^=+ ");
+    }
+}
