@@ -48,7 +48,8 @@ public record OwnBrokerStep(OwnBrokerLab lab, int step, LearnerContext context) 
             () -> new WrongUse("our program has no %s after this step. Its files: %s".formatted(wanted, inWords(names))));
     }
 
-    private void take(StarterFiles ours, List<String> names) throws IOException {
+    /** Saves a copy of the project, writes these files, and notes that the learner has taken our code. */
+    void take(StarterFiles ours, List<String> names) throws IOException {
         if (names.isEmpty()) {
             return;
         }

@@ -2,6 +2,8 @@ package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.course.TaskStart;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -11,8 +13,8 @@ import picocli.CommandLine.Parameters;
     "Starts a lab: shows its goal, the file and the line to open, and the next command.",
     "Without NN, it continues where you stopped. The other commands use this lab if you do not name one.",
     "With a step, it opens the lab there: the steps before it get the finished code, unless yours is green.",
-    "In labs 31 to 38, only --ours changes your files.",
-    "Example: ./lab start 02, ./lab start 02 --step 3, or ./lab start 33 2 --ours"})
+    "In labs 31 to 38, only --ours and --tasks change your files.",
+    "Example: ./lab start 02, ./lab start 02 --step 3, or ./lab start 33 3 --tasks"})
 public final class StartCommand extends LearnerCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
         description = "The lab: 2, 02, segments or 02-segments.")
@@ -28,12 +30,25 @@ public final class StartCommand extends LearnerCommand {
         + "as it is before the step (default: step 1). Your progress stays.")
     private boolean ours;
 
+    @Option(names = "--tasks", description = "Labs 31 to 38: save a copy of your sources, and take our program as it is after "
+        + "the step, with a stub for each of its tasks. Your answers to tasks stay; with --ours, only those of green steps do.")
+    private boolean tasks;
+
     @Override
     int at(LearnerContext context) throws IOException {
         if (step != null && stepOption != null) {
             throw new WrongUse("name the step only once, with or without --step");
         }
-        context.existingLab(typed == null ? whereYouWere(context) : typed).start(step == null ? stepOption : step, ours, context);
+        var lab = context.existingLab(typed == null ? whereYouWere(context) : typed);
+        var chosen = step == null ? stepOption : step;
+        if (!tasks) {
+            lab.start(chosen, ours, context);
+        } else if (lab instanceof OwnBrokerLab own && chosen != null) {
+            new TaskStart(own, own.file().step(chosen).number(), context).run(ours);
+        } else {
+            throw new WrongUse("--tasks needs one of the labs 31 to 38 and a step, as in "
+                + LearnerContext.type("start 33 3 --tasks"));
+        }
         return 0;
     }
 

@@ -77,11 +77,78 @@ class OwnBrokerTest {
     }
 
     @Test
+    @DisplayName("gets a step's program with its task as a stub, and our answer to an earlier task that is still open")
+    void tasks() throws Exception {
+        var course = course(root);
+
+        assertThat(course.say(new StartCommand(), "31", "2", "--tasks")).containsPattern("Settings.java:\\d+");
+        assertThat(project()).isEqualTo(OURS.withStubs().programAfter(31, 2));
+        assertThat(course.progress().lab("31").wasOursTaken()).isTrue();
+
+        assertThat(course.say(new StartCommand(), "32", "1", "--tasks")).contains("A copy", "ours    Settings.self", "no task");
+        assertThat(project()).isEqualTo(OURS.programAfter(32, 1));
+    }
+
+    @Test
+    @DisplayName("can keep another answer to every task up to the last step")
+    void keepsAll() throws Exception {
+        var course = course(root);
+        var other = OURS.withAlternatives();
+        Folders.fill(root.resolve("labs/31-38-own-broker/src/main/java"), other.programAfter(38, 2));
+
+        course.say(new StartCommand(), "38", "3", "--tasks");
+
+        var project = project();
+        assertThat(other.programAfter(38, 3)).allSatisfy((name, text) ->
+            assertThat(project.get(name)).endsWith(text.substring(text.indexOf("/**"))));
+    }
+
+    @Test
+    @DisplayName("keeps an answer with its helpers and imports, until the learner catches up without a green step")
+    void keepsAnswers() throws Exception {
+        var course = course(root);
+        course.say(new StartCommand(), "31", "3", "--tasks");
+        course.write(MAIN.replace("Main", "Rules"), "class Rules {}");
+        course.write(MAIN.replace("Main", "Topics"), "\uFEFF" + project().get("ownbroker/Topics.java")
+            .replace("Set<String> existing", "Set<String> taken").replaceFirst("import ", "import java.util.BitSet;\nimport ")
+            .replaceFirst("throw .*Your turn.*", "return mine(\"}\"); } BitSet legal; Errors mine(String s) { Rules.of(legal);")
+            .replace("\n", "\r\n"));
+
+        course.say(new StartCommand(), "31", "3", "--tasks");
+        assertThat(course.say(new StartCommand(), "32", "1", "--tasks")).contains("yours   Topics.validate, but step 31.3");
+        assertThat(project()).containsKey("ownbroker/Rules.java");
+        assertThat(project().get("ownbroker/Topics.java")).containsOnlyOnce("BitSet legal;")
+            .contains("import java.util.BitSet;", "Set<String> taken", "mine(\"}\")", "Errors mine(", " produce(");
+
+        course.say(new StartCommand(), "32", "1", "--tasks", "--ours");
+        assertThat(project()).isEqualTo(OURS.programAfter(32, 1));
+    }
+
+    @Test
+    @DisplayName("isn't replaced while an answer has a syntax error, and catching up then keeps the green answers")
+    void halfAnAnswer() throws Exception {
+        var course = course(root);
+        var other = OURS.withAlternatives();
+        Folders.fill(root.resolve("labs/31-38-own-broker/src/main/java"), other.programAfter(32, 2));
+        course.write(MAIN.replace("Main", "Partition"), "class Partition {\n void read() { if ( }\n}");
+        course.finish("31");
+        var theirs = project();
+
+        assertThatThrownBy(() -> course.say(new StartCommand(), "32", "3", "--tasks")).hasMessageContaining("Partition.java:2");
+        assertThat(project()).isEqualTo(theirs);
+
+        course.say(new StartCommand(), "32", "3", "--tasks", "--ours");
+        assertThat(project().get("ownbroker/Topics.java")).contains(other.named(31, "validate").task().body());
+        assertThat(project().get("ownbroker/Partition.java")).contains(OURS.named(32, "batches-from").task().body());
+    }
+
+    @Test
     @DisplayName("stays unchanged if a step or a file does not exist")
     void wrongUse() throws Exception {
         var course = course(root);
 
         assertThatThrownBy(() -> course.say(new StartCommand(), "33", "9", "--ours")).hasMessageContaining("no step 9");
+        assertThatThrownBy(() -> course.say(new StartCommand(), "33", "--tasks")).hasMessageContaining("and a step");
         assertThatThrownBy(() -> course.say(new SolutionCommand(), "33", "--take")).hasMessageContaining("and a step");
         assertThatThrownBy(() -> course.say(new SolutionCommand(), "31", "1", "--take", "Frames", "Raft"))
             .hasMessageContaining("no Raft.java");
