@@ -61,6 +61,10 @@ record Deck(Path root, Path file, String text) {
         return !file.startsWith(WORKSHOPS);
     }
 
+    boolean isOfSmallBroker() {
+        return number().matches("3[1-8]");
+    }
+
     String title() {
         return number() + " " + line("=").orElse("");
     }
@@ -69,9 +73,9 @@ record Deck(Path root, Path file, String text) {
         return attribute("question");
     }
 
-    /** Returns the first words of the boxes that the title slide marks in the map. */
+    /** Returns the first words of the boxes that the title slide marks in the large broker's map. */
     List<String> places() {
-        return List.of(attribute("place").split(", *"));
+        return isOfSmallBroker() ? List.of() : List.of(attribute("place").split(", *"));
     }
 
     private String attribute(String name) {

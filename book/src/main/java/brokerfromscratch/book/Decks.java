@@ -45,7 +45,7 @@ final class Decks {
     private Decks(Path root, Path target) throws IOException {
         this.root = root;
         this.target = target;
-        this.titles = new TitleSlide(Files.readString(root.resolve("book/pictures/map.svg")));
+        this.titles = TitleSlide.read(root);
     }
 
     public static void main(String[] arguments) throws IOException {

@@ -37,10 +37,9 @@ record WorkshopDeck(Workshop workshop, Map<String, String> printed, TitleSlide t
     }
 
     private String welcome() {
-        var places = workshop.slides().stream().filter(slide -> slide.index() == 0)
-            .flatMap(slide -> slide.deck().places().stream()).toList();
+        var decks = workshop.slides().stream().filter(slide -> slide.index() == 0).map(Slide::deck).toList();
         return slide("welcome", "class=\"title\" " + TitleSlide.DARK, Workshop.WELCOME_MINUTES,
-            titles.of("Welcome to Broker from Scratch", workshop.title(), places),
+            titles.of("Welcome to Broker from Scratch", workshop.title(), decks),
             "Let everybody say in one sentence what they want to find out. The map shows the broker, and today's parts are "
                 + "marked. The right arrow leads through the whole day; the clock here also counts the work and the breaks.");
     }

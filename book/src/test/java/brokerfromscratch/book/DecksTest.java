@@ -69,11 +69,12 @@ class DecksTest {
     @Test
     @DisplayName("begins with its question, and its place in the broker")
     void title() throws IOException {
-        var titles = new TitleSlide(Files.readString(ROOT.resolve("book/pictures/map.svg")));
+        var titles = TitleSlide.read(ROOT);
         var plain = "<section class=\"title\"><h1>Name</h1><aside>notes</aside></section>";
 
         assertThat(Deck.all(ROOT)).allSatisfy(deck ->
             assertThat(titles.in(plain, deck)).containsSubsequence("?</h1>", "class=\"marked\"", "<aside>notes"));
+        assertThat(titles.in(plain, Deck.read(ROOT, Path.of("slides/33-own-disk.adoc")))).contains(">Journal<");
     }
 
     @Test
