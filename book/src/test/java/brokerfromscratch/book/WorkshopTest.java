@@ -9,9 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -97,7 +95,7 @@ class WorkshopTest {
             for (var deck : workshop.slides().stream().map(Deck.Slide::deck).distinct().toList()) {
                 var core = new StepSlides(ROOT, deck.name()).in(deck.text()).stream()
                     .filter(step -> step.yaml().get("kind").equals("core")).map(StepSlides.Step::id).toList();
-                // The day from scratch has its own slides for the steps; see givenFiles.
+                // The day from scratch has its own slides for the steps; see tasks.
                 var planned = workshop.name().equals("scratch") ? ""
                     : fewerSteps.getOrDefault(workshop.name() + " " + deck.number(), String.join(" ", core));
                 assertThat(workshop.slides()).filteredOn(slide -> slide.deck().equals(deck)).map(Deck.Slide::id)
@@ -108,23 +106,20 @@ class WorkshopTest {
     }
 
     @Test
-    @DisplayName("from scratch has each step of labs 31 to 33, and each file that a step changes is either written or given")
-    void givenFiles() throws IOException {
-        var changed = new TreeMap<String, TreeSet<String>>();
-        Pieces.read(ROOT.resolve(PieceBlocks.MODULE)).all().stream().filter(piece -> piece.lab() <= 33).forEach(piece ->
-            changed.computeIfAbsent("write-" + piece.lab() + "-" + piece.step(), id -> new TreeSet<>()).add(piece.file()));
-        var slides = Workshop.read(ROOT, "scratch", new Problems()).orElseThrow().slides().stream()
-            .filter(slide -> slide.id().startsWith("write-")).toList();
+    @DisplayName("from scratch has each task of labs 31 to 33, its answer only after its check, and each lab's whole check")
+    void tasks() throws IOException {
+        var day = Workshop.read(ROOT, "scratch", new Problems()).orElseThrow().slides().stream()
+            .filter(slide -> slide.deck().name().equals("guided"))
+            .map(slide -> slide.deck().text().split("\n== ")[slide.index()]).collect(Collectors.joining());
+        var tasks = Pieces.read(ROOT.resolve(PieceBlocks.MODULE)).all().stream()
+            .filter(each -> each.isTask() && each.lab() <= 33);
 
-        assertThat(slides).map(Deck.Slide::id).containsExactlyElementsOf(changed.keySet());
-        assertThat(slides).allSatisfy(slide ->
-            assertThat(filesOn(slide)).as(slide.id()).containsExactlyInAnyOrderElementsOf(changed.get(slide.id())));
-    }
-
-    private static List<String> filesOn(Deck.Slide slide) {
-        var source = slide.deck().text().split("\n== ")[slide.index()];
-        return Pattern.compile("(?:You write in `|--take )(.+)`").matcher(source).results()
-            .flatMap(names -> Pattern.compile("\\W+").splitAsStream(names.group(1))).map(name -> name + ".java").toList();
+        assertThat(tasks).isNotEmpty().allSatisfy(task -> {
+            var step = task.lab() + " " + task.step();
+            var answer = "answer::" + task.name() + "[";
+            assertThat(day).containsOnlyOnce(answer).containsSubsequence("." + task.task().method() + "`",
+                "lab start " + step + " --tasks`", "lab check " + step + "`", answer, "lab check " + task.lab() + "`");
+        });
     }
 
     private static void assertRejected(String right, String wrong, String message) {
