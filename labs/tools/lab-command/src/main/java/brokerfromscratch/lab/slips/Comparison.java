@@ -39,24 +39,26 @@ record Comparison(GuidedWay book, List<Outline> files, Position position) {
             .forEach(same -> typed.add(book.authorOf(same.first())));
         for (var difference : differences) {
             var remover = book.removerOf(difference.yours(), member, version.index());
-            var piece = remover.orElseGet(() -> difference.ours().isEmpty() ? book.pieces().get(Math.max(0, version.index()))
-                : book.authorOf(difference.firstIn(difference.ours())));
+            var token = difference.ours().isEmpty() ? difference.near() : difference.firstIn(difference.ours());
+            var piece = remover.orElseGet(() -> token == null ? book.pieces().get(version.index()) : book.authorOf(token));
             if (!difference.yours().isEmpty() && remover.isEmpty()) {
                 typed.add(piece);
             }
-            var finding = describe(difference, piece, remover.isPresent());
+            var isRevised = EarlierRelease.explains(difference, member)
+                && (remover.isPresent() ? !difference.ours().isEmpty() : !book.hasEver(member, difference.yours()));
+            var finding = describe(difference, piece, remover.isPresent(), isRevised);
             if (found.stream().noneMatch(other -> other.place().equals(finding.place()) && other.piece() == piece)) {
                 found.add(finding);
             }
         }
     }
 
-    private Finding describe(Difference difference, Piece piece, boolean isOld) {
+    private Finding describe(Difference difference, Piece piece, boolean isOld, boolean isRevised) {
         var yours = difference.firstIn(difference.yours());
         var ours = difference.firstIn(difference.ours());
         var near = difference.near();
         if (difference.isMove() && ours.is("}")) {
-            return new Finding(Finding.Kind.CHANGE, piece, near.place(), "in the book, a } follows this line", near, null, 0);
+            return new Finding(Finding.Kind.CHANGE, piece, near.place(), "in the book, a } follows this line", near, null);
         }
         var isAddition = !isOld && (ours == null || position.usesOwnMember(difference.yours()));
         var place = yours != null ? yours.place() : near != null ? near.place() : piece.file();
@@ -64,13 +66,14 @@ record Comparison(GuidedWay book, List<Outline> files, Position position) {
             : yours == null ? near == null ? "this is missing" : "code is missing after this line"
             : ours != null ? "" : isOld ? "the piece removes this line" : "the book doesn't have this line";
         return new Finding(isAddition ? Finding.Kind.ADDITION : Finding.Kind.CHANGE, piece, place, remark, yours,
-            difference.isMove() ? null : ours, difference.yours().distanceTo(difference.ours()));
+            difference.isMove() ? null : ours, difference.yours().distanceTo(difference.ours()), isRevised);
     }
 
     private static Finding skipped(List<Finding> ofPiece) {
         var first = ofPiece.get(0);
         return new Finding(Finding.Kind.SKIPPED, first.piece(), first.place(), "skipped? You already have later pieces",
-            first.yours(), first.ours(), ofPiece.stream().mapToInt(Finding::size).sum());
+            first.yours(), first.ours(), ofPiece.stream().mapToInt(Finding::size).sum(),
+            ofPiece.stream().allMatch(Finding::isRevised));
     }
 
     /** Finds the classes that a file uses without our import. An IDE offers several classes called Node or Record. */
@@ -86,7 +89,7 @@ record Comparison(GuidedWay book, List<Outline> files, Position position) {
                 if (!isImported && Pattern.compile("(?<!\\.) " + name + " ").matcher(code).find()) {
                     var token = yours.map(any -> source.at(any.start())).orElse(null);
                     found.put(line, new Finding(Finding.Kind.IMPORT, piece, token == null ? source.name() : token.place(),
-                        token == null ? "this import is missing" : "", token, new Source(source.name(), line).at(0), 0));
+                        token == null ? "this import is missing" : "", token, new Source(source.name(), line).at(0)));
                 }
             }
         }

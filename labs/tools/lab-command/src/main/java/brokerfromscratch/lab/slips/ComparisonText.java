@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  */
 final class ComparisonText {
     private static final String HEADING = "Compared with the guided way (a difference isn't always a mistake):";
+    private static final String NOT_COMPARED = "your answer in %s isn't compared";
     /** After this many lines, the remaining differences are only counted. */
     private static final int ROOM = 10;
     private static final int TASKS_NAMED = 3;
@@ -52,32 +53,58 @@ final class ComparisonText {
     }
 
     private void differences() {
-        var findings = comparison.findings().stream()
-            .filter(each -> each.kind() != Finding.Kind.IMPORT || !is(Occasion.Kind.FAILED_CHECK) || each.yours() != null)
-            .sorted(Comparator.comparing((Finding each) -> !isNamed(each)).thenComparing(this::isDeliberate)
-                .thenComparingInt(Finding::size)).collect(Collectors.partitioningBy(this::isSuspect));
-        var suspects = findings.get(true);
-        var others = findings.get(false);
-        var stubs = tasks().filter(this::isStub).toList();
-        stubs.stream().limit(TASKS_NAMED).forEach(task -> sayTask(task, "your turn: %s is still the stub"));
-        suspects.forEach(this::show);
+        var findings = new ArrayList<>(comparison.findings());
+        findings.removeIf(each -> each.kind() == Finding.Kind.IMPORT && each.yours() == null && is(Occasion.Kind.FAILED_CHECK));
+        findings.sort(Comparator.comparing((Finding each) -> !isNamed(each)).thenComparing(this::isDeliberate)
+            .thenComparingInt(Finding::size));
+        var revised = fromEarlierRelease(findings);
+        findings.removeAll(revised);
+        tasks().filter(this::isStub).limit(TASKS_NAMED).forEach(task -> sayTask(task, "your turn: %s is still the stub"));
+        findings.stream().filter(this::isSuspect).forEach(this::show);
         sayWhatIsLeft();
-        if (is(Occasion.Kind.FAILED_CHECK) && occasion.orderOf(reached()) < 0) {
-            return;                         // the step isn't begun, which explains the failure
+        // If the failing step isn't even begun, that explains the failure.
+        if (!is(Occasion.Kind.FAILED_CHECK) || occasion.orderOf(reached()) >= 0) {
+            otherPlaces(findings.stream().filter(each -> !isSuspect(each)).toList());
+            sayWhatIsUnshown(revised);
         }
-        if (lines.size() == 1 && !is(Occasion.Kind.COMPILE_ERROR)) {
+    }
+
+    /** The reader may have used the earlier book up to the last lab in which they have a line that only it printed. */
+    private List<Finding> fromEarlierRelease(List<Finding> findings) {
+        var revised = findings.stream().filter(Finding::isRevised).toList();
+        var lastLab = revised.stream().filter(each -> each.yours() != null && each.kind() != Finding.Kind.SKIPPED)
+            .mapToInt(each -> each.piece().lab()).max().orElse(0);
+        return revised.stream().filter(each -> each.piece().lab() <= lastLab || lastLab != 0 && !isSuspect(each))
+            .filter(each -> !(is(Occasion.Kind.COMPILE_ERROR) && isNamed(each))).toList();
+    }
+
+    private void otherPlaces(List<Finding> others) {
+        var stepMatches = lines.size() == 1 && !is(Occasion.Kind.COMPILE_ERROR);
+        if (stepMatches) {
             lines.add(others.isEmpty() ? "  The code that the book gives you matches." : "  Nothing differs in this step.");
         }
-        if (is(Occasion.Kind.FAILED_CHECK) && stubs.isEmpty()) {
-            sayAnswers(suspects.isEmpty() && others.isEmpty() && piecesLeft().isEmpty());
-        }
+        var answers = tasks().filter(task -> is(Occasion.Kind.FAILED_CHECK) && !isStub(task)).limit(TASKS_NAMED).collect(
+            Collectors.partitioningBy(task -> occasion.orderOf(book.tasks().get(task)) == 0 || isInStackTrace(task)));
+        answers.get(true).forEach(task -> sayTask(task, stepMatches ? "look at your answer in %s" : NOT_COMPARED));
         if (!others.isEmpty() && hasRoom()) {
             lines.add("  Elsewhere, and possibly unrelated:");
-            show(others.remove(0), true);
+            show(others.get(0), true);
+            others.stream().skip(1).forEach(this::show);
+        } else {
+            unshown += others.size();
         }
-        others.forEach(this::show);
+        answers.get(false).stream().filter(task -> stepMatches && hasRoom()).forEach(task -> sayTask(task, NOT_COMPARED));
+    }
+
+    private void sayWhatIsUnshown(List<Finding> revised) {
         if (unshown > 0) {
             lines.add("  ... and %d more. `lab solution` lists them all, below our answers.".formatted(unshown));
+        }
+        if (!revised.isEmpty() && is(Occasion.Kind.REQUEST)) {
+            lines.add("  We have changed these since the earlier release that you followed:");
+            revised.forEach(this::show);
+        } else if (!revised.isEmpty() && lines.size() > 1) {
+            lines.add("  Code from an earlier release of the book counts as matching.");
         }
     }
 
@@ -118,7 +145,7 @@ final class ComparisonText {
     /** Returns the tasks that the reader has typed, with those nearest to the failure first. */
     private Stream<String> tasks() {
         return book.tasks().keySet().stream().filter(task -> !position.yours(task).isEmpty() && !is(Occasion.Kind.COMPILE_ERROR))
-            .sorted(Comparator.comparing((String task) -> !occasion.names(task.replace("()", "")))
+            .sorted(Comparator.comparing((String task) -> !isInStackTrace(task))
                 .thenComparing(task -> occasion.orderOf(book.tasks().get(task)) != 0)
                 .thenComparingInt(task -> Math.abs(book.tasks().get(task).lab() - lab))
                 .thenComparingInt(task -> -book.tasks().get(task).number()));
@@ -128,12 +155,8 @@ final class ComparisonText {
         return position.yours(task).words().stream().anyMatch(word -> word.startsWith("\"Your turn: "));
     }
 
-    private void sayAnswers(boolean isAllThatIsLeft) {
-        var ofStep = tasks().filter(task -> occasion.orderOf(book.tasks().get(task)) == 0).toList();
-        var shown = ofStep.isEmpty() && lines.size() == 2 ? tasks() : tasks().filter(
-            task -> ofStep.contains(task) || occasion.names(task.replace("()", "")));
-        shown.limit(TASKS_NAMED).forEach(task -> sayTask(task,
-            isAllThatIsLeft && ofStep.contains(task) ? "look at your answer in %s" : "your answer in %s isn't compared"));
+    private boolean isInStackTrace(String task) {
+        return occasion.names(task.replace("()", ""));
     }
 
     private void sayTask(String task, String remark) {

@@ -2,6 +2,7 @@ package brokerfromscratch.lab.slips;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.patch.AbstractDelta;
+import com.github.difflib.patch.Chunk;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,17 +13,27 @@ import java.util.stream.IntStream;
  * A statement that differs between two versions of a member. One side is empty if only the other has the statement, and the
  * two sides match if it has only moved.
  *
- * @param near the reader's token after which our statement belongs; null if the reader lacks the whole member
+ * @param near the reader's token after which our statement belongs, or ours above a statement that only the reader has.
+ *             It's null if that side lacks the whole member
  */
 record Difference(Code yours, Code ours, Token near) {
     /** Tries it with and without renaming, because swapped parameters look like two renamed variables. */
     static List<Difference> between(Code yours, Code ours) {
         var asTyped = between(yours.statements(), ours.statements());
         var renamed = asTyped.isEmpty() ? asTyped : between(withOurNames(yours, ours).statements(), ours.statements());
-        var all = renamed.size() < asTyped.size() || renamed.size() == asTyped.size() && !localsOf(ours).containsAll(
-            localsOf(yours)) ? renamed : asTyped;
-        var causes = all.stream().filter(each -> !each.isSideEffect()).toList();
+        var hasNewNames = !localsOf(ours).containsAll(localsOf(yours));
+        var isRenamed = renamed.size() < asTyped.size() || renamed.size() == asTyped.size() && hasNewNames;
+        var all = isRenamed ? renamed : asTyped;
+        var causes = causesIn(all);
+        // If only side effects are left, the declaration of a variable is misspelled, and renaming has hidden that.
+        if (causes.isEmpty() && !all.isEmpty()) {
+            causes = causesIn(asTyped);
+        }
         return causes.isEmpty() ? all : causes;
+    }
+
+    private static List<Difference> causesIn(List<Difference> all) {
+        return all.stream().filter(each -> !each.isSideEffect()).toList();
     }
 
     private static List<Difference> between(List<Code> yours, List<Code> ours) {
@@ -30,15 +41,20 @@ record Difference(Code yours, Code ours, Token near) {
         var extra = new ArrayList<>(deltas.stream().flatMap(delta -> delta.getSource().getLines().stream()).toList());
         var found = new ArrayList<Difference>();
         for (var delta : deltas) {
-            var above = yours.isEmpty() ? null : yours.get(Math.max(0, delta.getSource().getPosition() - 1));
             for (var our : delta.getTarget().getLines()) {
                 var your = extra.stream().filter(our::matches).findFirst().orElseGet(() -> partnerOf(our, delta, extra));
                 extra.remove(your);
-                found.add(new Difference(your, our, above == null ? null : above.tokens().get(above.size() - 1)));
+                found.add(new Difference(your, our, above(delta.getSource(), yours)));
             }
         }
-        extra.forEach(your -> found.add(new Difference(your, Code.NONE, your.first())));
+        deltas.forEach(delta -> delta.getSource().getLines().stream().filter(extra::contains)
+            .forEach(your -> found.add(new Difference(your, Code.NONE, above(delta.getTarget(), ours)))));
         return found;
+    }
+
+    private static Token above(Chunk<Code> chunk, List<Code> statements) {
+        var statement = statements.isEmpty() ? Code.NONE : statements.get(Math.max(0, chunk.getPosition() - 1));
+        return statement.isEmpty() ? null : statement.tokens().get(statement.size() - 1);
     }
 
     private static Code partnerOf(Code our, AbstractDelta<Code> delta, List<Code> free) {

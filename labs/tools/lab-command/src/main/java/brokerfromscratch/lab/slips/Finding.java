@@ -8,17 +8,23 @@ import java.util.stream.Stream;
 /**
  * One place to show to the reader.
  *
- * @param yours the first token that differs; null if the reader has no such line
- * @param ours  the same on our side
- * @param size  how many tokens differ. Slips are small, and deliberate changes are usually larger
+ * @param yours     the first token that differs; null if the reader has no such line
+ * @param ours      the same on our side
+ * @param size      how many tokens differ. Slips are small, and deliberate changes are usually larger
+ * @param isRevised true if we have changed this place since the earlier release, and the reader's code agrees with that one
  */
-record Finding(Kind kind, Piece piece, String place, String remark, Token yours, Token ours, int size) {
+record Finding(Kind kind, Piece piece, String place, String remark, Token yours, Token ours, int size, boolean isRevised) {
     /** An {@code ADDITION} is a line that we never had, or one that uses a member of the reader's own. */
     enum Kind { CHANGE, ADDITION, SKIPPED, IMPORT }
 
     /** With its label, a line fits 80 columns. */
     private static final int WIDTH = 66;
     private static final String CUT = "...";
+
+    /** Creates the finding of a small slip. */
+    Finding(Kind kind, Piece piece, String place, String remark, Token yours, Token ours) {
+        this(kind, piece, place, remark, yours, ours, 0, false);
+    }
 
     /** Returns the reader's line above ours, with a caret where they begin to differ. */
     List<String> listing() {

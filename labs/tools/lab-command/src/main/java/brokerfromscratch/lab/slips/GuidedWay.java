@@ -115,12 +115,16 @@ public final class GuidedWay {
         return history.get(member).stream().filter(each -> each.index() <= index).reduce((older, newer) -> newer).orElseThrow();
     }
 
+    boolean hasEver(String member, Code statement) {
+        return history.get(member).stream().anyMatch(version -> version.code().sharedWith(statement) > 0);
+    }
+
     /** Returns the piece, up to this index, that has removed a statement from a member for good. */
     Optional<Piece> removerOf(Code statement, String member, int index) {
         Piece remover = null;
         var wasThere = false;
         for (var version : history.get(member).stream().filter(each -> each.index() <= index).toList()) {
-            var isThere = version.code().statements().stream().anyMatch(each -> each.shape().equals(statement.shape()));
+            var isThere = version.code().sharedWith(statement) > 0;
             remover = isThere ? null : wasThere ? pieces.get(version.index()) : remover;
             wasThere = isThere;
         }

@@ -20,7 +20,7 @@ final class Position {
 
     Position(GuidedWay book, List<Outline> files) {
         this.book = book;
-        files.forEach(file -> own.putAll(file.members()));
+        files.forEach(this::add);
         book.history().keySet().forEach(this::match);
         for (int index = 0, score = 0, best = 0; index < book.pieces().size(); index++) {
             score += isPresent(index) ? WEIGHT : -1;
@@ -30,6 +30,13 @@ final class Position {
             }
         }
         book.history().keySet().stream().filter(member -> yours(member).isEmpty()).forEach(this::matchMisspelled);
+    }
+
+    /** A misspelled class is recognized by the name of its file. */
+    private void add(Outline file) {
+        var type = file.source().name().replace(".java", "");
+        var isMisspelled = book.history().containsKey(type) && !file.members().containsKey(type);
+        file.members().forEach((name, code) -> own.put(isMisspelled ? name.replaceFirst("[^.]*", type) : name, code));
     }
 
     private void match(String member) {

@@ -55,7 +55,7 @@ record SyntaxSlip(Finding finding, Outline repaired) {
         var hasExtraLine = isExtra && beginsLine(your);
         var remark = lacksLine ? "code is missing after this line" : hasExtraLine ? "the book doesn't have this here" : "";
         return new Finding(Finding.Kind.CHANGE, book.authorOf(our), your.place(), remark, lacksLine ? null : your,
-            hasExtraLine ? null : our, 0);
+            hasExtraLine ? null : our);
     }
 
     private static boolean beginsLine(Token token) {

@@ -33,6 +33,8 @@ class ComparisonTest {
         Frames | frames        | length > MAX_BYTES         | length >= MAX_BYTES
         Frames | write-frame   | out.write(frame);          | out.write(frame)
         Frames | write-frame   | void write(                | void wirte(
+        Frames | frames        | var length =               | var lenght =
+        Frames | frames        | class Frames               | class Frame
         Server | server-accept | serve(socket, handler)     | serve(listener, handler)
         Server | server        | java.net.InetSocketAddress | other.InetSocketAddress
         """)
@@ -141,6 +143,17 @@ class ComparisonTest {
         var text = afterFailureOf(33, 2);
         assertThat(text).containsSubsequence("== crcOf", "possibly unrelated", "more.");
         assertThat(text.lines()).hasSizeLessThan(16).allMatch(line -> line.length() < 80);
+    }
+
+    @Test
+    @DisplayName("accepts a line as release 8 printed it, but not a slip in that line")
+    void earlierRelease() throws IOException {
+        project = OURS.programAfter(33, 1);
+        edit("Journal", "tryLock(Long.MAX_VALUE - 1, 1, false)", "tryLock()");
+        assertThat(afterFailureOf(33, 1)).contains(MATCHES, "earlier release");
+
+        edit("Journal", "tryLock() ==", "tryLock() !=");
+        assertThat(afterFailureOf(33, 1)).contains("tryLock() !=");
     }
 
     @Test
