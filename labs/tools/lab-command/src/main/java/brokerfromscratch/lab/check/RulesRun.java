@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 public final class RulesRun implements AutoCloseable {
     public static final String OPTION = "--rules";
     public static final Set<String> LABS = Set.of("36", "37", "38");
+    public static final String DOES_NOT_COMPILE = "Your code does not compile yet";
     private static final String PACKAGE = "ownbroker.checks.rules";
 
     private final Compilation compiler = new Compilation();
@@ -49,7 +50,7 @@ public final class RulesRun implements AutoCloseable {
         var classes = work.resolve("program");
         var errors = compiler.compile(List.of(sources), classPath.forOwnBroker(), classes);
         if (!errors.isEmpty()) {
-            out.accept("Your code does not compile yet");
+            out.accept(DOES_NOT_COMPILE);
             CompileError.show(errors, repository.root()).forEach(line -> out.accept("  " + line));
             return 1;
         }

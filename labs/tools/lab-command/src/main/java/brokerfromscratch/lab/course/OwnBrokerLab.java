@@ -135,17 +135,13 @@ public final class OwnBrokerLab extends CourseLab {
                 Occasion.Kind.COMPILE_ERROR, Occasion.WHOLE_LAB, String.join("\n", report.problem().lines()));
         }
         return report.checks().stream().filter(check -> check.status() == Status.FAILED && !check.isReview()).findFirst()
-            .map(check -> differences(sources, check.step(), check.message() + "\n" + String.join("\n", check.output())))
+            .map(check -> differences(sources, Occasion.Kind.FAILED_CHECK, check.step(),
+                check.message() + "\n" + String.join("\n", check.output())))
             .orElse(List.of());
     }
 
-    /** Returns lines that show where the sources differ from the book's, after a test of this step has failed. */
-    public List<String> differences(Path sources, int step, String failure) {
-        return differences(sources, Occasion.Kind.FAILED_CHECK, step, failure);
-    }
-
-    /** The lines begin with an empty one, which separates them from the report. */
-    synchronized List<String> differences(Path sources, Occasion.Kind kind, int step, String failure) {
+    /** Returns lines that show where the sources differ from the book's. The first is empty, to set them off. */
+    public synchronized List<String> differences(Path sources, Occasion.Kind kind, int step, String failure) {
         if (ToolProvider.getSystemJavaCompiler() == null) {
             return List.of();
         }

@@ -18,10 +18,14 @@ import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LabProgress;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.slips.Occasion;
 import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -118,6 +122,8 @@ public final class CheckCommand implements Callable<Integer> {
         var exitCode = new ExamRun(jobFor(lab).withSeed(seed), command, schedule).run(repository, lab.home(), terminal);
         if (exitCode == 0 && schedule == null && sources == null) {
             ProgressUpdate.examinationPassed(LearnerContext.at(repository, terminal));
+        } else if (exitCode == 1 && Files.exists(ExamRun.printedIn(lab.home()))) {
+            sayDifferences(lab, Occasion.Kind.FAILED_CHECK, "", terminal);
         }
         return exitCode;
     }
@@ -130,7 +136,22 @@ public final class CheckCommand implements Callable<Integer> {
         }
         var job = jobFor(lab);
         try (var tests = new RulesRun(repository, job)) {
-            return tests.run(lab.lab(), job.sources(), line -> terminal.say("%s", line));
+            var lines = new ArrayList<String>();
+            var exitCode = tests.run(lab.lab(), job.sources(), line -> {
+                lines.add(line);
+                terminal.say("%s", line);
+            });
+            if (exitCode == 1) {
+                var kind = lines.contains(RulesRun.DOES_NOT_COMPILE) ? Occasion.Kind.COMPILE_ERROR : Occasion.Kind.FAILED_RULE;
+                sayDifferences(lab, kind, String.join("\n", lines), terminal);
+            }
+            return exitCode;
+        }
+    }
+
+    private void sayDifferences(CourseLab lab, Occasion.Kind kind, String failure, Terminal terminal) {
+        if (command == null && lab instanceof OwnBrokerLab own) {
+            own.differences(jobFor(lab).sources(), kind, Occasion.WHOLE_LAB, failure).forEach(line -> terminal.say("%s", line));
         }
     }
 

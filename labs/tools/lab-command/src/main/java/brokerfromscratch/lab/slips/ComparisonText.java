@@ -54,7 +54,7 @@ final class ComparisonText {
 
     private void differences() {
         var findings = new ArrayList<>(comparison.findings());
-        findings.removeIf(each -> each.kind() == Finding.Kind.IMPORT && each.yours() == null && is(Occasion.Kind.FAILED_CHECK));
+        findings.removeIf(each -> each.kind() == Finding.Kind.IMPORT && each.yours() == null && occasion.isFailedTest());
         findings.sort(Comparator.comparing((Finding each) -> !isNamed(each)).thenComparing(this::isDeliberate)
             .thenComparingInt(Finding::size));
         var revised = fromEarlierRelease(findings);
@@ -81,9 +81,10 @@ final class ComparisonText {
     private void otherPlaces(List<Finding> others) {
         var stepMatches = lines.size() == 1 && !is(Occasion.Kind.COMPILE_ERROR);
         if (stepMatches) {
-            lines.add(others.isEmpty() ? "  The code that the book gives you matches." : "  Nothing differs in this step.");
+            lines.add(others.isEmpty() ? "  The code that the book gives you matches."
+                : "  Nothing differs in this " + occasion.scope() + ".");
         }
-        var answers = tasks().filter(task -> is(Occasion.Kind.FAILED_CHECK) && !isStub(task)).limit(TASKS_NAMED).collect(
+        var answers = tasks().filter(task -> occasion.isFailedTest() && !isStub(task)).limit(TASKS_NAMED).collect(
             Collectors.partitioningBy(task -> occasion.orderOf(book.tasks().get(task)) == 0 || isInStackTrace(task)));
         answers.get(true).forEach(task -> sayTask(task, stepMatches ? "look at your answer in %s" : NOT_COMPARED));
         if (!others.isEmpty() && hasRoom()) {
@@ -132,14 +133,14 @@ final class ComparisonText {
 
     private void sayWhatIsLeft() {
         var left = piecesLeft();
-        if (left.isEmpty() || is(Occasion.Kind.COMPILE_ERROR) && reached().runs()) {
+        if (left.isEmpty() || is(Occasion.Kind.FAILED_RULE) || is(Occasion.Kind.COMPILE_ERROR) && reached().runs()) {
             return;
         }
         lines.add("  You haven't reached %s yet, in %s.".formatted(nameOf(left.get(0)), left.get(0).file()));
         lines.add(is(Occasion.Kind.COMPILE_ERROR)
             ? "  The program may not compile until you've added %s.".formatted(
                 nameOf(left.stream().filter(Piece::runs).findFirst().orElseThrow()))
-            : "  This step ends with %s.".formatted(nameOf(left.get(left.size() - 1))));
+            : "  This %s ends with %s.".formatted(occasion.scope(), nameOf(left.get(left.size() - 1))));
     }
 
     /** Returns the tasks that the reader has typed, with those nearest to the failure first. */

@@ -12,12 +12,20 @@ import java.util.regex.Pattern;
 public record Occasion(Kind kind, int lab, int step, String failure) {
     public static final int WHOLE_LAB = 0;
 
-    /** Only a request gets all differences. */
-    public enum Kind { FAILED_CHECK, COMPILE_ERROR, REQUEST }
+    /** Only a request gets all differences. The quick test of a rule doesn't need the rest of its step, but a check does. */
+    public enum Kind { FAILED_CHECK, FAILED_RULE, COMPILE_ERROR, REQUEST }
 
     /** Returns a negative number for a piece of an earlier step, and a positive one for a later step. */
     int orderOf(Piece piece) {
         return piece.lab() != lab || step == WHOLE_LAB ? piece.lab() - lab : piece.step() - step;
+    }
+
+    boolean isFailedTest() {
+        return kind == Kind.FAILED_CHECK || kind == Kind.FAILED_RULE;
+    }
+
+    String scope() {
+        return step == WHOLE_LAB ? "lab" : "step";
     }
 
     boolean names(String placeOrName) {
