@@ -44,8 +44,9 @@ record Comparison(GuidedWay book, List<Outline> files, Position position) {
             if (!difference.yours().isEmpty() && remover.isEmpty()) {
                 typed.add(piece);
             }
-            var isRevised = EarlierRelease.explains(difference, member)
-                && (remover.isPresent() ? !difference.ours().isEmpty() : !book.hasEver(member, difference.yours()));
+            var isRevised = EarlierRelease.explainsOrder(difference, member, position.yours(member))
+                || EarlierRelease.explains(difference, member)
+                && !(difference.ours().isEmpty() && book.hasEver(member, difference.yours()));
             var finding = describe(difference, piece, remover.isPresent(), isRevised);
             if (found.stream().noneMatch(other -> other.place().equals(finding.place()) && other.piece() == piece)) {
                 found.add(finding);

@@ -61,7 +61,10 @@ final class ComparisonText {
         findings.removeAll(revised);
         tasks().filter(this::isStub).limit(TASKS_NAMED).forEach(task -> sayTask(task, "your turn: %s is still the stub"));
         findings.stream().filter(this::isSuspect).forEach(this::show);
-        sayWhatIsLeft();
+        if (revised.isEmpty() || !occasion.isFailedTest()
+                || !piecesLeft().stream().allMatch(piece -> EarlierRelease.lacks(piece, book))) {
+            sayWhatIsLeft();
+        }
         // If the failing step isn't even begun, that explains the failure.
         if (!is(Occasion.Kind.FAILED_CHECK) || occasion.orderOf(reached()) >= 0) {
             otherPlaces(findings.stream().filter(each -> !isSuspect(each)).toList());
@@ -69,12 +72,17 @@ final class ComparisonText {
         }
     }
 
-    /** The reader may have used the earlier book up to the last lab in which they have a line that only it printed. */
+    /**
+     * The reader used the earlier book at least up to the last lab in which they have a line that only it printed. They used it
+     * in the failing step, too, if several of that step's new pieces are missing.
+     */
     private List<Finding> fromEarlierRelease(List<Finding> findings) {
         var revised = findings.stream().filter(Finding::isRevised).toList();
         var lastLab = revised.stream().filter(each -> each.yours() != null && each.kind() != Finding.Kind.SKIPPED)
             .mapToInt(each -> each.piece().lab()).max().orElse(0);
-        return revised.stream().filter(each -> each.piece().lab() <= lastLab || lastLab != 0 && !isSuspect(each))
+        var lacksNewPieces = revised.stream().filter(each -> isSuspect(each) && each.kind() == Finding.Kind.SKIPPED).count() > 1;
+        return revised.stream()
+            .filter(each -> lastLab != 0 && (each.piece().lab() <= lastLab || !isSuspect(each) || lacksNewPieces))
             .filter(each -> !(is(Occasion.Kind.COMPILE_ERROR) && isNamed(each))).toList();
     }
 
@@ -86,7 +94,8 @@ final class ComparisonText {
         }
         var answers = tasks().filter(task -> occasion.isFailedTest() && !isStub(task)).limit(TASKS_NAMED).collect(
             Collectors.partitioningBy(task -> occasion.orderOf(book.tasks().get(task)) == 0 || isInStackTrace(task)));
-        answers.get(true).forEach(task -> sayTask(task, stepMatches ? "look at your answer in %s" : NOT_COMPARED));
+        var allMatches = stepMatches && others.stream().allMatch(this::isDeliberate);
+        answers.get(true).forEach(task -> sayTask(task, allMatches ? "look at your answer in %s" : NOT_COMPARED));
         if (!others.isEmpty() && hasRoom()) {
             lines.add("  Elsewhere, and possibly unrelated:");
             show(others.get(0), true);
@@ -111,9 +120,12 @@ final class ComparisonText {
 
     /** True if the failure mentions this line, or the compiler misses what our line declares. */
     private boolean isNamed(Finding finding) {
-        var isAtLine = finding.yours() != null && occasion.names(finding.place());
-        return is(Occasion.Kind.COMPILE_ERROR) ? isAtLine || finding.kind() == Finding.Kind.IMPORT || finding.ours() != null
-            && occasion.names(finding.ours().line().replaceFirst(".*?(\\w+) *[(=;{].*", "$1")) : isAtLine;
+        if (finding.yours() != null && occasion.names(finding.place())) {
+            return true;
+        }
+        var name = finding.ours() == null ? "?" : finding.ours().line().replaceFirst(".*?(\\w+) *[(={;].*", "$1");
+        return is(Occasion.Kind.COMPILE_ERROR) && (finding.kind() == Finding.Kind.IMPORT
+            || Stream.of("variable ", "method ", "constructor ", "class ").anyMatch(kind -> occasion.names(kind + name)));
     }
 
     /** A name that we don't have is a typo if it doesn't compile, and the reader's own idea if it does. */
@@ -145,7 +157,7 @@ final class ComparisonText {
 
     /** Returns the tasks that the reader has typed, with those nearest to the failure first. */
     private Stream<String> tasks() {
-        return book.tasks().keySet().stream().filter(task -> !position.yours(task).isEmpty() && !is(Occasion.Kind.COMPILE_ERROR))
+        return book.tasks().keySet().stream().filter(task -> position.isAnswer(task) && !is(Occasion.Kind.COMPILE_ERROR))
             .sorted(Comparator.comparing((String task) -> !isInStackTrace(task))
                 .thenComparing(task -> occasion.orderOf(book.tasks().get(task)) != 0)
                 .thenComparingInt(task -> Math.abs(book.tasks().get(task).lab() - lab))

@@ -63,12 +63,23 @@ final class Position {
     }
 
     private int distance(String member, Code one, Code other) {
-        return compared(member, one).distanceTo(compared(member, other));
+        return book.tasks().containsKey(member) ? signature(one).distanceTo(signature(other)) : one.distanceTo(other);
     }
 
     /** Returns only the signature if the member is a task. */
     Code compared(String member, Code code) {
-        return book.tasks().containsKey(member) && !code.isEmpty() ? code.statements().get(0) : code;
+        return isAnswer(member) || book.tasks().containsKey(member) && yours(member).isEmpty() ? signature(code) : code;
+    }
+
+    private static Code signature(Code method) {
+        return method.isEmpty() ? method : method.statements().get(0);
+    }
+
+    /** True if the reader writes this method's body. A task can replace a given method, which is compared until then. */
+    boolean isAnswer(String member) {
+        var ours = ours(member);
+        return book.tasks().containsKey(member) && !yours(member).isEmpty()
+            && (ours.code().isEmpty() || book.pieces().get(ours.index()).isTask());
     }
 
     private boolean isPresent(int index) {
@@ -79,7 +90,9 @@ final class Position {
     private boolean isBegun(int index) {
         return book.changedBy(index).isEmpty() || book.changedBy(index).stream().anyMatch(member -> {
             var after = book.versionAt(member, index).code();
-            return distance(member, yours(member), after) < distance(member, book.versionAt(member, index - 1).code(), after);
+            var before = book.versionAt(member, index - 1).code();
+            return book.pieces().get(index).isTask() ? !yours(member).isEmpty() && yours(member).distanceTo(before) > 0
+                : distance(member, yours(member), after) < distance(member, before, after);
         });
     }
 

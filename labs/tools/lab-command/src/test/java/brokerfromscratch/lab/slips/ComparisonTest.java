@@ -134,6 +134,15 @@ class ComparisonTest {
     }
 
     @Test
+    @DisplayName("compares a given method until a task replaces it")
+    void beforeTask() throws IOException {
+        project = OURS.programAfter(36, 2);
+        edit("Election", "> voters / 2", ">= voters / 2");
+
+        assertThat(afterFailureOf(36, 2)).contains(">= voters / 2").doesNotContain("answer in hasMajority");
+    }
+
+    @Test
     @DisplayName("puts the failing step before older differences, and fits on a screen")
     void olderDifferences() throws IOException {
         project = OURS.programAfter(33, 2);
@@ -150,6 +159,8 @@ class ComparisonTest {
     void earlierRelease() throws IOException {
         project = OURS.programAfter(33, 1);
         edit("Journal", "tryLock(Long.MAX_VALUE - 1, 1, false)", "tryLock()");
+        edit("Partition", "var batches =", "if (offset < 0 || offset > endOffset()) { "
+            + "throw Errors.OFFSET_OUT_OF_RANGE.exception(); } var batches =");
         assertThat(afterFailureOf(33, 1)).contains(MATCHES, "earlier release");
 
         edit("Journal", "tryLock() ==", "tryLock() !=");
@@ -176,7 +187,7 @@ class ComparisonTest {
             project = theirs.programAfter(piece);
 
             assertThat(afterFailureOf(piece.lab(), piece.step())).as(piece.name()).doesNotContain("ours ")
-                .containsAnyOf(MATCHES, "You haven't reached");
+                .containsAnyOf(MATCHES, "You haven't reached piece " + (piece.number() + 1) + " yet");
         }
     }
 
