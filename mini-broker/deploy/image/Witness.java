@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -21,6 +22,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.serialization.IntegerDeserializer;
 import org.apache.kafka.common.serialization.IntegerSerializer;
 
@@ -84,11 +86,20 @@ public final class Witness {
         print(tally.toString());
         var isFlawless = group.get() && tally.isFlawless();
         if (isFlawless) {                                        // otherwise the topic is evidence
-            try (var admin = Admin.create(settings)) {
-                admin.deleteTopics(List.of(topic)).all().get();
-            }
+            deleteTopic();
         }
         return isFlawless;
+    }
+
+    private void deleteTopic() throws InterruptedException, ExecutionException {
+        try (var admin = Admin.create(settings)) {
+            admin.deleteTopics(List.of(topic)).all().get();
+        } catch (ExecutionException e) {
+            if (!(e.getCause() instanceof UnsupportedVersionException)) {
+                throw e;
+            }
+            print(topic + " stays, because this broker doesn't offer DeleteTopics");
+        }
     }
 
     private void writeWhile(IntPredicate continues) throws InterruptedException {
