@@ -66,7 +66,8 @@ final class Navigation {
         return "<details%s><summary>%s</summary>\n<ol>\n%s%s%s</ol></details>\n".formatted(open ? " open" : "",
             Html.escaped(part.title()), unnumbered(part.opening(), "Where we are", here),
             part.chapters().stream().map(chapter -> chapter(chapter, here)).collect(Collectors.joining()),
-            unnumbered(part.questions(), "Questions", here)
+            (part.buildsTheSmallBroker() ? unnumbered(Sources.ON_KUBERNETES, "On Kubernetes", here) : "")
+                + unnumbered(part.questions(), "Questions", here)
                 + (part.buildsTheSmallBroker() ? unnumbered(ProgramFiles.PAGE, "The finished program", here) : ""));
     }
 

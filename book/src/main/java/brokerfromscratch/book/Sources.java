@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 record Sources(Path root, Course course) {
     /** The title of the pages that follow the part on production. They have no lab, so they belong to none of its parts. */
     static final String ENDING = "Your application in production";
+    /** Follows the last chapter on the small broker. */
+    static final Path ON_KUBERNETES = Path.of("book", "own-broker-on-kubernetes.adoc");
 
     private static final List<String> FIRST_PAGES = List.of("index.adoc", "preface.adoc", "playground.adoc");
     private static final List<String> ENDING_PAGES = List.of("take-it-to-work.adoc", "streams-in-production.adoc");
@@ -39,7 +41,8 @@ record Sources(Path root, Course course) {
     /** Returns the pages that a part can have, whether their files exist or not. */
     static Stream<Path> pagesOf(Course.Part part) {
         var chapters = part.chapters().stream().flatMap(Sources::chapterAndLab);
-        var last = part.buildsTheSmallBroker() ? Stream.of(part.questions(), ProgramFiles.PAGE) : Stream.of(part.questions());
+        var last = part.buildsTheSmallBroker() ? Stream.of(ON_KUBERNETES, part.questions(), ProgramFiles.PAGE)
+            : Stream.of(part.questions());
         return Stream.of(Stream.of(part.opening()), chapters, last).flatMap(pages -> pages);
     }
 
@@ -90,7 +93,7 @@ record Sources(Path root, Course course) {
         var pages = new ArrayList<>(adocs("book"));
         Stream.of(FIRST_PAGES, ENDING_PAGES, List.of("README.adoc", "outline.adoc", "manuals.adoc")).map(this::existing)
             .forEach(pages::removeAll);
-        pages.remove(ProgramFiles.PAGE);
+        pages.removeAll(List.of(ON_KUBERNETES, ProgramFiles.PAGE));
         return pages;
     }
 
