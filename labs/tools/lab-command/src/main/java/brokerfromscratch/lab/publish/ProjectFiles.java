@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -13,6 +14,9 @@ import java.util.regex.Pattern;
 final class ProjectFiles {
     /** Stands in the template for the version that follows this text in the course's own pom. */
     private static final Pattern VERSION = Pattern.compile("@([\\w.-]+)@");
+    /** Listed by name, because a learner may keep a cluster's credentials in the same folder. */
+    private static final List<String> DEPLOY = List.of("deploy/Dockerfile", "deploy/my-broker.yaml",
+        "deploy/clients/Dockerfile", "deploy/clients/clients.yaml", "deploy/clients/client.sh");
 
     private ProjectFiles() {}
 
@@ -26,6 +30,11 @@ final class ProjectFiles {
         for (var name : new String[] {"one", "node-1", "node-2", "node-3"}) {
             var file = "config/" + name + ".properties";
             files.put(file, Files.readAllBytes(lab.home().resolve(file)));
+        }
+        for (var file : DEPLOY) {
+            if (Files.exists(lab.home().resolve(file))) {
+                files.put(file, Files.readAllBytes(lab.home().resolve(file)));
+            }
         }
         return files;
     }

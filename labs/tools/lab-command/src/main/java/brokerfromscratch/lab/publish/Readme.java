@@ -183,7 +183,8 @@ final class Readme {
         page.paragraph("You need a JDK, 17 or newer, and Maven.");
         page.paragraph("```\nmvn -q package\njava -jar target/my-broker.jar config/one.properties\n```");
         page.paragraph("That file has the address for clients.%s", lab.compareTo("36") < 0 ? ""
-            : " For a cluster, start it three times, with `config/node-1.properties` and its two siblings.");
+            : " For a cluster, start it three times, with `config/node-1.properties` and its two siblings."
+                + " The `deploy` folder has a Dockerfile and a manifest for three nodes on Kubernetes.");
     }
 
     private void printed(List<String> output) {

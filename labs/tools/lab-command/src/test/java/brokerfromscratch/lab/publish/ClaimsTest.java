@@ -74,6 +74,7 @@ class ClaimsTest {
 
         assertThat(new String(files.get("pom.xml"), UTF_8)).doesNotContain("@", "brokerfromscratch", "<parent>")
             .containsPattern("kafka-clients</artifactId>\\s*<version>\\d+\\.\\d+\\.\\d+<");
-        assertThat(files).containsKey("config/node-3.properties");
+        assertThat(files).containsKeys("config/node-3.properties", "deploy/Dockerfile", "deploy/my-broker.yaml",
+            "deploy/clients/Dockerfile", "deploy/clients/clients.yaml", "deploy/clients/client.sh");
     }
 }
