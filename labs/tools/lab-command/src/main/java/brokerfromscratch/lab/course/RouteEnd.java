@@ -10,6 +10,9 @@ public record RouteEnd(LearnerContext context, Route route) {
 
     /** Returns what the learner can do after this route, apart from showing their work. */
     public List<Offer> offers() {
+        if (route.isFromScratch() && !route.isFinished(context.progress())) {
+            return List.of();                   // its eight labs fill the first screen
+        }
         var offers = new ArrayList<>(route.then());
         context.course().afterRoute(context.progress()).filter(lab -> !route.isFromScratch())
             .ifPresent(lab -> offers.add(new Offer("start " + lab, "a broker of your own")));

@@ -28,6 +28,9 @@ routes:
   labs: ["31", "32", "33", "34", "35", "36", "37", "38"]
   end: check 38 --exam
   shows: the examination kills, pauses and cuts off the nodes of a small broker that you have built from an empty file
+  then:
+    - {command: book own-broker-on-kubernetes, purpose: a real deployment}
+    - {command: start 02, purpose: "Kafka's design in labs 02, 13 and 15"}
 
 # The whole course, in teaching order. A lab that exists says more of itself in labs/NN-name/lab.yaml.
 # Each one under `labs` is a LayerLab, and each one under `ownBroker` is an OwnBrokerLab.

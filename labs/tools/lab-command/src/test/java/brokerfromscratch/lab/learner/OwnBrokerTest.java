@@ -218,7 +218,9 @@ class OwnBrokerTest {
         assertThat(course.firstScreen()).contains("-> the finale", "lab check 38 --exam");
 
         ProgressUpdate.examinationPassed(context);
-        assertThat(course.firstScreen()).contains("done; to repeat it", "--publish").doesNotContain("->");
+        assertThat(course.firstScreen()).contains("done; to repeat it", "--publish").doesNotContain("->")
+            .containsSubsequence("lab book own-broker-on-kubernetes", "labs 02, 13 and 15", "lab start 02");
+        assertThat(course.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
     }
 
     @Test
