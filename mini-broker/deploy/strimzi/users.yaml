@@ -61,3 +61,17 @@ spec:
         operations: [Create, Read, Write]
       - resource: {type: transactionalId, name: counts-, patternType: prefix}
         operations: [Write]
+---
+# For the check before a drain. Kafka lists only the topics that a user may describe, so this one may describe them all.
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaUser
+metadata:
+  name: on-call
+  labels: {strimzi.io/cluster: fleet}
+spec:
+  authentication: {type: scram-sha-512}
+  authorization:
+    type: simple
+    acls:
+      - resource: {type: topic, name: "*"}
+        operations: [Describe, DescribeConfigs]
