@@ -44,6 +44,8 @@ final class Programs implements AutoCloseable {
             "-cp", System.getProperty("java.class.path"), Main.class.getName());
         builder.command().addAll(List.of(arguments));
         builder.environment().keySet().removeIf(name -> name.matches("KAFKA_.*|ROCKSDB_.*|LEAVE_GROUP|HTTP_INTERFACE"));
+        // On a busy machine, a JVM that has just started can need more than the producer's ten seconds to connect.
+        builder.environment().put("KAFKA_MAX_BLOCK_MS", String.valueOf(Topics.TIMEOUT.toMillis()));
         builder.environment().putAll(variables);
         var process = builder.directory(folder.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
         started.add(process);
