@@ -41,6 +41,12 @@ record Environment(Map<String, String> variables) {
         return variables.keySet().stream().filter(name -> name.startsWith(PREFIX) && !isKnown(setting(name))).sorted().toList();
     }
 
+    /** Returns the variables with a client's prefix, such as {@code KAFKA_PRODUCER_ACKS}. A plain client ignores them. */
+    List<String> prefixed() {
+        return variables.keySet().stream().filter(name -> name.startsWith(PREFIX) && isKnown(setting(name)))
+            .filter(name -> CLIENT_SETTINGS.keySet().stream().anyMatch(setting(name)::startsWith)).sorted().toList();
+    }
+
     private static String setting(String variable) {
         return variable.substring(PREFIX.length()).toLowerCase(Locale.ROOT).replace('_', '.');
     }

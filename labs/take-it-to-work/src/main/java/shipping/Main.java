@@ -37,6 +37,7 @@ public final class Main {
         Without HOST:PORT, the address is in KAFKA_BOOTSTRAP_SERVERS.
         All commands read further settings from variables, such as KAFKA_SECURITY_PROTOCOL.""";
     private static final List<String> COMMANDS = List.of("topics", "send", "save", "monitor", "alarms", "serve", "witness");
+    private static final List<String> STREAMS_COMMANDS = List.of("alarms", "serve");
     private static final Environment ENVIRONMENT = new Environment(System.getenv());
 
     private Main() {}
@@ -62,6 +63,10 @@ public final class Main {
         }
         // Only a warning, because other programs have such variables, too: KAFKA_HOME, for example.
         ENVIRONMENT.unknown().forEach(name -> System.err.println("WARN " + name + " is not a setting of Kafka. Is it misspelt?"));
+        if (!STREAMS_COMMANDS.contains(words.get(1))) {
+            ENVIRONMENT.prefixed().forEach(name -> System.err.println("WARN " + name + " is ignored, because only Kafka Streams"
+                + " understands a client's prefix. Leave it out: KAFKA_ACKS instead of KAFKA_PRODUCER_ACKS, for example."));
+        }
         run(words.get(0), words.get(1), words.subList(2, words.size()));
     }
 

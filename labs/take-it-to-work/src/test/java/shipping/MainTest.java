@@ -20,7 +20,9 @@ class MainTest {
         var address = cluster.bootstrapServers();
         try (var programs = new Programs(folder)) {
             assertThat(programs.start(Map.of("KAFKA_AKCS", "1"), address, "topics").awaitExit(0)).contains("WARN KAFKA_AKCS");
-            programs.start(Map.of(), address, "send", "c7", "-18").awaitExit(0);
+            var linger = Map.of("KAFKA_PRODUCER_LINGER_MS", "1", "KAFKA_LINGER_MS", "1");
+            assertThat(programs.start(linger, address, "send", "c7", "-18").awaitExit(0))
+                .contains("WARN KAFKA_PRODUCER_LINGER_MS is ignored").doesNotContain("WARN KAFKA_LINGER_MS");
             assertThat(programs.start(Map.of(), address, "send", "c7", "-18.5").awaitExit(0)).contains("not a whole number");
             programs.start(Map.of(), address, "send", "c7", "-17").awaitExit(0);
 
