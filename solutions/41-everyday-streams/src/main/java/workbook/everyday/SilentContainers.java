@@ -43,6 +43,7 @@ final class SilentContainers {
     private static final class Detector extends ContextualProcessor<String, Reading, String, String> {
         private final Timeouts timeouts;
         private KeyValueStore<String, LastSeen> store;
+        private long startedMs;
 
         Detector(Timeouts timeouts) {
             this.timeouts = timeouts;
@@ -52,6 +53,7 @@ final class SilentContainers {
         public void init(ProcessorContext<String, String> context) {
             super.init(context);
             store = context.getStateStore(STORE);
+            startedMs = context.currentSystemTimeMs();
             context.schedule(timeouts.tick(), PunctuationType.WALL_CLOCK_TIME, this::scan);
         }
 
@@ -76,7 +78,12 @@ final class SilentContainers {
             }
         }
 
+        // tag::inspect[]
         private void inspect(String container, LastSeen last, long nowMs) {
+            var restored = last.arrivedMs() < startedMs;
+            if (restored && nowMs - startedMs < timeouts.silence().toMillis()) {
+                return;     // readings from our own downtime may still be waiting
+            }
             var silentMs = nowMs - last.arrivedMs();
             if (!last.reported() && silentMs >= timeouts.silence().toMillis()) {
                 var alarm = Watchdog.silentSince(last.measured());
@@ -87,6 +94,7 @@ final class SilentContainers {
                 store.delete(container);
             }
         }
+        // end::inspect[]
         // end::scan[]
     }
     // end::step3
