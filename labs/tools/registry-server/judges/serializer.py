@@ -29,14 +29,12 @@ def main(url: str, brokers: str) -> None:
     admin = AdminClient({"bootstrap.servers": brokers})
     admin.create_topics([NewTopic(topic, 1)])[topic].result()
 
-    # tag::serializer[]
     def client() -> SchemaRegistryClient:       # a new one each time, so that its cache answers nothing
         return SchemaRegistryClient({"url": url})
 
     producer = Producer({"bootstrap.servers": brokers})
     producer.produce(topic, AvroSerializer(client(), old)({"container": "c7", "celsius": -18}, context))
     producer.produce(topic, AvroSerializer(client(), new)({"container": "c8", "humidity": 65, "celsius": 4}, context))
-    # end::serializer[]
     expect("both records are written", producer.flush(30), 0)
     expect("the serializer has registered two versions", client().get_versions(subject), [1, 2])
 

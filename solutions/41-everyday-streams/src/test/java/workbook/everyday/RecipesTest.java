@@ -146,19 +146,20 @@ class RecipesTest {
                 Stores.inMemoryWindowStore("seen", ttl, ttl, false),
                 Serdes.String(), Serdes.Boolean()));
 
-        var unique = JsonReadings.byContainer(readings).processValues(
+        var unique = readings.processValues(
                 () -> new ContextualFixedKeyProcessor<String, Reading, Reading>() {
                     @Override
                     public void process(FixedKeyRecord<String, Reading> record) {
                         WindowStore<String, Boolean> seen = context().getStateStore("seen");
-                        if (seen.fetch(record.key(), record.timestamp()) == null) {
-                            seen.put(record.key(), true, record.timestamp());
+                        var container = record.value().container();
+                        if (seen.fetch(container, record.timestamp()) == null) {
+                            seen.put(container, true, record.timestamp());
                             context().forward(record);
                         }
                     }
                 }, "seen");
         // end::deduplicate[]
-        unique.mapValues(reading -> reading.celsius().toString()).to("unique");
+        JsonReadings.byContainer(unique).mapValues(reading -> reading.celsius().toString()).to("unique");
         try (var driver = new StreamDriver("recipes", builder.build())) {
             send(driver, "c-1", "10:20", 1);
             send(driver, "c-1", "10:00", 2);
