@@ -185,8 +185,9 @@
     lines: 2
 
   - name: disconnect
-    file: Redirect.java
-    from: "produce.acks() == 0"
+    file: Broker.java
+    from: "var isStored ="
+    to: "if (!isStored)"
 
 3:
   - name: commit-gives-up

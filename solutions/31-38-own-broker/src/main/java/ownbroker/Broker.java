@@ -1,10 +1,13 @@
 package ownbroker;
 
+import java.util.Set;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
+import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ProduceRequest;
+import org.apache.kafka.common.requests.ProduceResponse;
 
 /** Passes each request to the code for its kind, which returns a response or throws an error. */
 final class Broker {
@@ -36,6 +39,12 @@ final class Broker {
             response = request.refusal(e);
         }
         if (request.body() instanceof ProduceRequest produce && produce.acks() == 0) {
+            // This producer reads no response, so only a closed connection tells it of an error.
+            var isStored = response instanceof ProduceResponseData data
+                && new ProduceResponse(data).errorCounts().keySet().equals(Set.of(Errors.NONE));
+            if (!isStored) {
+                throw new ApiException("Disconnecting a producer with acks=0 after an error.");
+            }
             return null;
         }
         return request.respond(response);

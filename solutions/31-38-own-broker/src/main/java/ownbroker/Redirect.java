@@ -5,7 +5,6 @@ import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
-import org.apache.kafka.common.requests.ProduceRequest;
 
 /** Sends clients from a follower to the leader. */
 final class Redirect {
@@ -21,10 +20,6 @@ final class Redirect {
 
     /** Returns the error that means "ask another node" for this kind of request. */
     static ApiMessage responseTo(Request request) {
-        // This producer reads no response, so only a closed connection makes it look again.
-        if (request.body() instanceof ProduceRequest produce && produce.acks() == 0) {
-            throw Errors.NOT_LEADER_OR_FOLLOWER.exception("Disconnecting a producer with acks=0.");
-        }
         var error = switch (request.api()) {
             case PRODUCE, FETCH, LIST_OFFSETS -> Errors.NOT_LEADER_OR_FOLLOWER;
             case CREATE_TOPICS, DELETE_TOPICS -> Errors.NOT_CONTROLLER;

@@ -59,6 +59,20 @@ class OneOfThreeTest {
     }
 
     @Test
+    @DisplayName("disconnects such a producer after an error in one partition, even as the only node")
+    void acksZeroToUnknownTopic(@TempDir Path folder) throws IOException {
+        nodes.close();
+        nodes = new Nodes(folder, 1);
+        nodes.start();
+        var data = new ProduceRequestData().setAcks((short) 0);
+        data.topicData().add(new ProduceRequestData.TopicProduceData().setName("absent")
+            .setPartitionData(List.of(new ProduceRequestData.PartitionProduceData())));
+
+        assertThatThrownBy(() -> ask(new ProduceRequest(data, (short) 7))).isInstanceOf(EOFException.class);
+        awaitOutput("Disconnecting a producer with acks=0");
+    }
+
+    @Test
     @DisplayName("reports a short message and a short answer, and keeps running")
     void shortMessages() throws IOException {
         assertThatThrownBy(() -> exchange(nodes.voterPort(1), new byte[1])).isInstanceOf(EOFException.class);
