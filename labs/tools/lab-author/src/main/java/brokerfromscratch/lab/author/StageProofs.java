@@ -98,6 +98,9 @@ record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine) {
     Proof stubFails(Piece task) throws IOException {
         var unsolved = lab.pieces().withBodies(each -> each.equals(task) ? each.task().stub() : each.task().body());
         var source = new OwnBrokerSource(unsolved.programAfter(task.lab(), task.step()));
+        if (RulesRun.LABS.contains(lab.lab())) {
+            return rulesFail("the stub of " + task.name() + " fails the quick tests", source, task.task().method());
+        }
         var report = run(source, null, Set.of(CheckJob.step(task.step())));
         var isRed = report.checks().stream().anyMatch(check -> check.status() == Status.FAILED);
         return new Proof("the stub of " + task.name() + " fails step " + task.step(), isRed ? List.of() : inWords(report));
@@ -160,11 +163,7 @@ record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine) {
         var mistake = Catalogue.read(places).mistakes().get(name);
         var sentence = "%s is caught with \"%s\"".formatted(name, mistake.message());
         if (mistake.caughtBy().equals(RulesRun.OPTION)) {
-            var lines = new ArrayList<String>();
-            try (var tests = new RulesRun(lab.repository(), lab.check())) {
-                var exitCode = tests.run(lab.lab(), withMistake(name).writeTo(work().resolve("sources")), lines::add);
-                return new Proof(sentence, exitCode == 1 && lines.toString().contains(mistake.message()) ? List.of() : lines);
-            }
+            return rulesFail(sentence, withMistake(name), mistake.message());
         }
         if (mistake.caughtBy().startsWith(SCHEDULE)) {
             var failure = failureOfExamination(withMistake(name), mistake.caughtBy().substring(SCHEDULE.length()));
@@ -174,6 +173,14 @@ record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine) {
         var isCaught = report.check(mistake.caughtBy()).filter(check -> check.status() == Status.FAILED)
             .filter(check -> (check.message() + " " + check.suspicion()).contains(mistake.message())).isPresent();
         return new Proof(sentence, isCaught ? List.of() : inWords(report));
+    }
+
+    private Proof rulesFail(String sentence, OwnBrokerSource source, String message) throws IOException {
+        var lines = new ArrayList<String>();
+        try (var tests = new RulesRun(lab.repository(), lab.check())) {
+            var exitCode = tests.run(lab.lab(), source.writeTo(work().resolve("sources")), lines::add);
+            return new Proof(sentence, exitCode == 1 && lines.toString().contains(message) ? List.of() : lines);
+        }
     }
 
     /** Returns what the examination has printed, in one line, or nothing unless it has failed. */
