@@ -46,6 +46,19 @@ class GuidedWayTest {
         assertSame(program.files(), PIECES.programAfter(lab + 1, 0), "at the end");
     }
 
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("chapters")
+    @DisplayName("have tasks and two challenges, and show our answer to a task only in its fold")
+    void tasks(String chapter) throws IOException {
+        var html = Files.readString(SITE.resolve("chapters/" + chapter + ".html"));
+        var unfolded = html.replaceAll("(?s)<details class=\"answer\">(?:(?!</details>|<figure).)*+<figure.*?</figure>", "");
+
+        assertThat(html.split("sidebarblock challenge-task")).as("the parts around the challenges").hasSize(3);
+        assertThat(PIECES.all()).filteredOn(piece -> piece.isTask() && piece.lab() == labOf(chapter)).isNotEmpty()
+            .allSatisfy(piece -> assertThat(unfolded).withFailMessage("%s needs a box and a folded answer", piece.name())
+                .contains("id=\"task-" + piece.name() + "\"").doesNotContain("id=\"answer-" + piece.name() + "\""));
+    }
+
     @Test
     @DisplayName("show each finished file once, below a heading that the contents link")
     void finished() throws IOException {
