@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,6 +19,11 @@ record Sources(Path root, Course course) {
 
     private static final List<String> FIRST_PAGES = List.of("index.adoc", "preface.adoc", "playground.adoc");
     private static final List<String> ENDING_PAGES = List.of("take-it-to-work.adoc", "streams-in-production.adoc");
+    /** Background, exercises, help at work, teaching, and then the references. */
+    private static final List<String> BACK_PAGES = List.of("when-to-use-kafka.adoc", "why-kafka-is-fast.adoc",
+        "then-and-now.adoc", "word-count-in-three-terminals.adoc", "one-hour-in-jshell.adoc", "connect.adoc", "errors.adoc",
+        "runbooks.adoc", "learning-with-an-assistant.adoc", "teaching.adoc", "grading.adoc", "jshell.adoc", "protocol.adoc",
+        "further-reading.adoc", "glossary.adoc");
 
     static Sources of(Path root) throws IOException {
         return new Sources(root, Course.read(root.resolve("book/outline.adoc")));
@@ -88,12 +94,13 @@ record Sources(Path root, Course course) {
         return existing(ENDING_PAGES);
     }
 
-    /** Returns the pages that have no fixed position. */
+    /** Returns the pages at the back. One that {@code BACK_PAGES} doesn't name comes first. */
     List<Path> appendices() throws IOException {
         var pages = new ArrayList<>(adocs("book"));
         Stream.of(FIRST_PAGES, ENDING_PAGES, List.of("README.adoc", "outline.adoc", "manuals.adoc")).map(this::existing)
             .forEach(pages::removeAll);
         pages.removeAll(List.of(ON_KUBERNETES, ProgramFiles.PAGE));
+        pages.sort(Comparator.comparing(page -> BACK_PAGES.indexOf(page.getFileName().toString())));
         return pages;
     }
 
