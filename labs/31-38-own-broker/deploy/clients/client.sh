@@ -9,8 +9,6 @@ MAX_LINES=9000      # about half an hour, because the broker never frees a recor
 # A Service can briefly forward to a pod that's gone. By default, a client waits 10 to 30 seconds for such a connection.
 CONNECT_MS=2000
 CONNECT=socket.connection.setup.timeout.max.ms=$CONNECT_MS
-# A JoinGroup request to a dead machine waits for max.poll.interval.ms, which is five minutes by default.
-GROUP="session.timeout.ms=10000 max.poll.interval.ms=30000"
 
 tool() {
     main=$1; shift
@@ -59,7 +57,7 @@ case ${1:-} in
     write)      shift; echo "$*" | produce ;;
     read)       consume $INPUT | uniq -c ;;
     word-count) exec $JAVA -Dorg.slf4j.simpleLogger.defaultLogLevel=error -cp /opt/lab-command.jar \
-                    wordcount.WordCountApplication $BROKERS $CONNECT $GROUP ;;
+                    wordcount.WordCountApplication $BROKERS $CONNECT session.timeout.ms=10000 ;;
     counts)     consume $OUTPUT --formatter-property print.key=true \
                     --formatter-property value.deserializer=org.apache.kafka.common.serialization.LongDeserializer \
                     | awk -F '\t' 'NF == 2 { last[$1] = $2 } END { for (word in last) print word "=" last[word] }' | sort ;;
