@@ -27,12 +27,13 @@ public final class ReaderAnswers {
         return theirs(task).errorLine();
     }
 
-    /** Returns true if the project has this task's method, and it's neither the stub nor an exact copy of ours. */
+    /** Returns true if the project has this task's method, and it isn't the stub, a copy of ours, or what the task replaces. */
     public boolean has(Piece task) {
         var ours = methodOf(task);
+        var replaced = parse(task.before().text()).counterpartOf(ours).map(Member::code).orElse("");
         return theirs(task).counterpartOf(ours)
             .filter(answer -> !answer.code().contains(task.task().stub().get(0).strip()) && !answer.text().equals(ours.text()))
-            .isPresent();
+            .filter(answer -> !answer.code().equals(replaced)).isPresent();
     }
 
     /** Returns our program with the reader's answers to some tasks and stubs for others. A stub keeps our answer's imports. */
