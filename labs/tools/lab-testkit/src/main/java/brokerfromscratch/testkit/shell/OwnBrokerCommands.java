@@ -65,7 +65,7 @@ public final class OwnBrokerCommands {
         return lastLeader;
     }
 
-    /** Prints a remark if this node has led three that copy their data but can't fail over safely yet. */
+    /** Prints a remark if this node was the leader of a cluster that replicates but can't fail over safely yet. */
     static void remarkOnLossOf(int id) {
         if (id == lastLeader && ShellCommands.cluster().brokerIds().size() > 1 && !LaterFeature.REPLICATION.isMissing()) {
             LaterFeature.FAIL_OVER.remarkIfMissing();
