@@ -67,7 +67,7 @@
         <dependency>
           <groupId>brokerfromscratch</groupId>
           <artifactId>mini-broker-junit</artifactId>
-          <version>9-SNAPSHOT</version>
+          <version>10-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>

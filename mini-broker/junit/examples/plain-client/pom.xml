@@ -22,7 +22,7 @@
     <dependency>
       <groupId>brokerfromscratch</groupId>
       <artifactId>mini-broker-junit</artifactId>
-      <version>9-SNAPSHOT</version>
+      <version>10-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
     <dependency>
