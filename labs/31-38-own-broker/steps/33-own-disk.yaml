@@ -2,7 +2,8 @@ lab: "33"
 name: own-disk
 title: Records that survive
 packageName: ownbroker
-minutes: 190
+minutes: 210
+taskMinutes: 115
 learn: "keep records through a kill and a torn file, store a retry once, and let a Fetch wait"
 moment: "Your broker is killed twice under load, and each acknowledged reading is there once."
 
@@ -10,7 +11,8 @@ steps:
   - number: 1
     title: Survive a kill
     kind: core
-    minutes: 70
+    minutes: 75
+    taskMinutes: 25
     file: Journal.java, SingleNode.java, State.java
     hints:
       - level: question
@@ -28,7 +30,8 @@ steps:
   - number: 2
     title: Survive a torn file
     kind: core
-    minutes: 25
+    minutes: 35
+    taskMinutes: 30
     file: Journal.java
     hints:
       - level: question
@@ -49,7 +52,8 @@ steps:
   - number: 3
     title: Store a retry once
     kind: core
-    minutes: 40
+    minutes: 45
+    taskMinutes: 30
     file: Sequences.java, Partition.java
     hints:
       - level: question
@@ -71,7 +75,8 @@ steps:
   - number: 4
     title: Let a Fetch wait
     kind: core
-    minutes: 35
+    minutes: 40
+    taskMinutes: 15
     file: ReadRequests.java, State.java
     hints:
       - level: question

@@ -21,10 +21,11 @@ import java.util.List;
  *                    and the old files are saved
  * @param changes     one or two sentences for learners who know the edition before: what is different
  * @param minutes     for all of the lab: reading, core steps and the moment, as in the table of its chapter
+ * @param taskMinutes the same for a reader who writes only the tasks; 0 outside labs 31 to 38
  */
 @JsonIgnoreProperties("page")                    // in older clones, which `lab import` reads
 public record LabFile(String lab, String name, String title, String packageName, String learn, String moment,
-        List<Step> steps, Breaks breaks, int edition, String changes, int minutes) implements Serializable {
+        List<Step> steps, Breaks breaks, int edition, String changes, int minutes, int taskMinutes) implements Serializable {
 
     /**
      * A step. Its checks are in classes with {@code @Step(number)}.
@@ -36,9 +37,10 @@ public record LabFile(String lab, String name, String title, String packageName,
      * @param hints   each one gives away more; at least one has the level {@code idea}
      * @param yours   true if the learner writes the complete class in {@code file}, not only parts of it
      * @param without steps whose finished code is used while this step is checked
+     * @param taskMinutes planned for a reader who writes only the step's tasks; 0 outside labs 31 to 38
      */
     public record Step(int number, String title, Kind kind, int minutes, String file, String member, List<Hint> hints,
-            boolean yours, List<Integer> without) implements Serializable {
+            boolean yours, List<Integer> without, int taskMinutes) implements Serializable {
         public Step {
             hints = listOrEmpty(hints);
             without = listOrEmpty(without);

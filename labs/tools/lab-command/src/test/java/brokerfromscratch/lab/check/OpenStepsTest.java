@@ -22,10 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class OpenStepsTest {
     private static final LabFile LAB = new LabFile("98", "tally", "Tally", "tally", "to count", "It counts.", List.of(
-        new LabFile.Step(1, "Count", LabFile.Kind.core, 10, "Counter.java", null, List.of(), true, List.of(3)),
-        new LabFile.Step(2, "Add", LabFile.Kind.core, 10, "Tally.java", "add", List.of(), false, List.of()),
-        new LabFile.Step(3, "Show", LabFile.Kind.core, 10, "Report.java", "show", List.of(), false, List.of())), null,
-        1, null, 0);
+        new LabFile.Step(1, "Count", LabFile.Kind.core, 10, "Counter.java", null, List.of(), true, List.of(3), 0),
+        new LabFile.Step(2, "Add", LabFile.Kind.core, 10, "Tally.java", "add", List.of(), false, List.of(), 0),
+        new LabFile.Step(3, "Show", LabFile.Kind.core, 10, "Report.java", "show", List.of(), false, List.of(), 0)), null,
+        1, null, 0, 0);
     private static final String COUNTER = """
         package tally;
 

@@ -14,10 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("A report for the reader")
 class ReportTextTest {
     private static final LabFile LAB = new LabFile("98", "tally", "Tally", "tally", "to count", "It counts.", List.of(
-        new LabFile.Step(1, "Count", LabFile.Kind.core, 10, "Tally.java", "count", List.of(), false, List.of()),
-        new LabFile.Step(2, "Count more", LabFile.Kind.core, 10, "Tally.java", "count", List.of(), false, List.of()),
-        new LabFile.Step(3, "Count all", LabFile.Kind.stretch, 10, "Tally.java", "count", List.of(), false, List.of())),
-        null, 1, null, 0);
+        new LabFile.Step(1, "Count", LabFile.Kind.core, 10, "Tally.java", "count", List.of(), false, List.of(), 0),
+        new LabFile.Step(2, "Count more", LabFile.Kind.core, 10, "Tally.java", "count", List.of(), false, List.of(), 0),
+        new LabFile.Step(3, "Count all", LabFile.Kind.stretch, 10, "Tally.java", "count", List.of(), false, List.of(), 0)),
+        null, 1, null, 0, 0);
 
     @TempDir
     private Path home;

@@ -18,9 +18,9 @@ public final class SmallLab {
     private static final Charset OF_PATHS = Charset.forName(System.getProperty("sun.jnu.encoding", "US-ASCII"));
     private static final String FOLDER = OF_PATHS.newEncoder().canEncode('\u00e9') ? "my caf\u00e9" : "my caf";
     private static final LabFile FILE = new LabFile("98", "tally", "Tally", "tally", "to count", "It counts.", List.of(
-        new LabFile.Step(1, "Count", LabFile.Kind.core, 10, "Tally.java", "count", List.of(), false, List.of()),
-        new LabFile.Step(2, "Count more", LabFile.Kind.core, 10, "Tally.java", "count", List.of(), false, List.of())),
-        null, 1, null, 0);
+        new LabFile.Step(1, "Count", LabFile.Kind.core, 10, "Tally.java", "count", List.of(), false, List.of(), 0),
+        new LabFile.Step(2, "Count more", LabFile.Kind.core, 10, "Tally.java", "count", List.of(), false, List.of(), 0)),
+        null, 1, null, 0, 0);
     private static final String SIGNATURES = """
         tally.Tally\tpublic final class tally.Tally\tTally.java:3
         tally.Tally\tpublic int count(int)\tTally.java:5

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("The learner's progress")
 class ProgressTest {
     private static final LabFile LAB = new LabFile("02", "segments", "Segments", "minibroker.segment", "", "",
-        List.of(step(1, LabFile.Kind.core), step(2, LabFile.Kind.core), step(3, LabFile.Kind.stretch)), null, 1, null, 0);
+        List.of(step(1, LabFile.Kind.core), step(2, LabFile.Kind.core), step(3, LabFile.Kind.stretch)), null, 1, null, 0, 0);
 
     @TempDir
     private Path root;
@@ -165,6 +165,6 @@ class ProgressTest {
     }
 
     private static LabFile.Step step(int number, LabFile.Kind kind) {
-        return new LabFile.Step(number, "Step", kind, 5, "A.java", "a", List.of(), false, List.of());
+        return new LabFile.Step(number, "Step", kind, 5, "A.java", "a", List.of(), false, List.of(), 0);
     }
 }
