@@ -73,7 +73,6 @@
     file: SingleNode.java
     from: "private final Journal journal"
     to: "ApiMessage commit("
-    runs: true
     replaces: |
 
       SingleNode(Settings settings, State state) {
@@ -101,7 +100,6 @@
   - name: replay
     file: SingleNode.java
     from: "synchronized (state)"
-    runs: true
 
   - name: delete
     file: Topics.java
@@ -121,26 +119,55 @@
     file: Versions.java
     from: "DELETE_TOPICS"
 
+  - name: commit-entry
+    file: SingleNode.java
+    from: "> commitEntry("
+    task: true
+    alternative: |
+      try {
+          return entry.applyTo(state);
+      } finally {
+          journal.append(entry);
+          journal.force();
+      }
+
 2:
-  - name: torn-length
-    file: Journal.java
-    from: "if (length < 0"
-
-  - name: torn-crc
-    file: Journal.java
-    from: "if (header.getInt(0)"
-    runs: true
-
   - name: cut-tail
     file: Journal.java
     from: "if (file.length() > end())"
-    runs: true
 
   - name: failing-entry
     file: Entry.java
     from: "try {"
     replaces: |
       return Optional.of(state.apply(Request.parse(request)));
+
+  - name: intact-entries
+    file: Journal.java
+    from: "void findEntries()"
+    replaces: |
+      private void findEntries() throws IOException {
+          while (end() + HEADER_BYTES <= file.length()) {
+              var header = bytesBetween(end(), end() + HEADER_BYTES);
+              var length = header.getInt(LENGTH_AT);
+              var place = new Place(end(), end() + HEADER_BYTES + length, header.getInt(TERM_AT));
+              places.add(place);
+          }
+      }
+    task: true
+    alternative: |
+      for (var left = file.length(); left >= HEADER_BYTES; left = file.length() - end()) {
+          file.seek(end() + LENGTH_AT);
+          var size = HEADER_BYTES + Integer.toUnsignedLong(file.readInt());
+          if (size > Math.min(left, Integer.MAX_VALUE)) {
+              break;
+          }
+          var bytes = bytesBetween(end(), end() + size);
+          if (crcOf(bytes) != bytes.getInt(0)) {
+              break;
+          }
+          places.add(new Place(end(), end() + size, bytes.getInt(TERM_AT)));
+      }
 
 3:
   - name: sequences
@@ -149,10 +176,6 @@
   - name: remember
     file: Sequences.java
     from: "void remember("
-
-  - name: require-next
-    file: Sequences.java
-    from: "void requireNext("
 
   - name: partition-has-sequences
     file: Partition.java
@@ -175,6 +198,22 @@
           }
       }
       return Optional.empty();
+
+  - name: require-next
+    file: Sequences.java
+    from: "void requireNext("
+    task: true
+    alternative: |
+      if (!batch.hasProducerId()) {
+          return;
+      }
+      var expected = 0;
+      for (var stored : fromSameProducer(batch)) {
+          expected = (stored.lastSequence() + 1) & Integer.MAX_VALUE;
+      }
+      if (batch.baseSequence() != expected) {
+          throw Errors.OUT_OF_ORDER_SEQUENCE_NUMBER.exception("expected " + expected);
+      }
 
 4:
   - name: await

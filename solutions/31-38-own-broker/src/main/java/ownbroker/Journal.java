@@ -93,6 +93,7 @@ final class Journal {
         return ByteBuffer.wrap(bytes);
     }
 
+    /** Fills {@code places} with the entries that a crash has left intact. */
     private void findEntries() throws IOException {
         while (end() + HEADER_BYTES <= file.length()) {
             var header = bytesBetween(end(), end() + HEADER_BYTES);

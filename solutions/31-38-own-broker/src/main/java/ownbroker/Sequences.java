@@ -43,7 +43,7 @@ final class Sequences {
             .findFirst();
     }
 
-    /** Throws unless this batch comes directly after its producer's last one. */
+    /** Throws if storing this batch, which is no known retry, would break its producer's order. */
     void requireNext(RecordBatch batch) {
         var last = fromSameProducer(batch).peekLast();
         var next = last == null ? 0 : DefaultRecordBatch.incrementSequence(last.lastSequence(), 1);

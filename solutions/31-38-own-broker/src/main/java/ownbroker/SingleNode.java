@@ -2,11 +2,12 @@ package ownbroker;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/** A cluster of one node. It writes each change to the journal, and then applies it. */
+/** A cluster of one node. It keeps its changes in a journal, and replays them at startup. */
 final class SingleNode implements Cluster {
     private final State state;
     private final Journal journal;
@@ -26,9 +27,14 @@ final class SingleNode implements Cluster {
     @Override
     public ApiMessage commit(Request request) {
         var entry = new Entry(0, request.bytes());
+        return commitEntry(entry).orElseThrow(Errors.UNKNOWN_SERVER_ERROR::exception);
+    }
+
+    /** Makes a change. The client gets the returned response, and relies on it from then on. */
+    private Optional<ApiMessage> commitEntry(Entry entry) {
         journal.append(entry);
         journal.force();
-        return entry.applyTo(state).orElseThrow(Errors.UNKNOWN_SERVER_ERROR::exception);
+        return entry.applyTo(state);
     }
 
     @Override
