@@ -10,7 +10,10 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.CreateTopicsRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.utils.Utils;
@@ -20,32 +23,47 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirDeletionStrategy;
 
 /** Builds the situation of a test, and describes it if the test fails. A journal is written as the terms of its entries. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class Scenario {
     /** Longer than any election timeout, and longer than support lasts. */
     static final long LONG_MS = 4_000;
+    private static final String STUB = "Your turn: ";
 
     private final List<String> story = new ArrayList<>();
     private final List<Yours> journals = new ArrayList<>();
     @RegisterExtension
     private final TestExecutionExceptionHandler storyFirst = (context, thrown) -> {
+        if (isStub(thrown.getCause())) {
+            var method = thrown.getCause().getMessage().substring(STUB.length());
+            throw new AssertionError("This test needs " + method + ", a task that is still open.", thrown.getCause());
+        }
         if (thrown instanceof AssertionError) {
             var message = String.join("\n", story) + "\n    " + thrown.getMessage();
             throw new AssertionError(message.strip(), Objects.requireNonNullElse(thrown.getCause(), thrown));
         }
         throw thrown;
     };
-    @TempDir
+    /** If a constructor throws, its journal stays open, and Windows cannot delete it. */
+    @TempDir(deletionStrategy = TempDirDeletionStrategy.IgnoreFailures.class)
     private Path folder;
 
     /** Windows cannot delete an open file. */
     @AfterEach
     void closeJournals() throws IOException {
         for (var journal : journals) {
-            journal.read("file", Closeable.class).close();
+            close(journal);
         }
+    }
+
+    static void close(Yours journal) throws IOException {
+        journal.read("file", Closeable.class).close();
+    }
+
+    private static boolean isStub(Throwable thrown) {
+        return thrown instanceof UnsupportedOperationException && String.valueOf(thrown.getMessage()).startsWith(STUB);
     }
 
     void tell(String format, Object... arguments) {
@@ -69,14 +87,42 @@ abstract class Scenario {
         }
     }
 
+    /** Returns the protocol's error that a call of your code throws, or NONE. Any other exception fails the test. */
+    static Errors errorOf(Runnable call) {
+        try {
+            call.run();
+            return Errors.NONE;
+        } catch (AssertionError e) {
+            if (e.getCause() instanceof ApiException error) {
+                return Errors.forException(error);
+            }
+            throw e;
+        }
+    }
+
+    Path newFolder() throws IOException {
+        return Files.createTempDirectory(folder, "node");
+    }
+
+    /** Returns the same journal, which is closed after the test. */
+    Yours closedLater(Yours journal) {
+        journals.add(journal);
+        return journal;
+    }
+
+    /** Returns the settings of a single broker. The given lines replace those with the same key. */
+    static Yours settings(Path data, String... more) throws IOException {
+        var lines = Stream.concat(Stream.of("node.id=1", "listeners=PLAINTEXT://127.0.0.1:9101",
+            "log.dirs=" + data.toString().replace('\\', '/')), Stream.of(more));
+        return Yours.create("Settings", Files.write(data.resolve("node.properties"), lines.toList()));
+    }
+
     /** No test opens the ports in these settings. */
     Yours settings(int id, int voters) throws IOException {
         Yours.need("Settings", "voters");
-        var data = Files.createTempDirectory(folder, "node");
         var addresses = IntStream.rangeClosed(1, voters).mapToObj(each -> each + "@127.0.0.1:920" + each).toList();
-        return Yours.create("Settings", Files.write(data.resolve("node.properties"), List.of("node.id=" + id,
-            "listeners=PLAINTEXT://127.0.0.1:910" + id, "log.dirs=" + data.toString().replace('\\', '/'),
-            "controller.quorum.voters=" + String.join(",", addresses))));
+        return settings(newFolder(), "node.id=" + id, "listeners=PLAINTEXT://127.0.0.1:910" + id,
+            "controller.quorum.voters=" + String.join(",", addresses));
     }
 
     /** Returns one of three nodes, without its threads. */
@@ -136,8 +182,7 @@ abstract class Scenario {
 
     Yours replication(String terms, int voters) throws IOException {
         Yours.need("Replication", "journalEnd");
-        var journal = Yours.create("Journal", Files.createTempDirectory(folder, "journal"));
-        journals.add(journal);
+        var journal = closedLater(Yours.create("Journal", newFolder()));
         entries(terms).forEach(entry -> journal.call("append", entry));
         return Yours.create("Replication", journal, Yours.create("State"), voters);
     }
@@ -168,9 +213,11 @@ abstract class Scenario {
             .map(term -> Yours.create("Entry", Integer.parseInt(term), request()).object()).toList();
     }
 
-    /** Returns a request that changes nothing: CreateTopics without a topic. */
-    static byte[] request() {
-        var request = new CreateTopicsRequest(new CreateTopicsRequestData(), (short) 4);
+    /** Returns the bytes of a CreateTopics request. Without a topic, it changes nothing. */
+    static byte[] request(String... topics) {
+        var data = new CreateTopicsRequestData();
+        Stream.of(topics).forEach(name -> data.topics().add(new CreatableTopic().setName(name).setNumPartitions(1)));
+        var request = new CreateTopicsRequest(data, (short) 4);
         return Utils.toArray(request.serializeWithHeader(new RequestHeader(request.apiKey(), request.version(), "test", 1)));
     }
 }

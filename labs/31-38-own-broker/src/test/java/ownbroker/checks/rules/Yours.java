@@ -6,6 +6,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.opentest4j.TestAbortedException;
@@ -49,6 +50,12 @@ record Yours(Object object, Object lock) {
         synchronized (lock) {
             return invoke(candidates, object.getClass().getSimpleName() + "." + method, object, arguments);
         }
+    }
+
+    static Object callStatic(String className, String method, Object... arguments) {
+        var candidates = Stream.of(type(className).getDeclaredMethods())
+            .filter(each -> each.getName().equals(method) && Modifier.isStatic(each.getModifiers()));
+        return invoke(candidates, className + "." + method, null, arguments);
     }
 
     /** Calls a method that returns another object of yours. */
