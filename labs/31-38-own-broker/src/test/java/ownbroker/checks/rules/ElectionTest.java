@@ -6,9 +6,11 @@ import java.util.List;
 import org.apache.kafka.common.Node;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Lab 36: messages and elections")
+@Tag("36")
 class ElectionTest extends Scenario {
     @Test
     @Order(1)
@@ -67,6 +69,7 @@ class ElectionTest extends Scenario {
 
     @Test
     @Order(5)
+    @Tag("36-vote")
     @DisplayName("a node votes for one candidate per term")
     void oneVote() throws IOException {
         var election = voter(settings(1, 3));
@@ -84,6 +87,7 @@ class ElectionTest extends Scenario {
 
     @Test
     @Order(6)
+    @Tag("36-vote")
     @DisplayName("giving a vote restarts the timer, and refusing one doesn't")
     void timer() throws IOException {
         var election = voter(settings(1, 3));
@@ -100,6 +104,7 @@ class ElectionTest extends Scenario {
 
     @Test
     @Order(7)
+    @Tag("36-recent-majority")
     @DisplayName("a candidate wins with more than half of all nodes")
     void majority() throws IOException {
         for (int voters = 3; voters <= 5; voters++) {
@@ -151,6 +156,7 @@ class ElectionTest extends Scenario {
 
     @Test
     @Order(10)
+    @Tag("36-recent-majority")
     @DisplayName("a leader stays exactly as long as a majority supports it")
     void stepsDown() throws IOException {
         Yours.need("Election", "SUPPORT_LASTS_MS");

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Lab 38: changing the leader")
+@Tag("38")
 class FailoverTest extends Scenario {
     @Test
     @Order(1)
@@ -21,6 +23,7 @@ class FailoverTest extends Scenario {
 
     @Test
     @Order(2)
+    @Tag("38-has-committed")
     @DisplayName("a node is ready when it has applied all that earlier leaders committed")
     void ready() throws IOException {
         var node = follower("1 1");
@@ -39,6 +42,7 @@ class FailoverTest extends Scenario {
 
     @Test
     @Order(3)
+    @Tag("38-is-newer")
     @DisplayName("a voter refuses a candidate that may lack a committed entry")
     void staleCandidate() throws IOException {
         compare("1 1 1", "1 1", true, "The voter's last entry may be committed.");
@@ -50,6 +54,7 @@ class FailoverTest extends Scenario {
 
     @Test
     @Order(4)
+    @Tag("38-is-newer")
     @DisplayName("a voter accepts every other candidate")
     void goodCandidate() throws IOException {
         compare("1 2", "1 2", false, "If equal journals refused each other, a healthy cluster could elect nobody.");

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Lab 37: copying and committing")
+@Tag("37")
 class ReplicationTest extends Scenario {
     @Test
     @Order(1)
@@ -45,6 +47,7 @@ class ReplicationTest extends Scenario {
 
     @Test
     @Order(4)
+    @Tag("37-on-refused")
     @DisplayName("a leader finds the end of a short journal quickly")
     void shortJournal() throws IOException {
         var why = "The follower's answer says where its journal ends, and it might lack a million entries.";
@@ -54,6 +57,7 @@ class ReplicationTest extends Scenario {
 
     @Test
     @Order(5)
+    @Tag("37-on-refused")
     @DisplayName("a leader goes back to where two different journals agree")
     void differentJournal() throws IOException {
         var why = "Each refusal must lead to an earlier start, however long the follower's journal is.";
@@ -63,6 +67,7 @@ class ReplicationTest extends Scenario {
 
     @Test
     @Order(6)
+    @Tag("37-on-refused")
     @DisplayName("a follower that refuses no longer counts as a copy")
     void refusalForgets() throws IOException {
         var leader = leader("1 1 1", 3);
@@ -76,6 +81,7 @@ class ReplicationTest extends Scenario {
 
     @Test
     @Order(7)
+    @Tag("37-on-accepted")
     @DisplayName("after a YES, the leader continues where that excerpt ended")
     void continues() throws IOException {
         var leader = leader("1 1 1", 3);
@@ -89,6 +95,7 @@ class ReplicationTest extends Scenario {
 
     @Test
     @Order(8)
+    @Tag("37-on-accepted")
     @DisplayName("two of three nodes commit an entry, and its client gets the response")
     void commits() throws IOException {
         var leader = leader("1 1", 3);
@@ -103,6 +110,7 @@ class ReplicationTest extends Scenario {
 
     @Test
     @Order(9)
+    @Tag("37-on-accepted")
     @DisplayName("four or five nodes need three copies")
     void largerCluster() throws IOException {
         for (int voters = 4; voters <= 5; voters++) {
@@ -119,6 +127,7 @@ class ReplicationTest extends Scenario {
 
     @Test
     @Order(10)
+    @Tag("37-on-accepted")
     @DisplayName("an old entry is committed only together with a new one (figure 8)")
     void figure8() throws IOException {
         var leader = leader("1 2 4", 3);
