@@ -2,21 +2,19 @@ package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.check.RulesRun;
-import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OpenTodo;
+import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.ReaderAnswers;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Performs {@code lab start --tasks}: the learner gets our program at the end of a step and writes only its tasks. */
 public record TaskStart(OwnBrokerLab lab, int step, LearnerContext context) {
     /** @param catchesUp true to replace the answers of earlier steps that aren't green */
     public void run(boolean catchesUp) throws IOException {
-        var answers = new ReaderAnswers(lab.pieces(), project());
-        var tasks = lab.pieces().all().stream().filter(Piece::isTask).filter(task -> isEarlier(task) || isCurrent(task)).toList();
+        var answers = new ReaderAnswers(lab.pieces(), OwnBrokerSource.read(lab.sourceRoot()).files());
+        var tasks = lab.pieces().tasks().stream().filter(task -> isEarlier(task) || isCurrent(task)).toList();
         if (!catchesUp) {
             tasks.forEach(task -> requireReadable(task, answers));
         }
@@ -35,12 +33,6 @@ public record TaskStart(OwnBrokerLab lab, int step, LearnerContext context) {
                 LearnerContext.type("start", lab.lab(), step, "--tasks --ours"));
         }
         sayWhatToWrite(tasks.stream().filter(this::isCurrent).toList());
-    }
-
-    private Map<String, String> project() {
-        var root = lab.sourceRoot();
-        return MarkedLayer.sourceFiles(root).stream().collect(Collectors.toMap(file -> MarkedLayer.name(root, file),
-            file -> String.join("\n", OpenTodo.linesOf(file)).replace("\uFEFF", "") + "\n"));
     }
 
     private void requireReadable(Piece task, ReaderAnswers answers) {
@@ -72,11 +64,11 @@ public record TaskStart(OwnBrokerLab lab, int step, LearnerContext context) {
     }
 
     private boolean isEarlier(Piece piece) {
-        return piece.lab() < number() || piece.lab() == number() && piece.step() < step;
+        return piece.compareToStep(number(), step) < 0;
     }
 
     private boolean isCurrent(Piece piece) {
-        return piece.lab() == number() && piece.step() == step;
+        return piece.compareToStep(number(), step) == 0;
     }
 
     private int number() {

@@ -1,16 +1,18 @@
 package brokerfromscratch.lab.marks;
 
+import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.Folders;
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Our broker of labs 31 to 38, at some point of its construction.
+ * A broker of labs 31 to 38: the learner's, or ours at some point of its construction.
  *
  * @param files texts by their path below {@code src/main/java}, with slashes
  */
@@ -27,6 +29,17 @@ public record OwnBrokerSource(Map<String, String> files) {
         }
         """));
     private static final int LINES_AROUND = 3;
+
+    /** Reads the Java files below a folder such as {@code src/main/java}, in whatever encoding an editor has saved them. */
+    public static OwnBrokerSource read(Path sources) throws IOException {
+        var files = new TreeMap<String, String>();
+        for (var file : MarkedLayer.sourceFiles(sources)) {
+            if (file.toString().endsWith(".java")) {
+                files.put(MarkedLayer.name(sources, file), EditorText.decoded(Files.readAllBytes(file)));
+            }
+        }
+        return new OwnBrokerSource(files);
+    }
 
     /** Returns these sources with one file changed. */
     public OwnBrokerSource with(String name, String text) {

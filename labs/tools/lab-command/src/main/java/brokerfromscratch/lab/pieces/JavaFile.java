@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 public record JavaFile(List<String> importable, List<String> code) {
     public static final String PACKAGE = "ownbroker";
 
+    static final Pattern STRING_OR_COMMENT = Pattern.compile("\"[^\"\n]*\"|//.*|(?s:/\\*.*?\\*/)");
+
     private static final Pattern IMPORT = Pattern.compile("(?m)^import (.*);");
-    private static final Pattern STRING_OR_COMMENT = Pattern.compile("\"[^\"\n]*\"|//.*|(?s:/\\*.*?\\*/)");
     private static final Pattern SIMPLE_NAME = Pattern.compile("(?<![\\w.])[A-Z]\\w*");
 
     static JavaFile parse(String text, Stream<String> earlierImports) {

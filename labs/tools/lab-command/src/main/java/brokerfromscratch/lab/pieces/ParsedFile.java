@@ -12,10 +12,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
@@ -23,12 +26,70 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
 /**
- * The imports and members of a Java file, as text that can be moved to another file.
+ * The text of a Java file with its syntax tree.
  *
- * @param members   those of its top-level classes, without any that has a syntax error
- * @param errorLine the line of the first syntax error, if there is one
+ * @param errorLine the line of the first syntax error, or 0. After an error, the tree is only javac's best guess
  */
-record ParsedFile(List<String> imports, List<Member> members, Optional<Long> errorLine) {
+public record ParsedFile(String text, CompilationUnitTree unit, SourcePositions positions, int errorLine) {
+    public static ParsedFile of(String text) {
+        return of(List.of(text)).get(0);
+    }
+
+    /** Parses the files of a program, and keeps their names and their order. */
+    public static Map<String, ParsedFile> of(Map<String, String> texts) {
+        var parsed = of(List.copyOf(texts.values())).iterator();
+        var files = new LinkedHashMap<String, ParsedFile>();
+        texts.keySet().forEach(name -> files.put(name, parsed.next()));
+        return files;
+    }
+
+    /** Parses many texts in one call, because starting javac takes longer than parsing. */
+    public static List<ParsedFile> of(List<String> texts) {
+        if (texts.isEmpty()) {
+            return List.of();
+        }
+        var compiler = ToolProvider.getSystemJavaCompiler();
+        var problems = new DiagnosticCollector<JavaFileObject>();
+        var sources = IntStream.range(0, texts.size()).mapToObj(index -> forJavac(index + ".java", texts.get(index))).toList();
+        try (var manager = compiler.getStandardFileManager(problems, null, null)) {
+            var task = (JavacTask) compiler.getTask(null, manager, problems, List.of("-proc:none", "-Xmaxerrs", "100000"),
+                null, sources);
+            var files = new ArrayList<ParsedFile>();
+            for (var unit : task.parse()) {
+                files.add(new ParsedFile(texts.get(files.size()), unit, Trees.instance(task).getSourcePositions(),
+                    firstError(problems, sources.get(files.size()))));
+            }
+            return files;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static JavaFileObject forJavac(String name, String text) {
+        return new SimpleJavaFileObject(URI.create("text:/" + name), JavaFileObject.Kind.SOURCE) {
+            @Override
+            public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+                return text;
+            }
+        };
+    }
+
+    private static int firstError(DiagnosticCollector<JavaFileObject> problems, JavaFileObject source) {
+        return problems.getDiagnostics().stream()
+            .filter(problem -> problem.getKind() == Diagnostic.Kind.ERROR && problem.getSource() == source)
+            .mapToInt(problem -> (int) problem.getLineNumber()).findFirst().orElse(0);
+    }
+
+    /** Returns the offset of a tree's first character. */
+    public int start(Tree tree) {
+        return (int) positions.getStartPosition(unit, tree);
+    }
+
+    /** Returns the offset after a tree's last character, or -1 if javac has made the tree up. */
+    public int end(Tree tree) {
+        return (int) positions.getEndPosition(unit, tree);
+    }
+
     /**
      * @param parameters a method's parameter types, or null for a field or a class
      * @param text       as it was typed
@@ -44,39 +105,17 @@ record ParsedFile(List<String> imports, List<Member> members, Optional<Long> err
         }
     }
 
-    static ParsedFile of(String text) {
-        var source = new SimpleJavaFileObject(URI.create("text:/File.java"), JavaFileObject.Kind.SOURCE) {
-            @Override
-            public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-                return text;
-            }
-        };
-        var problems = new DiagnosticCollector<JavaFileObject>();
-        var task = (JavacTask) ToolProvider.getSystemJavaCompiler()
-            .getTask(null, null, problems, List.of("-proc:none"), null, List.of(source));
-        try {
-            var unit = task.parse().iterator().next();
-            var errors = problems.getDiagnostics().stream().filter(each -> each.getKind() == Diagnostic.Kind.ERROR).toList();
-            return new ParsedFile(unit.getImports().stream().map(each -> each.toString().strip()).toList(),
-                membersOf(text, unit, Trees.instance(task).getSourcePositions(), errors),
-                errors.stream().map(Diagnostic::getLineNumber).findFirst());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    List<String> imports() {
+        return unit.getImports().stream().map(each -> each.toString().strip()).toList();
     }
 
-    private static List<Member> membersOf(String text, CompilationUnitTree unit, SourcePositions positions,
-            List<? extends Diagnostic<?>> errors) {
+    List<Member> members() {
         var members = new ArrayList<Member>();
         var classes = unit.getTypeDecls().stream().filter(ClassTree.class::isInstance).map(ClassTree.class::cast);
-        for (var tree : classes.flatMap(type -> type.getMembers().stream()).toList()) {
-            var start = (int) positions.getStartPosition(unit, tree);
-            var end = (int) positions.getEndPosition(unit, tree);
-            if (start < end && errors.stream().noneMatch(error -> start <= error.getPosition() && error.getPosition() <= end)) {
-                var parameters = tree instanceof MethodTree method
-                    ? method.getParameters().stream().map(each -> String.valueOf(each.getType())).toList() : null;
-                members.add(new Member(nameOf(tree), parameters, text.substring(start, end), tree.toString()));
-            }
+        for (var tree : classes.flatMap(type -> type.getMembers().stream()).filter(each -> start(each) < end(each)).toList()) {
+            var parameters = tree instanceof MethodTree method
+                ? method.getParameters().stream().map(each -> String.valueOf(each.getType())).toList() : null;
+            members.add(new Member(nameOf(tree), parameters, text.substring(start(tree), end(tree)), tree.toString()));
         }
         return members;
     }
@@ -92,6 +131,6 @@ record ParsedFile(List<String> imports, List<Member> members, Optional<Long> err
 
     /** Returns the member with the same name and parameter types. */
     Optional<Member> counterpartOf(Member other) {
-        return members.stream().filter(other::hasSignatureOf).findFirst();
+        return members().stream().filter(other::hasSignatureOf).findFirst();
     }
 }

@@ -20,6 +20,21 @@ public record Piece(int lab, int step, int number, String name, String file, int
         return task != null;
     }
 
+    /** Returns a name that is unique in all labs, such as {@code 33-original}. */
+    public String id() {
+        return lab + "-" + name;
+    }
+
+    /** Returns the file's path below {@code src/main/java}. */
+    public String path() {
+        return JavaFile.PACKAGE + "/" + file;
+    }
+
+    /** Returns a negative number if this piece comes before that step, 0 if it is part of it, and otherwise a positive one. */
+    public int compareToStep(int otherLab, int otherStep) {
+        return lab != otherLab ? Integer.compare(lab, otherLab) : Integer.compare(step, otherStep);
+    }
+
     /** Returns the change that replaces this task's stub with its body. */
     public Piece answer() {
         return new Piece(lab, step, number, name, file, task.bodyIn(after.code()), task.stub(), task.body(), runs, after, null);

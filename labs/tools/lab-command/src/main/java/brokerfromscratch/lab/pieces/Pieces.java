@@ -94,7 +94,11 @@ public record Pieces(Map<String, JavaFile> first, List<Piece> all) {
     }
 
     public List<Piece> of(int lab, int step) {
-        return all.stream().filter(piece -> piece.lab() == lab && piece.step() == step).toList();
+        return all.stream().filter(piece -> piece.compareToStep(lab, step) == 0).toList();
+    }
+
+    public List<Piece> tasks() {
+        return all.stream().filter(Piece::isTask).toList();
     }
 
     public Piece named(int lab, String name) {
@@ -104,7 +108,7 @@ public record Pieces(Map<String, JavaFile> first, List<Piece> all) {
 
     /** Returns the program at the end of a step. Step 0 stands for the beginning of the lab. */
     public Map<String, String> programAfter(int lab, int step) {
-        return programOf(all.stream().filter(piece -> piece.lab() < lab || piece.lab() == lab && piece.step() <= step));
+        return programOf(all.stream().filter(piece -> piece.compareToStep(lab, step) <= 0));
     }
 
     public Map<String, String> programAfter(Piece piece) {

@@ -23,8 +23,8 @@ public final class ReaderAnswers {
     }
 
     /** Returns the line of a syntax error in the task's file. After one, an answer can be overlooked. */
-    public Optional<Long> syntaxErrorNear(Piece task) {
-        return theirs(task).errorLine();
+    public Optional<Integer> syntaxErrorNear(Piece task) {
+        return Optional.of(theirs(task).errorLine()).filter(line -> line > 0);
     }
 
     /** Returns true if the project has this task's method, and it isn't the stub, a copy of ours, or what the task replaces. */
@@ -32,7 +32,7 @@ public final class ReaderAnswers {
         var ours = methodOf(task);
         var replaced = parse(task.before().text()).counterpartOf(ours).map(Member::code).orElse("");
         return theirs(task).counterpartOf(ours)
-            .filter(answer -> !answer.code().contains(task.task().stub().get(0).strip()) && !answer.text().equals(ours.text()))
+            .filter(answer -> !task.task().isOpenIn(answer.code()) && !answer.text().equals(ours.text()))
             .filter(answer -> !answer.code().equals(replaced)).isPresent();
     }
 

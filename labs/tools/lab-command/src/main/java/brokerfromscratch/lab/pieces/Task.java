@@ -11,6 +11,9 @@ import java.util.stream.Stream;
  * @param alternative another correct body, which proves that the rest of the program doesn't depend on ours
  */
 public record Task(List<String> signature, List<String> body, List<String> alternative) {
+    /** The start of the message that a stub throws. The method's name follows. */
+    public static final String YOUR_TURN = "Your turn: ";
+
     private static final int BODY_INDENT = 8;
     private static final String END = "    }";
 
@@ -39,7 +42,13 @@ public record Task(List<String> signature, List<String> body, List<String> alter
 
     /** Returns the body that the reader starts with. */
     public List<String> stub() {
-        return bodyOf("throw new UnsupportedOperationException(\"Your turn: " + method() + "\");");
+        return bodyOf("throw new UnsupportedOperationException(\"" + YOUR_TURN + method() + "\");");
+    }
+
+    /** Returns true if some code still throws this task's stub, whatever else it does. A stub in a comment doesn't count. */
+    public boolean isOpenIn(String code) {
+        var message = '"' + YOUR_TURN + method() + '"';
+        return JavaFile.STRING_OR_COMMENT.matcher(code).results().anyMatch(found -> found.group().equals(message));
     }
 
     /** Returns the index of the body's first line, or -1 if the code doesn't contain this method unchanged. */
