@@ -2,11 +2,13 @@ package brokerfromscratch.lab.check;
 
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.check.Problem.Kind;
 import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.marks.SourceInMemory;
+import brokerfromscratch.lab.marks.SourceLimits;
 import com.sun.source.util.JavacTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,14 +24,13 @@ import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /**
  * Compiles Java sources, and copies manifests. In the same process, the second compilation takes a tenth of the first. Old class
- * files are deleted before.
+ * files are deleted before. A source beyond the {@link SourceLimits} gets a compile error.
  */
 public final class Compilation implements AutoCloseable {
     private static final boolean IS_17 = Runtime.version().feature() == 17;
@@ -75,21 +76,6 @@ public final class Compilation implements AutoCloseable {
         return compile(sourceRoots, texts, classPath, output, (task, elements) -> Optional.empty()).errors();
     }
 
-    /** A text under the name of a file, so that messages lead to that file. */
-    private static final class Text extends SimpleJavaFileObject {
-        private final String text;
-
-        private Text(Path file, String text) {
-            super(file.toUri(), Kind.SOURCE);
-            this.text = text;
-        }
-
-        @Override
-        public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-            return text;
-        }
-    }
-
     /**
      * @param declared examines the declarations before errors in method bodies are reported, because a changed declaration can
      *                 cause errors in other places
@@ -103,12 +89,16 @@ public final class Compilation implements AutoCloseable {
                 if (isManifest(text.getKey())) {
                     Files.writeString(copyOf(text.getKey(), output), text.getValue());
                 } else {
-                    sources.add(new Text(text.getKey(), text.getValue()));
+                    sources.add(new SourceInMemory(text.getKey(), text.getValue()));
                 }
             }
             var others = sourceRoots.stream().flatMap(root -> MarkedLayer.sourceFiles(root).stream())
                 .collect(Collectors.toCollection(ArrayList::new));
             others.removeAll(texts.keySet());
+            var tooLarge = SourceLimits.ofSize(others, texts);
+            if (tooLarge.isPresent()) {
+                return refused(tooLarge.get());
+            }
             for (var manifest : others.stream().filter(Compilation::isManifest).toList()) {
                 Files.copy(manifest, copyOf(manifest, output), StandardCopyOption.REPLACE_EXISTING);
             }
@@ -123,7 +113,7 @@ public final class Compilation implements AutoCloseable {
             files.setLocationFromPaths(StandardLocation.ANNOTATION_PROCESSOR_PATH, List.of());
             files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(output));
             var problems = new DiagnosticCollector<JavaFileObject>();
-            var task = (JavacTask) compiler.getTask(null, files, problems, options(), null, sources);
+            var task = (JavacTask) compiler.getTask(Writer.nullWriter(), files, problems, options(), null, sources);
             return compile(task, problems, declared);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -132,7 +122,10 @@ public final class Compilation implements AutoCloseable {
 
     private static Outcome compile(JavacTask task, DiagnosticCollector<JavaFileObject> problems,
             DeclarationCheck declared) throws IOException {
-        task.parse();
+        var tooDeep = SourceLimits.parse(task);
+        if (tooDeep.isPresent()) {
+            return refused(tooDeep.get());
+        }
         if (errors(problems).isEmpty()) {
             var elements = task.analyze();
             var problem = declared.at(task, elements);
@@ -144,6 +137,10 @@ public final class Compilation implements AutoCloseable {
             task.generate();
         }
         return new Outcome(Optional.empty(), errors(problems));
+    }
+
+    private static Outcome refused(SourceLimits.Excess excess) {
+        return new Outcome(Optional.empty(), List.of(new Refusal(excess)));
     }
 
     private static List<Diagnostic<? extends JavaFileObject>> errors(DiagnosticCollector<JavaFileObject> problems) {

@@ -55,6 +55,10 @@ final class CompileError {
     }
 
     private static List<String> inFull(Diagnostic<? extends JavaFileObject> error, Path relativeTo) {
+        if (error instanceof Refusal refusal) {
+            var excess = refusal.excess();
+            return List.of(shown(excess.file(), relativeTo) + (excess.line() > 0 ? ":" + excess.line() : ""), excess.reason());
+        }
         var lines = new ArrayList<String>();
         if (error.getSource() != null) {
             var file = Path.of(error.getSource().toUri());
