@@ -1,7 +1,5 @@
 seen: "Every request for a vote restarts the timer"
-step: 2
-file: Election.java
+task: vote
 replace: "return votedFor == candidate;"
-with: "restartTimer();\n        return votedFor == candidate;"
-caughtBy: "--rules"
+with: "restartTimer();\nreturn votedFor == candidate;"
 message: "The refusal restarted the timer"

@@ -1,7 +1,5 @@
 seen: "A YES commits entries that were appended after the excerpt was sent"
-step: 1
-file: Replication.java
+task: on-accepted
 replace: "commitUpTo(sent.end());"
 with: "commitUpTo(size());"
-caughtBy: "--rules"
 message: "Only the leader has the third"

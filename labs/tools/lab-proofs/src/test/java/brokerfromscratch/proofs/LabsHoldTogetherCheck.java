@@ -55,6 +55,13 @@ class LabsHoldTogetherCheck {
 
     @Test
     @Tag("long")
+    @DisplayName("of Part VIII have quick tests that accept two answers to each task, and reject its stub and wrong answers")
+    void ownBrokerTasks() throws IOException, InterruptedException {
+        lab("author", "stages", "--only", "tasks");
+    }
+
+    @Test
+    @Tag("long")
     @DisplayName("of Part VIII can be finished with other answers to all tasks")
     void ownBrokerAlternatives() throws IOException, InterruptedException {
         lab("author", "stages", "38", "--only", "alternatives");

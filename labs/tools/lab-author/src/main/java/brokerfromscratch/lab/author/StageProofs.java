@@ -13,6 +13,7 @@ import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.RulesRun;
 import brokerfromscratch.lab.check.Status;
+import brokerfromscratch.lab.check.Verdict;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
@@ -33,7 +34,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The proofs of one of the labs 31 to 38. */
-record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine) {
+record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine, RulesRun tests) {
     private static final int MAX_MINUTES = 210;
     private static final int MAX_LINES_OF_CODE = 1_600;
     private static final String SCHEDULE = "--schedule ";
@@ -56,7 +57,7 @@ record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine) {
         require(Files.exists(places.slides()), "there is no deck", against);
         require(places.lab().minutes() <= MAX_MINUTES, "it takes more than " + MAX_MINUTES + " minutes", against);
         require(linesOfCode(ours) <= MAX_LINES_OF_CODE, "our broker has more than " + MAX_LINES_OF_CODE + " lines", against);
-        require(!mistakes().isEmpty(), "there is no mistake", against);
+        require(!mistakes().isEmpty(), "there is no mistake for the checks to catch", against);
         for (var name : mistakes()) {
             try {
                 withMistake(name);
@@ -91,19 +92,8 @@ record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine) {
         return lab.pieces().all().stream().filter(piece -> piece.lab() == Integer.parseInt(lab.lab())).toList();
     }
 
-    List<Piece> tasks() {
-        return pieces().stream().filter(Piece::isTask).toList();
-    }
-
-    Proof stubFails(Piece task) throws IOException {
-        var unsolved = lab.pieces().withBodies(each -> each.equals(task) ? each.task().stub() : each.task().body());
-        var source = new OwnBrokerSource(unsolved.programAfter(task.lab(), task.step()));
-        if (RulesRun.LABS.contains(lab.lab())) {
-            return rulesFail("the stub of " + task.name() + " fails the quick tests", source, task.task().method());
-        }
-        var report = run(source, null, Set.of(CheckJob.step(task.step())));
-        var isRed = report.checks().stream().anyMatch(check -> check.status() == Status.FAILED);
-        return new Proof("the stub of " + task.name() + " fails step " + task.step(), isRed ? List.of() : inWords(report));
+    List<Proof> tasks() throws IOException {
+        return new TaskProofs(lab, tests, work().resolve("sources")).prove();
     }
 
     /** Runs this lab's checks with the other answer to every task so far. */
@@ -155,8 +145,10 @@ record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine) {
             !wanted.isEmpty() && wanted.stream().allMatch(CheckResult::passed) ? List.of() : inWords(report));
     }
 
+    /** Returns the mistakes that are not wrong answers to tasks. */
     List<String> mistakes() {
-        return List.copyOf(Catalogue.read(places).mistakes().keySet());
+        var all = Catalogue.read(places).mistakes();
+        return all.keySet().stream().filter(name -> all.get(name).task() == null).toList();
     }
 
     Proof mistakeIsCaught(String name) throws IOException, InterruptedException {
@@ -176,11 +168,9 @@ record StageProofs(OwnBrokerLab lab, LabPlaces places, CheckEngine engine) {
     }
 
     private Proof rulesFail(String sentence, OwnBrokerSource source, String message) throws IOException {
-        var lines = new ArrayList<String>();
-        try (var tests = new RulesRun(lab.repository(), lab.check())) {
-            var exitCode = tests.run(lab.lab(), source.writeTo(work().resolve("sources")), lines::add);
-            return new Proof(sentence, exitCode == 1 && lines.toString().contains(message) ? List.of() : lines);
-        }
+        var report = tests.ofLab(source.writeTo(work().resolve("sources")), Integer.parseInt(lab.lab()));
+        var isCaught = report.has(Verdict.Kind.FAILED) && String.join("\n", report.lines()).contains(message);
+        return new Proof(sentence, isCaught ? List.of() : report.lines());
     }
 
     /** Returns what the examination has printed, in one line, or nothing unless it has failed. */

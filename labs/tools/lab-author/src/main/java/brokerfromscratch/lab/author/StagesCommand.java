@@ -6,6 +6,7 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.ExamRun;
+import brokerfromscratch.lab.check.RulesRun;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.main.AuthorTool;
 import brokerfromscratch.testkit.outside.KafkaAsProgram;
@@ -25,14 +26,15 @@ import picocli.CommandLine.Parameters;
     "and passes each step's checks as it is after that step, and each mistake is caught.",
     "The exit code is 1 if a proof fails."})
 public final class StagesCommand implements AuthorTool {
-    private enum Part { texts, pieces, before, after, moment, stubs, alternatives, mistake, mistakes, exam }
+    private enum Part { texts, pieces, before, after, moment, tasks, stubs, alternatives, mistake, mistakes, exam }
 
     @Parameters(paramLabel = "NN", arity = "0..*", description = "The numbers of labs (default: all).")
     private List<String> labs = List.of();
 
     @Option(names = "--only", paramLabel = "PART", split = ",",
         description = "Some of: texts, pieces, before, after, moment (of after, only this), mistakes, mistake (only the first), "
-            + "stubs (each task fails its step), alternatives (the other answers to all tasks pass), exam (of lab 38).")
+            + "tasks or stubs (the quick tests judge each task's answers, stub and wrong answers), "
+            + "alternatives (the other answers to all tasks pass the checks), exam (of lab 38).")
     private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.moment, Part.mistake, Part.exam));
 
     @Option(names = "--command", paramLabel = "COMMAND",
@@ -52,10 +54,12 @@ public final class StagesCommand implements AuthorTool {
         if (chosen.size() < labs.size()) {
             throw new WrongUse("this command is for labs 31 to 38. For the others: ./lab author verify");
         }
-        try (var engine = CheckEngine.open(Repository.ofThisCommand())) {
+        var first = chosen.get(0);
+        try (var engine = CheckEngine.open(first.repository());
+                var tests = new RulesRun(first.repository(), first.check(), first::pieces)) {
             for (var lab : chosen) {
                 terminal.say("%s", lab.folder());
-                prove(new StageProofs(lab, LabPlaces.of(lab), engine));
+                prove(new StageProofs(lab, LabPlaces.of(lab), engine, tests));
                 if (parts.contains(Part.exam) && lab.lab().equals(ExamRun.LAB)) {
                     var ours = lab.check().withSources(lab.finishedRoot());
                     holds &= new ExamRun(ours, apache == null ? command : commandForApache(), null)
@@ -91,10 +95,8 @@ public final class StagesCommand implements AuthorTool {
     }
 
     private void proveTasks(StageProofs proofs) throws IOException {
-        if (parts.contains(Part.stubs)) {
-            for (var task : proofs.tasks()) {
-                tell(proofs.stubFails(task));
-            }
+        if (parts.contains(Part.tasks) || parts.contains(Part.stubs) || parts.contains(Part.mistakes)) {
+            proofs.tasks().forEach(this::tell);
         }
         if (parts.contains(Part.alternatives)) {
             tell(proofs.alternativesPass());

@@ -1,75 +1,145 @@
 package brokerfromscratch.lab.check;
 
+import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.Folders;
-import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.check.QuickTest.Ending;
+import brokerfromscratch.lab.check.Verdict.Kind;
+import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.pieces.Pieces;
+import brokerfromscratch.lab.pieces.Task;
 import java.io.IOException;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
-import java.util.function.Consumer;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Runs the ungraded JUnit tests of the guided way's Raft. They open no socket and save no result, so they run in this process,
- * which is faster than a check. Each run loads the learner's classes anew.
+ * Runs the quick tests of labs 31 to 38, which it finds by their tags. It prints and saves nothing. The learner's code is compiled
+ * and run in another process, which is kept for the next call, so use one object per learner. Not thread-safe.
  */
 public final class RulesRun implements AutoCloseable {
     public static final String OPTION = "--rules";
-    public static final Set<String> LABS = Set.of("36", "37", "38");
-    public static final String DOES_NOT_COMPILE = "Your code does not compile yet";
-    private static final String PACKAGE = "ownbroker.checks.rules";
+    static final String PACKAGE = "ownbroker.checks.rules";
+    private static final Pattern STUB = Pattern.compile(Pattern.quote(Task.YOUR_TURN) + "\\s*(\\w+)");
 
-    private final Compilation compiler = new Compilation();
     private final Repository repository;
-    private final LabClassPath classPath;
+    private final Supplier<Pieces> pieces;
+    private final List<Path> libraries;
     private final Path work;
-    private final URLClassLoader tests;
+    private final RulesProcess process;
+    private Path sources;                           // of the last complete program
 
-    /** @param job a check of any of these labs, for its folders */
-    public RulesRun(Repository repository, CheckJob job) throws IOException {
+    /**
+     * @param job    a check of any of these labs, for its folders
+     * @param pieces is called often, and first on another thread, so that reading them overlaps with the first compilation
+     */
+    public RulesRun(Repository repository, CheckJob job, Supplier<Pieces> pieces) throws IOException {
+        CompletableFuture.runAsync(pieces::get);
+        var classPath = LabClassPath.of(repository);
+        var folder = Files.createDirectories(job.work().toAbsolutePath().resolve("rules"));
+        TemporaryFiles.deleteIn(folder);
         this.repository = repository;
-        classPath = LabClassPath.of(repository);
-        work = Files.createTempDirectory(Files.createDirectories(job.work()), "rules");
-        var classes = work.resolve("tests");
-        var errors = compiler.compile(List.of(job.checks().resolve(PACKAGE.replace('.', '/'))), classPath.thirdParty(), classes);
-        tests = new URLClassLoader(Folders.urls(Stream.concat(Stream.of(classes), classPath.thirdParty().stream()).toList()),
-            ClassLoader.getPlatformClassLoader());
-        if (!errors.isEmpty()) {
-            close();
-            throw new NotJudged("the tests do not compile:\n" + String.join("\n", CompileError.show(errors, repository.root())));
-        }
+        this.pieces = pieces;
+        libraries = classPath.forOwnBroker();
+        work = Files.createTempDirectory(folder, "run");
+        process = new RulesProcess(repository, classPath, job.checks().resolve(PACKAGE.replace('.', '/')), work);
     }
 
-    /** Tests the program in a source folder, reports line by line, and returns the exit code of {@code lab check}. */
-    public int run(String lab, Path sources, Consumer<String> out) throws IOException {
-        var classes = work.resolve("program");
-        var errors = compiler.compile(List.of(sources), classPath.forOwnBroker(), classes);
-        if (!errors.isEmpty()) {
-            out.accept(DOES_NOT_COMPILE);
-            CompileError.show(errors, repository.root()).forEach(line -> out.accept("  " + line));
-            return 1;
+    /** Runs all tests of a lab: those of its printed code, and those of its tasks. */
+    public RulesReport ofLab(Path sources, int lab) throws IOException {
+        var problem = compile(sources);
+        var tasks = pieces.get().tasks().stream().filter(task -> task.lab() == lab).toList();
+        Predicate<QuickTest> isOfPrintedCode = test -> test.tags().contains(String.valueOf(lab))
+            && tasks.stream().map(Piece::id).noneMatch(test.tags()::contains);
+        return test(problem, List.of(work.resolve("classes")), isOfPrintedCode, tasks);
+    }
+
+    /** Runs the tests of these tasks, which may be from several labs. */
+    public RulesReport ofTasks(Path sources, List<Piece> tasks) throws IOException {
+        return test(compile(sources), List.of(work.resolve("classes")), test -> false, tasks);
+    }
+
+    /**
+     * Tests the last complete program again with other method bodies. This is faster, because only these files are compiled.
+     *
+     * @param changed texts by their path below the source folder
+     */
+    public RulesReport ofVariant(Map<String, String> changed, List<Piece> tasks) throws IOException {
+        var classes = List.of(work.resolve("changed-classes"), work.resolve("classes"));
+        var problem = process.compile(Folders.fill(work.resolve("changed"), changed),
+            Stream.concat(Stream.of(classes.get(1)), libraries.stream()).toList(), classes.get(0));
+        return test(problem, classes, test -> false, tasks);
+    }
+
+    private Optional<Problem> compile(Path folder) throws IOException {
+        sources = folder;
+        return process.compile(folder, libraries, work.resolve("classes"));
+    }
+
+    private RulesReport test(Optional<Problem> problem, List<Path> classes, Predicate<QuickTest> isOfPrintedCode,
+            List<Piece> tasks) throws IOException {
+        var all = problem.isPresent() ? List.<QuickTest>of() : process.load(classes);
+        var verdicts = new ArrayList<Verdict>();
+        for (var test : all.stream().filter(isOfPrintedCode).toList()) {
+            verdicts.add(new Verdict(null, test.title(), List.of(run(test, null))));
         }
-        var usual = Thread.currentThread().getContextClassLoader();
-        try (var program = new URLClassLoader(Folders.urls(List.of(classes)), tests)) {
-            Thread.currentThread().setContextClassLoader(program);
-            return (int) tests.loadClass(PACKAGE + ".Report").getMethod("run", String.class, Consumer.class)
-                .invoke(null, lab, out);
-        } catch (ReflectiveOperationException e) {
-            throw new LabException("the tests could not run: " + Objects.requireNonNullElse(e.getCause(), e), e);
-        } finally {
-            Thread.currentThread().setContextClassLoader(usual);
+        for (var task : tasks) {
+            var tests = new ArrayList<Verdict.Test>();
+            for (var test : all.stream().filter(each -> each.tags().contains(task.id())).toList()) {
+                tests.add(run(test, task));
+                if (!process.isRunning() && tests.get(tests.size() - 1).kind() == Kind.FAILED) {
+                    break;                          // its other tests would probably reach the same endless loop
+                }
+            }
+            verdicts.add(new Verdict(task, Verdict.titleOf(task), tests));
         }
+        return new RulesReport(problem.map(Problem::lines).orElse(List.of()), verdicts);
+    }
+
+    private Verdict.Test run(QuickTest test, Piece taskOrNull) throws IOException {
+        var result = process.run(test);
+        if (result.ending() == Ending.SUCCESSFUL) {
+            return new Verdict.Test(test.title(), Kind.PASSED, List.of(), null);
+        }
+        var stub = stubIn(result.causes(), taskOrNull);
+        if (stub.isPresent()) {
+            var kind = isSame(stub.get(), taskOrNull) ? Kind.OPEN : Kind.NEEDS_TASK;
+            return new Verdict.Test(test.title(), kind, List.of(placeOf(stub.get())), stub.get());
+        }
+        var kind = result.ending() == Ending.ABORTED ? Kind.CANNOT_RUN : Kind.FAILED;
+        return new Verdict.Test(test.title(), kind, result.story(), null);
+    }
+
+    /** Two tasks may have methods of the same name, so the test's own task comes first. */
+    private Optional<Piece> stubIn(String text, Piece taskOrNull) {
+        return STUB.matcher(text).results()
+            .flatMap(found -> pieces.get().tasks().stream().filter(task -> task.task().method().equals(found.group(1))))
+            .min(Comparator.comparing(task -> !isSame(task, taskOrNull)));
+    }
+
+    private static boolean isSame(Piece task, Piece otherOrNull) {
+        return otherOrNull != null && task.id().equals(otherOrNull.id());
+    }
+
+    private String placeOf(Piece stub) throws IOException {
+        var file = sources.resolve(stub.path());
+        var lines = Files.isRegularFile(file) ? EditorText.decoded(Files.readAllBytes(file)).lines().toList() : List.<String>of();
+        var before = lines.stream().takeWhile(line -> !line.contains(Task.YOUR_TURN + stub.task().method() + "\"")).count();
+        return repository.show(file) + (before < lines.size() ? ":" + (before + 1) : "");
     }
 
     @Override
-    public void close() throws IOException {
-        compiler.close();
-        tests.close();
+    public void close() {
+        process.close();
         Folders.deleteIfPossible(work);
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.function.Consumer;
 
 /**
  * The process in which the learner's code is compiled and run. {@link RunnerProcess} starts it. It receives requests and sends
@@ -25,6 +26,9 @@ import java.util.concurrent.BlockingQueue;
  * </pre>
  */
 final class Runner {
+    /** A process handles either {@link RunnerRequest}s or {@link RulesRequest}s. */
+    enum Purpose { CHECKS, QUICK_TESTS }
+
     private final Socket socket;
     private final ObjectOutputStream out;           // guarded by itself
 
@@ -33,7 +37,7 @@ final class Runner {
         this.out = new ObjectOutputStream(new BufferedOutputStream(socket.getOutputStream()));
     }
 
-    /** The arguments are a port and a password for the connection, and the class path of our own classes. */
+    /** The arguments are a port and a password for the connection, the class path of our own classes, and the purpose. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Locale.setDefault(Locale.ROOT);             // checks compare texts with numbers in them
         var runner = new Runner(new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0])));
@@ -41,29 +45,32 @@ final class Runner {
             runner.out.writeUTF(arguments[1]);
         }
         var classPath = new LabClassPath(paths(System.getProperty("java.class.path")), paths(arguments[2]));
-        runner.serve(classPath);
+        if (Purpose.valueOf(arguments[3]) == Purpose.CHECKS) {
+            runner.serve(RunnerRequest.class, new CheckSession(classPath, runner::send, runner::end)::run);
+        } else {
+            runner.serve(RulesRequest.class, new RulesSession(runner::send, runner::end)::run);
+        }
     }
 
-    private static List<Path> paths(String classPath) {
+    static List<Path> paths(String classPath) {
         return Arrays.stream(classPath.split(File.pathSeparator)).filter(entry -> !entry.isEmpty()).map(Path::of).toList();
     }
 
-    private void serve(LabClassPath classPath) throws InterruptedException {
-        var run = new CheckSession(classPath, this::send, this::end);
-        var requests = new ArrayBlockingQueue<RunnerRequest>(1);
+    private <R> void serve(Class<R> type, Consumer<R> session) throws InterruptedException {
+        var requests = new ArrayBlockingQueue<Object>(1);
         var reader = new Thread(() -> read(requests), "requests");
         reader.setDaemon(true);
         reader.start();
         send(new RunnerMessage.Ready());
         while (true) {
-            run.run(requests.take());
+            session.accept(type.cast(requests.take()));
         }
     }
 
-    private void read(BlockingQueue<RunnerRequest> requests) {
+    private void read(BlockingQueue<Object> requests) {
         try (var in = new ObjectInputStream(socket.getInputStream())) {
             while (true) {
-                requests.put((RunnerRequest) in.readObject());
+                requests.put(in.readObject());
             }
         } catch (IOException | ClassNotFoundException | InterruptedException e) {
             end();

@@ -19,6 +19,15 @@ sealed interface RunnerMessage extends Serializable {
 
     record Ended(CheckResult check) implements RunnerMessage {}
 
+    /** The quick tests that exist, in order. */
+    record Found(List<QuickTest> tests) implements RunnerMessage {}
+
+    /** Output of a quick test. It is sent immediately, because the learner's code may halt the process next. */
+    record Printed(byte[] bytes) implements RunnerMessage {}
+
+    /** @param reusable false if another process must run the remaining tests */
+    record Tested(QuickTest.Result result, boolean reusable) implements RunnerMessage {}
+
     /** @param reusable false if another process must run the remaining checks */
     record Over(boolean reusable) implements RunnerMessage {}
 }

@@ -7,6 +7,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.io.Serializable;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -62,12 +63,16 @@ final class RunnerProcess implements AutoCloseable {
      * @param debugPort the process waits for a debugger at this port; 0 for none
      */
     static RunnerProcess start(LabClassPath classPath, Path commandJar, Path folder, int debugPort) {
+        return start(Runner.Purpose.CHECKS, classPath, commandJar, folder, debugPort);
+    }
+
+    static RunnerProcess start(Runner.Purpose purpose, LabClassPath classPath, Path commandJar, Path folder, int debugPort) {
         try (var door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var password = UUID.randomUUID().toString();
             var temporary = Files.createDirectories(folder.resolve("tmp"));
             var command = command(classPath, commandJar, temporary, debugPort);
             command.addAll(List.of(Runner.class.getName(), String.valueOf(door.getLocalPort()), password,
-                ChildProcess.joined(classPath.ours())));
+                ChildProcess.joined(classPath.ours()), purpose.name()));
             var process = new ProcessBuilder(command).directory(temporary.toFile()).redirectErrorStream(true).start();
             process.getOutputStream().close();
             return connect(process, Output.of(process), door, password, debugPort != 0);
@@ -114,7 +119,7 @@ final class RunnerProcess implements AutoCloseable {
         throw new NotJudged("the process for your code did not start. Its output: " + String.join("\n", output.lines()).strip());
     }
 
-    void ask(RunnerRequest request) throws IOException {
+    void ask(Serializable request) throws IOException {
         requests.writeObject(request);
         requests.flush();
     }

@@ -52,8 +52,8 @@ public record TaskStart(OwnBrokerLab lab, int step, LearnerContext context) {
         }
         if (tasks.isEmpty()) {
             say("  This step has no task.");
-        } else if (RulesRun.LABS.contains(lab.lab())) {
-            say("  test    %s", LearnerContext.type("check", lab.lab(), RulesRun.OPTION));
+        } else {
+            say("  test    %s", LearnerContext.type("check", lab.lab(), step, RulesRun.OPTION));
         }
         say("  then    %s", LearnerContext.type("check", lab.lab(), step));
         say("  book    %s    explains the code and each \"Your turn\"", LearnerContext.type("book", lab.lab()));

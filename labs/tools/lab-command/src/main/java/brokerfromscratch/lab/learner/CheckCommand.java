@@ -14,18 +14,19 @@ import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.ResultsFile;
 import brokerfromscratch.lab.check.RulesRun;
 import brokerfromscratch.lab.check.Status;
+import brokerfromscratch.lab.check.Verdict;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LabProgress;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.slips.Occasion;
 import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -72,7 +73,7 @@ public final class CheckCommand implements Callable<Integer> {
         description = "With --exam: play only this schedule, for example kill-followers,pause-leader.")
     private String schedule;
 
-    @Option(names = RulesRun.OPTION, description = "Labs 36 to 38: run the quick, ungraded tests of the guided way's Raft.")
+    @Option(names = RulesRun.OPTION, description = "Labs 31 to 38: run the quick tests of the lab, or of one step's tasks.")
     private boolean rules;
 
     @Option(names = "--sources", paramLabel = "DIR", hidden = true, description = "Check these sources instead: for authors.")
@@ -129,29 +130,36 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     private int testRules(Repository repository, Terminal terminal) throws IOException {
-        var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository));
-        var hasMore = exam || mine || debug || all || step != null || seed != null || command != null || schedule != null;
-        if (hasMore || !RulesRun.LABS.contains(lab.lab())) {
-            throw new WrongUse("--rules is for labs 36 to 38, without a step or another option: `./lab check 36 --rules`");
+        var chosen = Course.of(repository).labOrCurrent(typed, Progress.of(repository));
+        var hasMore = exam || mine || debug || all || seed != null || command != null || schedule != null;
+        if (hasMore || !(chosen instanceof OwnBrokerLab lab)) {
+            throw new WrongUse("--rules is for labs 31 to 38, without another option: `./lab check 33 --rules`, or for one step "
+                + "`./lab check 33 3 --rules`");
         }
         var job = jobFor(lab);
-        try (var tests = new RulesRun(repository, job)) {
-            var lines = new ArrayList<String>();
-            var exitCode = tests.run(lab.lab(), job.sources(), line -> {
-                lines.add(line);
-                terminal.say("%s", line);
-            });
-            if (exitCode == 1) {
-                var kind = lines.contains(RulesRun.DOES_NOT_COMPILE) ? Occasion.Kind.COMPILE_ERROR : Occasion.Kind.FAILED_RULE;
-                sayDifferences(lab, kind, String.join("\n", lines), terminal);
+        var number = Integer.parseInt(lab.lab());
+        var tasks = step == null ? null
+            : lab.pieces().of(number, job.lab().step(step).number()).stream().filter(Piece::isTask).toList();
+        if (tasks != null && tasks.isEmpty()) {
+            terminal.say("Step %d has no task. For the quick tests of the whole lab: %s", step,
+                LearnerContext.type("check", lab.lab(), RulesRun.OPTION));
+            return NotJudged.EXIT_CODE;
+        }
+        try (var tests = new RulesRun(repository, job, lab::pieces)) {
+            var report = tasks == null ? tests.ofLab(job.sources(), number) : tests.ofTasks(job.sources(), tasks);
+            report.lines().forEach(line -> terminal.say("%s", line));
+            if (!report.compiles() || report.has(Verdict.Kind.FAILED)) {
+                sayDifferences(lab, report.compiles() ? Occasion.Kind.FAILED_RULE : Occasion.Kind.COMPILE_ERROR,
+                    String.join("\n", report.lines()), terminal);
             }
-            return exitCode;
+            return report.exitCode();
         }
     }
 
     private void sayDifferences(CourseLab lab, Occasion.Kind kind, String failure, Terminal terminal) {
         if (command == null && lab instanceof OwnBrokerLab own) {
-            own.differences(jobFor(lab).sources(), kind, Occasion.WHOLE_LAB, failure).forEach(line -> terminal.say("%s", line));
+            var scope = step == null || kind == Occasion.Kind.COMPILE_ERROR ? Occasion.WHOLE_LAB : step;
+            own.differences(jobFor(lab).sources(), kind, scope, failure).forEach(line -> terminal.say("%s", line));
         }
     }
 

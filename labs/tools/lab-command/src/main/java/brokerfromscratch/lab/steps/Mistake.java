@@ -17,9 +17,17 @@ import java.nio.file.Path;
  * @param message  a part of that check's message, or {@code must-NAME} if the failure names another requirement than the check
  * @param breaks   the broken invariant, in the words of the chapter
  * @param evidence where the mistake can be seen, for example in a file; null if {@code diagnose} cannot use it
+ * @param task     the piece's name, if this is a wrong answer to a task of the small broker. The task's quick tests catch it, and
+ *                 {@code replace} applies to its unindented body, so it needs no step, file or check
+ * @param body     the complete wrong answer to that task, instead of {@code replace} and {@code with}
  */
 public record Mistake(String seen, int step, String file, String replace, String with, String caughtBy, String message,
-        String breaks, String evidence) {
+        String breaks, String evidence, String task, String body) {
+
+    public Mistake(String seen, int step, String file, String replace, String with, String caughtBy, String message,
+            String breaks, String evidence) {
+        this(seen, step, file, replace, with, caughtBy, message, breaks, evidence, null, null);
+    }
 
     public static Mistake read(Path yaml) {
         return YamlFile.read(yaml, Mistake.class);
@@ -30,7 +38,7 @@ public record Mistake(String seen, int step, String file, String replace, String
         var at = source.indexOf(replace);
         if (at < 0 || source.indexOf(replace, at + 1) >= 0) {
             throw new LabException("%s: the text to replace is %s in %s, but must be there exactly once"
-                    .formatted(yaml, at < 0 ? "nowhere" : "more than once", file));
+                    .formatted(yaml, at < 0 ? "nowhere" : "more than once", task == null ? file : "the task's body"));
         }
         return source.substring(0, at) + with + source.substring(at + replace.length());
     }

@@ -1,0 +1,145 @@
+package brokerfromscratch.lab.main;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import brokerfromscratch.brokers.machine.Checkout;
+import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.check.RulesReport;
+import brokerfromscratch.lab.check.RulesRun;
+import brokerfromscratch.lab.check.Verdict;
+import brokerfromscratch.lab.check.Verdict.Kind;
+import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.pieces.Pieces;
+import brokerfromscratch.lab.pieces.Task;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** This class is in this module because it needs the built jars. {@code lab author stages} proves the tests themselves. */
+@DisplayName("A run of the small broker's quick tests")
+@Tag("long")
+@Timeout(300)
+class QuickTestsTest {
+    private static final Repository REPOSITORY = new Repository(Checkout.root());
+    private static final Pieces OURS = Pieces.read(Checkout.root().resolve("solutions/31-38-own-broker"));
+    private static final Piece REFUSED = OURS.named(37, "on-refused");
+    private static final Piece ACCEPTED = OURS.named(37, "on-accepted");
+
+    @TempDir
+    private static Path folder;
+    private static RulesRun tests;
+
+    @BeforeAll
+    static void open() throws IOException {
+        tests = new RulesRun(REPOSITORY, Course.of(REPOSITORY).lab("36").check().withWork(folder), () -> OURS);
+    }
+
+    @AfterAll
+    static void close() {
+        tests.close();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        synchronized (Replication.class) { while (true) { } }                              | at Replication.onRefused
+        while (true) { System.out.println("again"); }                                      | printed more than
+        var all = new java.util.LinkedList<long[]>(); while (true) { all.add(new long[999]); } | emory
+        System.exit(0);                                                                    | exit code 0
+        System.err.println("goodbye"); Runtime.getRuntime().halt(7);                       | printed: goodbye
+        onRefused(node, sent, followerSize);                                               | StackOverflowError
+        """)
+    @DisplayName("fails only the task whose answer never returns")
+    void neverReturns(String body, String story) throws IOException {
+        var report = tests.ofTasks(write(with(REFUSED, Task.bodyOf(body))), List.of(REFUSED, ACCEPTED));
+
+        assertThat(report.verdicts()).extracting(Verdict::kind).containsExactly(Kind.FAILED, Kind.PASSED);
+        assertThat(String.join("\n", report.lines())).startsWith("FAILED  Replication.onRefused: ").contains(story);
+        assertThat(report.lines()).hasSizeLessThan(30);
+    }
+
+    @Test
+    @DisplayName("names the line of a stub, without a stack trace")
+    void stub() throws IOException {
+        var sources = write(with(REFUSED, REFUSED.task().stub()));
+        var line = Files.readAllLines(sources.resolve(REFUSED.path())).indexOf(REFUSED.task().stub().get(0)) + 1;
+
+        var report = tests.ofTasks(sources, List.of(REFUSED));
+
+        assertThat(report.exitCode()).isEqualTo(1);
+        assertThat(report.lines()).hasSize(2).first().asString()
+            .startsWith("open    Replication.onRefused is not written yet: ").endsWith("Replication.java:" + line);
+    }
+
+    @Test
+    @DisplayName("names the other task whose stub a test meets")
+    void needsTask() throws IOException {
+        var program = OURS.withBodies(task -> task.id().equals(ACCEPTED.id()) ? Task.bodyOf("onRefused(node, sent, 0);")
+            : task.id().equals(REFUSED.id()) ? task.task().stub() : task.task().body()).programAfter(37, 1);
+
+        var verdict = tests.ofTasks(write(program), List.of(ACCEPTED)).of(ACCEPTED);
+
+        assertThat(verdict.kind()).isEqualTo(Kind.NEEDS_TASK);
+        assertThat(verdict.inWords()).contains("Replication.onAccepted needs Replication.onRefused first");
+    }
+
+    @Test
+    @DisplayName("judges no task of a project that doesn't compile")
+    void compileError() throws IOException {
+        var report = tests.ofTasks(write(with(REFUSED, Task.bodyOf("nonsense"))), List.of(ACCEPTED));
+
+        assertThat(report.exitCode()).isEqualTo(1);
+        assertThat(report.compileError().get(0)).contains("Replication.java:");
+        assertThat(report.of(ACCEPTED).kind()).isEqualTo(Kind.CANNOT_RUN);
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({"36, decode, 1", "36, raft-is-cluster, 2", "36, raft-answer, 3", "37, raft-commit, 1", "37, send-excerpt, 2",
+        "37, raft-accepts, 3"})
+    @DisplayName("passes them one by one as the first step grows")
+    void growing(int lab, String piece, int passed) throws IOException {
+        assertThat(run(0, lab, OURS.programAfter(OURS.named(lab, piece))).lines()).last().asString()
+            .startsWith(passed + " passed, 0 failed");
+    }
+
+    @Test
+    @DisplayName("runs none on an empty project or another design")
+    void otherProjects() throws IOException {
+        var other = OwnBrokerSource.EMPTY;
+        for (var name : List.of("Raft", "Election", "Replication", "Message", "Settings", "Journal", "Group", "Partition")) {
+            other = other.with("ownbroker/" + name + ".java", "package ownbroker; record " + name + "(long voters) {}");
+        }
+        for (int lab = 31; lab <= 38; lab++) {
+            run(3, lab, OwnBrokerSource.EMPTY.files());
+            run(3, lab, other.files());
+        }
+        assertThat(run(3, 36, other.files()).lines().get(0)).startsWith("No test could run");
+    }
+
+    private static Map<String, String> with(Piece task, List<String> body) {
+        return OURS.withBodies(each -> each.id().equals(task.id()) ? body : each.task().body()).programAfter(37, 1);
+    }
+
+    private static Path write(Map<String, String> program) throws IOException {
+        return Folders.fill(folder.resolve("sources"), program);
+    }
+
+    private static RulesReport run(int exitCode, int lab, Map<String, String> program) throws IOException {
+        var report = tests.ofLab(write(program), lab);
+        assertThat(report.exitCode()).as("%s", report.lines()).isEqualTo(exitCode);
+        return report;
+    }
+}

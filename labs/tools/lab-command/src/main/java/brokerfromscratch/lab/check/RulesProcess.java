@@ -1,0 +1,153 @@
+package brokerfromscratch.lab.check;
+
+import brokerfromscratch.lab.ChildProcess;
+import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.NotJudged;
+import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.check.QuickTest.Result;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Compiles and runs quick tests in a {@link Runner}, and starts another one whenever a test has ended it. Not thread-safe. */
+final class RulesProcess implements AutoCloseable {
+    /** Only for a process that no longer responds: {@link RulesWatchdog} ends a slow test much earlier. */
+    private static final long PATIENCE_MS = 120_000;
+    private static final int PRINTED_LINES = 10;
+    private static final int COLUMNS = 300;
+
+    private final Repository repository;
+    private final LabClassPath classPath;
+    private final Path testSources;
+    private final Path work;
+    private RunnerProcess runner;                   // null until one is needed
+    private List<Path> program = List.of();
+
+    RulesProcess(Repository repository, LabClassPath classPath, Path testSources, Path work) {
+        this.repository = repository;
+        this.classPath = classPath;
+        this.testSources = testSources;
+        this.work = work;
+    }
+
+    /** Returns the first error, if there is one. */
+    Optional<Problem> compile(Path sources, List<Path> libraries, Path output) throws IOException {
+        start();
+        var answer = ask(new RulesRequest.Compile(sources.toAbsolutePath().toString(), ChildProcess.joined(libraries),
+            output.toString(), repository.root().toString()), "it was not compiled");
+        return answer instanceof RunnerMessage.Stopped stopped ? Optional.of(stopped.problem()) : Optional.empty();
+    }
+
+    /** Chooses the classes for the next tests, and returns all tests. */
+    List<QuickTest> load(List<Path> classes) throws IOException {
+        start();
+        program = classes;
+        return ((RunnerMessage.Found) ask(new RulesRequest.LoadProgram(ChildProcess.joined(classes)), "JUnit did not start"))
+            .tests();
+    }
+
+    /** True unless the last test has ended its process. */
+    boolean isRunning() {
+        return runner != null;
+    }
+
+    Result run(QuickTest test) throws IOException {
+        if (!isRunning()) {
+            load(program);
+        }
+        var printed = new ByteArrayOutputStream();
+        var tested = awaitEnd(test, printed);
+        if (!tested.reusable()) {
+            close();
+        }
+        var result = tested.result();
+        var text = printed.toString(StandardCharsets.UTF_8);
+        var story = Stream.concat(result.story().stream(), text.lines().limit(PRINTED_LINES).map(line -> "printed: " + line));
+        return new Result(result.ending(), story.map(RulesProcess::clipped).toList(), result.causes() + text);
+    }
+
+    private RunnerMessage.Tested awaitEnd(QuickTest test, ByteArrayOutputStream printed) {
+        try {
+            runner.ask(new RulesRequest.Run(test.id()));
+            while (true) {
+                var message = runner.next(PATIENCE_MS);
+                if (message instanceof RunnerMessage.Tested tested) {
+                    return tested;
+                }
+                printed.writeBytes(((RunnerMessage.Printed) message).bytes());
+            }
+        } catch (IOException e) {
+            return new RunnerMessage.Tested(Result.failed(List.of("Your code ended the test's process (" + runner.lastWords()
+                + ").", "Does it call System.exit or Runtime.halt, or use up the memory?")), false);
+        }
+    }
+
+    private static String clipped(String line) {
+        return line.length() <= COLUMNS ? line : line.substring(0, COLUMNS) + " ...";
+    }
+
+    private void start() throws IOException {
+        if (!isRunning()) {
+            runner = RunnerProcess.start(Runner.Purpose.QUICK_TESTS, classPath, repository.plainCommandJar(), work, 0);
+            runner.next(PATIENCE_MS);               // it is ready
+            runner.ask(new RulesRequest.LoadTests(compiledTests().toString()));
+        }
+    }
+
+    /** The tests know no class of the learner, so all runs share their classes until a test or a jar changes. */
+    private Path compiledTests() throws IOException {
+        var jars = classPath.thirdParty().stream().map(jar -> jar.getFileName().toString()).toList();
+        var cache = Files.createDirectories(repository.root().toAbsolutePath().resolve("target/lab/quick-tests"));
+        var classes = cache.resolve(Fingerprint.of(testSources) + "-" + Integer.toHexString(jars.hashCode()));
+        if (!Files.isDirectory(classes)) {
+            TemporaryFiles.deleteIn(cache);
+            var fresh = Files.createTempDirectory(cache, "compiling");
+            try {
+                var problem = compile(testSources, classPath.thirdParty(), fresh);
+                if (problem.isPresent()) {
+                    close();
+                    throw new NotJudged("the tests do not compile:\n" + String.join("\n", problem.get().lines()));
+                }
+                Files.move(fresh, classes, StandardCopyOption.ATOMIC_MOVE);
+            } catch (IOException e) {
+                if (!Files.isDirectory(classes)) {  // otherwise another command was faster
+                    throw e;
+                }
+            } finally {
+                Folders.deleteIfPossible(fresh);
+            }
+        }
+        return classes;
+    }
+
+    private RunnerMessage ask(RulesRequest request, String late) {
+        try {
+            runner.ask(request);
+            var answer = runner.next(PATIENCE_MS);
+            while (answer instanceof RunnerMessage.Printed) {       // from a thread that the last test has left behind
+                answer = runner.next(PATIENCE_MS);
+            }
+            return answer;
+        } catch (IOException e) {
+            var failure = e instanceof SocketTimeoutException ? NotJudged.busy(late, PATIENCE_MS)
+                : new NotJudged("the tests could not run: their process has ended (" + runner.lastWords() + ")", e);
+            close();
+            throw failure;
+        }
+    }
+
+    @Override
+    public void close() {
+        if (isRunning()) {
+            runner.close();
+            runner = null;
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package brokerfromscratch.lab.check;
+
+import brokerfromscratch.lab.NotJudged;
+import brokerfromscratch.lab.check.Verdict.Kind;
+import brokerfromscratch.lab.pieces.Piece;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The result of a {@link RulesRun}.
+ *
+ * @param compileError empty if the project compiles
+ * @param verdicts     the tests of printed code, if a whole lab was tested, and then the tasks
+ */
+public record RulesReport(List<String> compileError, List<Verdict> verdicts) {
+    private static final String INDENT = " ".repeat(10);
+
+    public boolean compiles() {
+        return compileError.isEmpty();
+    }
+
+    public boolean has(Kind kind) {
+        return verdicts.stream().anyMatch(verdict -> verdict.kind() == kind);
+    }
+
+    /** @param task one of those that were tested */
+    public Verdict of(Piece task) {
+        return verdicts.stream().filter(verdict -> verdict.task() != null && verdict.task().id().equals(task.id())).findFirst()
+            .orElseThrow();
+    }
+
+    /** Returns 0 if all tests that could run have passed, 3 if none could run, and otherwise 1. */
+    public int exitCode() {
+        if (!compiles() || has(Kind.FAILED) || has(Kind.OPEN) || has(Kind.NEEDS_TASK)) {
+            return 1;
+        }
+        return tests(Kind.PASSED).isEmpty() ? NotJudged.EXIT_CODE : 0;
+    }
+
+    /** Returns what {@code lab check --rules} prints. */
+    public List<String> lines() {
+        if (!compiles()) {
+            return Stream.concat(Stream.of("Your code does not compile yet"), compileError.stream().map(line -> "  " + line))
+                .toList();
+        }
+        var skipped = tests(Kind.CANNOT_RUN);
+        if (exitCode() == NotJudged.EXIT_CODE) {
+            return skipped.isEmpty() ? List.of("There is no quick test for this.")
+                : List.of("No test could run: the first one " + needOf(skipped) + ", as the guided way has it.",
+                    "With a design of your own, leave out --rules.");
+        }
+        var lines = new ArrayList<String>();
+        var firstFailure = verdicts.stream().filter(verdict -> verdict.kind() == Kind.FAILED).findFirst().orElse(null);
+        for (var verdict : verdicts.stream().filter(this::hasOwnLine).toList()) {
+            lines.add(verdict.inWords());
+            if (verdict == firstFailure) {
+                verdict.decisive().story().forEach(line -> lines.add(INDENT + line));
+            }
+        }
+        var later = verdicts.stream().filter(verdict -> verdict.task() != null && verdict.kind() == Kind.CANNOT_RUN).toList();
+        if (!later.isEmpty()) {
+            lines.add(later.stream().map(Verdict::title).collect(Collectors.joining(", ", "later   ", "")));
+        }
+        lines.add(summary(skipped));
+        return lines;
+    }
+
+    /** A test of printed code that met a stub adds nothing if that task is listed as open. */
+    private boolean hasOwnLine(Verdict verdict) {
+        var isRepetition = verdict.task() == null && verdict.kind() == Kind.NEEDS_TASK
+            && verdicts.stream().filter(other -> other.kind() == Kind.OPEN)
+                .anyMatch(other -> other.decisive().stub() == verdict.decisive().stub());
+        return verdict.kind() != Kind.CANNOT_RUN && !isRepetition;
+    }
+
+    private String summary(List<Verdict.Test> skipped) {
+        var waiting = tests(Kind.OPEN).size() + tests(Kind.NEEDS_TASK).size();
+        return tests(Kind.PASSED).size() + " passed, " + tests(Kind.FAILED).size() + " failed"
+            + (waiting == 0 ? "" : ", " + waiting + " waiting for your code")
+            + (skipped.isEmpty() ? "" : ", " + skipped.size() + " not reached yet. The next one " + needOf(skipped)) + ".";
+    }
+
+    private static String needOf(List<Verdict.Test> skipped) {
+        return skipped.get(0).story().stream().findFirst().orElse("was skipped");
+    }
+
+    /** Returns the tests that ended this way, in the order in which they ran. */
+    private List<Verdict.Test> tests(Kind kind) {
+        return verdicts.stream().flatMap(verdict -> verdict.tests().stream()).filter(test -> test.kind() == kind).toList();
+    }
+}

@@ -1,0 +1,117 @@
+package brokerfromscratch.lab.check;
+
+import brokerfromscratch.lab.check.QuickTest.Result;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Fails a quick test that takes too long or prints too much, and then ends the process, because Java cannot stop a thread. The
+ * tests run on the thread that creates this object.
+ */
+final class RulesWatchdog {
+    /** As on an idle computer. */
+    private static final int LIMIT_SECONDS = 4;
+    private static final int PRINTED_LIMIT_MB = 5;
+    private static final int SENT_BYTES = 4_000;
+    private static final int RESERVE_BYTES = 4_000_000;
+    private static final long PERIOD_MS = 100;
+
+    private final Consumer<RunnerMessage> send;
+    private final Runnable end;
+    private final Thread testThread = Thread.currentThread();
+    private final AtomicReference<Running> running = new AtomicReference<>();       // null between tests
+    private volatile byte[] reserve;                // is freed to report a full heap
+
+    private record Running(LearnerStackTrace learner, CheckTime time, AtomicLong printed) {}
+
+    RulesWatchdog(Consumer<RunnerMessage> send, Runnable end) {
+        this.send = send;
+        this.end = end;
+        Executors.newSingleThreadScheduledExecutor(task -> {
+            var thread = new Thread(task, "watchdog");
+            thread.setDaemon(true);
+            return thread;
+        }).scheduleWithFixedDelay(this::look, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
+    }
+
+    void begin(LearnerStackTrace learner) {
+        var test = new Running(learner, new CheckTime(), new AtomicLong());
+        var output = new PrintStream(new Output(test.printed()), true, StandardCharsets.UTF_8);
+        System.setOut(output);
+        System.setErr(output);
+        reserve = new byte[RESERVE_BYTES];
+        running.set(test);
+    }
+
+    void freeReserve() {
+        reserve = null;
+    }
+
+    /** Reports the result, unless the watchdog has just failed the test. */
+    void finish(Result result, boolean reusable) {
+        if (running.getAndSet(null) != null) {
+            send.accept(new RunnerMessage.Tested(result, reusable));
+        }
+    }
+
+    private void look() {
+        var test = running.get();
+        if (test == null) {
+            return;
+        }
+        try {
+            if (test.printed().get() > PRINTED_LIMIT_MB * 1_000_000L) {
+                stop(test, "Your code printed more than " + PRINTED_LIMIT_MB + " MB. Is there an endless loop?");
+            } else if (test.time().nanos() > TimeUnit.SECONDS.toNanos(LIMIT_SECONDS)) {
+                stop(test, "Your code didn't return within " + LIMIT_SECONDS + " seconds. "
+                    + "Is there an endless loop, or does it wait for something that never happens?");
+            }
+        } catch (OutOfMemoryError e) {
+            stop(test, "Your code has used up the memory. Is there an endless loop?");
+        }
+    }
+
+    private void stop(Running test, String reason) {
+        if (running.compareAndSet(test, null)) {
+            try {
+                freeReserve();
+                var own = test.learner().in(testThread.getStackTrace());
+                var places = (own.isEmpty() ? test.learner().busyElsewhere() : own).stream().map(line -> "    at " + line);
+                send.accept(new RunnerMessage.Tested(Result.failed(Stream.concat(Stream.of(reason), places).toList()), false));
+            } finally {
+                end.run();
+            }
+        }
+    }
+
+    /** Sends the beginning of what one test prints, and counts all of it. */
+    private final class Output extends OutputStream {
+        private final AtomicLong printed;
+
+        Output(AtomicLong printed) {
+            this.printed = printed;
+        }
+
+        @Override
+        public void write(int b) {
+            write(new byte[] {(byte) b}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) {
+            var room = SENT_BYTES - printed.getAndAdd(length);
+            var test = running.get();
+            if (room > 0 && test != null && test.printed() == printed) {
+                send.accept(new RunnerMessage.Printed(Arrays.copyOfRange(bytes, offset, offset + (int) Math.min(room, length))));
+            }
+        }
+    }
+}
