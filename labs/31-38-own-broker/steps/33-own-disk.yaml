@@ -11,8 +11,8 @@ steps:
   - number: 1
     title: Survive a kill
     kind: core
-    minutes: 75
-    taskMinutes: 25
+    minutes: 70
+    taskMinutes: 20
     file: Journal.java, SingleNode.java, State.java
     hints:
       - level: question
@@ -30,8 +30,8 @@ steps:
   - number: 2
     title: Survive a torn file
     kind: core
-    minutes: 35
-    taskMinutes: 30
+    minutes: 40
+    taskMinutes: 35
     file: Journal.java
     hints:
       - level: question

@@ -79,7 +79,7 @@ class SequencesTest extends Scenario {
     @Test
     @Order(5)
     @Tag("33-require-next")
-    @DisplayName("a batch after a missing one is refused")
+    @DisplayName("a batch is refused if an earlier one is missing, even the very first")
     void gap() {
         expectAccepted(batch(3, 2), false, "This producer's first records are missing. They would end up after these.");
         store(0, 3);

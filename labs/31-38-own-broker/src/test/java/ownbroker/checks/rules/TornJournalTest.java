@@ -80,7 +80,7 @@ class TornJournalTest extends Scenario {
     void garbage() throws IOException {
         for (var length : List.of(0, 1_000, -1, -HEADER_BYTES, -100, Integer.MAX_VALUE, Integer.MIN_VALUE)) {
             var file = fileWith(WRITTEN);
-            tell("A crash leaves 24 more bytes. They are zeros, and where a length would be, they read %d.", length);
+            tell("A crash leaves 24 more bytes. As a header, they read %d for the length, and 0 for the rest.", length);
             var longer = ByteBuffer.wrap(Arrays.copyOf(file, file.length + 24)).putInt(file.length + 4, length);
             expectKept(longer.array(), WRITTEN, "Nobody appended those bytes.");
         }
