@@ -109,7 +109,8 @@ final class TaskProofs {
         if (mistake.message() == null || isChange == (mistake.body() != null)) {
             throw new LabException(yaml + ": it needs a `message`, and either a `body` or both `replace` and `with`");
         }
-        return Task.bodyOf(isChange ? mistake.applyTo(String.join("\n", task.task().body()).stripIndent(), yaml) : mistake.body());
+        var ours = String.join("\n", task.task().body()).stripIndent();
+        return Task.bodyOf(isChange ? mistake.applyTo(ours, yaml) : mistake.body());
     }
 
     private static boolean fails(Verdict verdict, Mistake mistake) {

@@ -60,7 +60,7 @@ class QuickTestsTest {
         var all = new java.util.LinkedList<long[]>(); while (true) { all.add(new long[999]); } | emory
         System.exit(0);                                                                    | exit code 0
         System.err.println("goodbye"); Runtime.getRuntime().halt(7);                       | printed: goodbye
-        onRefused(node, sent, followerSize);                                               | StackOverflowError
+        onRefused(follower, sent, followerSize);                                               | StackOverflowError
         """)
     @DisplayName("fails only the task whose answer never returns")
     void neverReturns(String body, String story) throws IOException {
@@ -87,7 +87,7 @@ class QuickTestsTest {
     @Test
     @DisplayName("names the other task whose stub a test meets")
     void needsTask() throws IOException {
-        var program = OURS.withBodies(task -> task.id().equals(ACCEPTED.id()) ? Task.bodyOf("onRefused(node, sent, 0);")
+        var program = OURS.withBodies(task -> task.id().equals(ACCEPTED.id()) ? Task.bodyOf("onRefused(follower, sent, 0);")
             : task.id().equals(REFUSED.id()) ? task.task().stub() : task.task().body()).programAfter(37, 1);
 
         var verdict = tests.ofTasks(write(program), List.of(ACCEPTED)).of(ACCEPTED);

@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Runs the quick tests of labs 31 to 38, which it finds by their tags. It prints and saves nothing. The learner's code is compiled
- * and run in another process, which is kept for the next call, so use one object per learner. Not thread-safe.
+ * Runs the quick tests of labs 31 to 38, which it finds by their tags. It prints and saves nothing. The learner's code is
+ * compiled and run in another process, which is kept for the next call, so use one object per learner. Not thread-safe.
  */
 public final class RulesRun implements AutoCloseable {
     public static final String OPTION = "--rules";

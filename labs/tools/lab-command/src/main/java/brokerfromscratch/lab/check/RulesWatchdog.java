@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,8 +18,10 @@ import java.util.stream.Stream;
  * tests run on the thread that creates this object.
  */
 final class RulesWatchdog {
-    /** As on an idle computer. */
-    private static final int LIMIT_SECONDS = 4;
+    /** For the time in the learner's code, as on an idle computer. */
+    private static final int LIMIT_SECONDS = 3;
+    /** The same for the whole test, which may have to load Kafka's classes or compile a stand-in. */
+    private static final int TEST_LIMIT_SECONDS = 15;
     private static final int PRINTED_LIMIT_MB = 5;
     private static final int SENT_BYTES = 4_000;
     private static final int RESERVE_BYTES = 4_000_000;
@@ -30,7 +33,39 @@ final class RulesWatchdog {
     private final AtomicReference<Running> running = new AtomicReference<>();       // null between tests
     private volatile byte[] reserve;                // is freed to report a full heap
 
-    private record Running(LearnerStackTrace learner, CheckTime time, AtomicLong printed) {}
+    /** Only the watchdog's thread uses the times. */
+    private final class Running {
+        final LearnerStackTrace learner;
+        final AtomicLong printed = new AtomicLong();
+        private final CheckTime time = new CheckTime();
+        private long nanos;
+        private long learnersNanos;
+
+        Running(LearnerStackTrace learner) {
+            this.learner = learner;
+        }
+
+        /** Charges the time since the last sample to the code that is running now. */
+        boolean isTooSlow() {
+            var passed = time.nanos() - nanos;
+            nanos += passed;
+            if (passed > 0 && !isLoadingClass() && !places().isEmpty()) {
+                learnersNanos += passed;
+            }
+            return learnersNanos >= TimeUnit.SECONDS.toNanos(LIMIT_SECONDS)
+                || nanos >= TimeUnit.SECONDS.toNanos(TEST_LIMIT_SECONDS);
+        }
+
+        private boolean isLoadingClass() {
+            return Stream.of(testThread.getStackTrace()).anyMatch(frame -> frame.getMethodName().equals("loadClass"));
+        }
+
+        /** Returns the learner's lines that are running, on the test's thread or else on another. */
+        List<String> places() {
+            var own = learner.in(testThread.getStackTrace());
+            return own.isEmpty() ? learner.busyElsewhere() : own;
+        }
+    }
 
     RulesWatchdog(Consumer<RunnerMessage> send, Runnable end) {
         this.send = send;
@@ -43,8 +78,8 @@ final class RulesWatchdog {
     }
 
     void begin(LearnerStackTrace learner) {
-        var test = new Running(learner, new CheckTime(), new AtomicLong());
-        var output = new PrintStream(new Output(test.printed()), true, StandardCharsets.UTF_8);
+        var test = new Running(learner);
+        var output = new PrintStream(new Output(test.printed), true, StandardCharsets.UTF_8);
         System.setOut(output);
         System.setErr(output);
         reserve = new byte[RESERVE_BYTES];
@@ -68,9 +103,9 @@ final class RulesWatchdog {
             return;
         }
         try {
-            if (test.printed().get() > PRINTED_LIMIT_MB * 1_000_000L) {
+            if (test.printed.get() > PRINTED_LIMIT_MB * 1_000_000L) {
                 stop(test, "Your code printed more than " + PRINTED_LIMIT_MB + " MB. Is there an endless loop?");
-            } else if (test.time().nanos() > TimeUnit.SECONDS.toNanos(LIMIT_SECONDS)) {
+            } else if (test.isTooSlow()) {
                 stop(test, "Your code didn't return within " + LIMIT_SECONDS + " seconds. "
                     + "Is there an endless loop, or does it wait for something that never happens?");
             }
@@ -83,8 +118,7 @@ final class RulesWatchdog {
         if (running.compareAndSet(test, null)) {
             try {
                 freeReserve();
-                var own = test.learner().in(testThread.getStackTrace());
-                var places = (own.isEmpty() ? test.learner().busyElsewhere() : own).stream().map(line -> "    at " + line);
+                var places = test.places().stream().map(line -> "    at " + line);
                 send.accept(new RunnerMessage.Tested(Result.failed(Stream.concat(Stream.of(reason), places).toList()), false));
             } finally {
                 end.run();
@@ -109,7 +143,7 @@ final class RulesWatchdog {
         public void write(byte[] bytes, int offset, int length) {
             var room = SENT_BYTES - printed.getAndAdd(length);
             var test = running.get();
-            if (room > 0 && test != null && test.printed() == printed) {
+            if (room > 0 && test != null && test.printed == printed) {
                 send.accept(new RunnerMessage.Printed(Arrays.copyOfRange(bytes, offset, offset + (int) Math.min(room, length))));
             }
         }
