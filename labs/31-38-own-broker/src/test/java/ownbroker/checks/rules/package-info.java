@@ -1,6 +1,6 @@
 /**
- * Quick tests of the guided way's Raft, without sockets or timers. They are not graded. Run them in your IDE, where you can set
- * breakpoints in your own code, or with {@code ./lab check 36 --rules}.
+ * Quick tests of the guided way, without sockets or timers. Run them in your IDE, where you can set breakpoints in your own code,
+ * or with {@code ./lab check 36 --rules}. Their tags name the lab and the task.
  *
  * <p>They find your classes by name, so they compile with any project. A test is skipped until you have the methods it needs.
  */
