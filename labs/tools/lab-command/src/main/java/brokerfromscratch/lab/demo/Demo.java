@@ -6,21 +6,15 @@ import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.producer.ProducerConfig;
-import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsConfig;
-import org.apache.kafka.streams.Topology;
 import wordcount.WordCountApplication;
 
 /**
@@ -38,14 +32,14 @@ public final class Demo {
     private final Repository repository;
     private final BrokerCluster cluster;
     private final Crash crash;
-    private final Topology wordCount;
+    private final WordCountRun.Starter wordCount;
     private final Terminal terminal;
 
-    public Demo(Repository repository, BrokerCluster cluster, Topology wordCount, Terminal terminal) {
+    public Demo(Repository repository, BrokerCluster cluster, WordCountRun.Starter wordCount, Terminal terminal) {
         this(repository, cluster, Crash.PLAIN, wordCount, terminal);
     }
 
-    Demo(Repository repository, BrokerCluster cluster, Crash crash, Topology wordCount, Terminal terminal) {
+    Demo(Repository repository, BrokerCluster cluster, Crash crash, WordCountRun.Starter wordCount, Terminal terminal) {
         this.repository = repository;
         this.cluster = cluster;
         this.crash = crash;
@@ -93,8 +87,9 @@ public final class Demo {
         var lines = texts.repeatedTo(count);
         terminal.tell("texts", "%d files with %d lines, each sent about %.1f times",
             texts.linesByFile().size(), texts.size(), (double) count / texts.size());
-        var settings = WordCountApplication.settings(cluster.bootstrapServers(), cluster.data().resolveSibling("word-count"));
-        try (var application = startApplication(settings);
+        var stateFolder = cluster.data().resolveSibling("word-count");
+        var settings = WordCountApplication.settings(cluster.bootstrapServers(), stateFolder);
+        try (var application = startApplication(stateFolder);
                 var progress = new WordCountProgress(cluster.bootstrapServers(),
                     settings.getProperty(StreamsConfig.APPLICATION_ID_CONFIG));
                 var counts = new WordCounts(cluster.bootstrapServers(), terminal)) {
@@ -128,28 +123,11 @@ public final class Demo {
         }
     }
 
-    /** Starts the word count, and returns when it has its partitions, because the broker must be killed while it counts. */
-    private KafkaStreams startApplication(Properties settings) throws InterruptedException {
-        settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
-        settings.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, 60_000);    // on a busy computer, a restart can take over 10 s
-        settings.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_MAX_WAIT_MS);
-        settings.put(StreamsConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, 200);   // the broker is usually back within a second
-        settings.put(ProducerConfig.RETRY_BACKOFF_MAX_MS_CONFIG, 200);
-        var streams = new KafkaStreams(wordCount, settings);
-        var running = new CountDownLatch(1);
-        streams.setStateListener((state, before) -> {
-            if (state == KafkaStreams.State.RUNNING) {
-                running.countDown();
-            }
-        });
-        streams.start();
-        if (!running.await(60, TimeUnit.SECONDS)) {
-            streams.close();
-            throw new LabException("the word count did not start within 60 s; its state is " + streams.state());
-        }
+    private WordCountRun startApplication(Path stateFolder) throws IOException, InterruptedException {
+        var application = wordCount.start(cluster.bootstrapServers(), stateFolder);
         terminal.tell("word count", "a Kafka Streams application with exactly_once_v2; its counts are in the state store %s",
             WordCountApplication.STORE);
-        return streams;
+        return application;
     }
 
     private Map<Integer, Acknowledgement> send(List<Line> lines) throws IOException, InterruptedException {

@@ -86,9 +86,8 @@ public final class Finale {
             throws IOException, InterruptedException {
         var cleanup = BrokerCleanup.stopping(cluster.brokers());
         var began = System.nanoTime();
-        System.setProperty("lab.calls", folder.resolve(CALLS).toString());          // the word count runs in this process
-        var outcome = new Demo(context.repository(), cluster, crash, LearnersWordCount.topology(classPath), context.terminal())
-            .run(count);
+        var wordCount = LearnersWordCount.starter(context.repository(), classPath, "-Dlab.calls=" + folder.resolve(CALLS));
+        var outcome = new Demo(context.repository(), cluster, crash, wordCount, context.terminal()).run(count);
         var batches = outcome.exitCode() == 0 ? StoredBatch.allIn(cluster) : List.<StoredBatch>of();
         if (keep) {
             cleanup.cancel();

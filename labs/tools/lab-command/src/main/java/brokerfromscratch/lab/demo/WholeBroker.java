@@ -32,7 +32,7 @@ public final class WholeBroker {
         var cluster = BrokerCluster.ofThree(folder.resolve("data"), 0, BrokerJar.of(classPath));
         var ending = BrokerCleanup.stopping(cluster.brokers());
         try {
-            var wordCount = LearnersWordCount.topology(classPath);
+            var wordCount = LearnersWordCount.starter(repository, classPath);
             var outcome = new Demo(repository, cluster, wordCount, silent).run(LINES);
             var problems = new ArrayList<String>();
             outcome.findings().stream().limit(SHOWN)

@@ -14,7 +14,6 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.streams.KafkaStreams;
 import wordcount.WordCountApplication;
 
 /**
@@ -76,14 +75,15 @@ final class WordCounts implements AutoCloseable {
      *
      * @return what was waited for in vain, if the application has stopped or makes no progress
      */
-    Optional<String> await(Map<String, Integer> expected, KafkaStreams application, WordCountProgress progress)
+    Optional<String> await(Map<String, Integer> expected, WordCountRun application, WordCountProgress progress)
             throws InterruptedException {
         var fewestLeft = Long.MAX_VALUE;
         var seen = Map.<String, Long>of();
         var advancedNanos = System.nanoTime();
         while (fewestLeft > 0 && isBelow(expected)) {
-            if (!application.state().isRunningOrRebalancing()) {
-                return Optional.of("the word count has stopped before the last line; its state is " + application.state());
+            var stopped = application.whyStopped();
+            if (stopped.isPresent()) {
+                return Optional.of("the word count has stopped before the last line; " + stopped.get());
             }
             if (System.nanoTime() - advancedNanos > PATIENCE.toNanos()) {
                 return Optional.of("gave up waiting for the word count after " + PATIENCE.toSeconds() + " s without progress");

@@ -15,18 +15,17 @@ import brokerfromscratch.lab.demo.DemoReport;
 import brokerfromscratch.lab.demo.Finale;
 import brokerfromscratch.lab.demo.LearnersWordCount;
 import brokerfromscratch.lab.demo.SpeedTrials;
+import brokerfromscratch.lab.demo.WordCountRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import org.apache.kafka.streams.Topology;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
-import wordcount.WordCountTopology;
 
 @Command(name = "demo", description = {
     "Counts the words of this repository's texts with Kafka Streams, and kills a broker halfway.",
@@ -85,7 +84,7 @@ public final class DemoCommand implements Callable<Integer> {
         if (speed) {
             return measure(cluster, folder, ending, terminal);
         }
-        var wordCount = mine ? LearnersWordCount.topology(classPath) : WordCountTopology.create();
+        WordCountRun.Starter wordCount = mine ? LearnersWordCount.starter(repository, classPath) : WordCountRun::inThisProcess;
         return demonstrate(repository, cluster, wordCount, ending, terminal);
     }
 
@@ -103,7 +102,7 @@ public final class DemoCommand implements Callable<Integer> {
         return 0;
     }
 
-    private int demonstrate(Repository repository, BrokerCluster cluster, Topology wordCount, BrokerCleanup ending,
+    private int demonstrate(Repository repository, BrokerCluster cluster, WordCountRun.Starter wordCount, BrokerCleanup ending,
             Terminal terminal) throws IOException, InterruptedException {
         var began = System.nanoTime();
         terminal.say("Kafka Streams counts the words in %d lines of this repository's own texts. Halfway, %s is killed.", count,
