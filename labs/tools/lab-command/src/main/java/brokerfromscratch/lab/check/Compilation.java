@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import javax.lang.model.element.Element;
 import javax.tools.Diagnostic;
@@ -114,18 +115,16 @@ public final class Compilation implements AutoCloseable {
             files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(output));
             var problems = new DiagnosticCollector<JavaFileObject>();
             var task = (JavacTask) compiler.getTask(Writer.nullWriter(), files, problems, options(), null, sources);
-            return compile(task, problems, declared);
+            var outcome = new AtomicReference<Outcome>();
+            return SourceLimits.parse(task, () -> outcome.set(compileParsed(task, problems, declared)))
+                .map(Compilation::refused).orElseGet(outcome::get);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static Outcome compile(JavacTask task, DiagnosticCollector<JavaFileObject> problems,
+    private static Outcome compileParsed(JavacTask task, DiagnosticCollector<JavaFileObject> problems,
             DeclarationCheck declared) throws IOException {
-        var tooDeep = SourceLimits.parse(task);
-        if (tooDeep.isPresent()) {
-            return refused(tooDeep.get());
-        }
         if (errors(problems).isEmpty()) {
             var elements = task.analyze();
             var problem = declared.at(task, elements);

@@ -3,6 +3,8 @@ package brokerfromscratch.lab.marks;
 import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.LabException;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TaskEvent;
@@ -30,12 +32,19 @@ public final class SourceLimits {
     public static final int FILE_KB = 500;
     public static final int TOTAL_KB = 3_000;
     public static final int DEPTH = 250;
+    /** The compiler needs much more stack and time for a call in an argument than for other levels. */
+    private static final int EXTRA_FOR_ARGUMENT = 4;
 
     /** @param line from 1, or 0 if the reason concerns the whole file */
     public record Excess(Path file, long line, String reason) {
         public String inWords() {
             return file.getFileName() + (line > 0 ? ":" + line : "") + ": " + reason;
         }
+    }
+
+    /** The compiler's work after parsing. */
+    public interface Rest {
+        void run() throws IOException;
     }
 
     private SourceLimits() {}
@@ -84,16 +93,17 @@ public final class SourceLimits {
         }
         var compiler = ToolProvider.getSystemJavaCompiler();
         return compiler == null || sources.isEmpty() ? Optional.empty()
-            : parse((JavacTask) compiler.getTask(Writer.nullWriter(), null, error -> {}, List.of("-proc:none"), null, sources));
+            : parse((JavacTask) compiler.getTask(Writer.nullWriter(), null, error -> {}, List.of("-proc:none"), null, sources),
+                () -> {});
     }
 
-    /** Parses the sources of a task, and returns the first that is nested too deeply. Without one, the task can go on. */
-    public static Optional<Excess> parse(JavacTask task) throws IOException {
+    /** Parses the sources of a task and then does the rest, or returns the first source that is nested too deeply for either. */
+    public static Optional<Excess> parse(JavacTask task, Rest rest) throws IOException {
         var current = new AtomicReference<JavaFileObject>();
         task.addTaskListener(new TaskListener() {
             @Override
             public void started(TaskEvent event) {
-                current.set(event.getSourceFile());
+                current.updateAndGet(last -> event.getSourceFile() == null ? last : event.getSourceFile());
             }
         });
         try {
@@ -103,9 +113,10 @@ public final class SourceLimits {
                     return Optional.of(tooDeep(unit.getSourceFile(), lineOf(tree, unit, task)));
                 }
             }
+            rest.run();
             return Optional.empty();
-        } catch (IllegalStateException e) {
-            if (e.getCause() instanceof StackOverflowError) {
+        } catch (IllegalStateException | StackOverflowError e) {
+            if (e instanceof StackOverflowError || e.getCause() instanceof StackOverflowError) {
                 return Optional.of(tooDeep(current.get(), 0));
             }
             throw e;
@@ -118,8 +129,8 @@ public final class SourceLimits {
     }
 
     private static Excess tooDeep(JavaFileObject file, long line) {
-        return new Excess(Path.of(file.toUri()), line, "this code is nested more than " + DEPTH
-            + " levels deep, in brackets, blocks or a chain of operators or calls, so split it into several statements");
+        return new Excess(Path.of(file.toUri()), line, "this code is nested too deeply, in brackets, blocks or a chain of "
+            + "operators or calls (the limit is " + DEPTH + " levels), so split it into several statements");
     }
 
     /** Returns the first node that is too deep, or null. The argument is the depth so far. */
@@ -127,6 +138,16 @@ public final class SourceLimits {
         @Override
         public Tree scan(Tree tree, Integer depth) {
             return tree == null || depth > DEPTH ? tree : super.scan(tree, depth + 1);
+        }
+
+        @Override
+        public Tree visitMethodInvocation(MethodInvocationTree call, Integer depth) {
+            return reduce(scan(call.getArguments(), depth + EXTRA_FOR_ARGUMENT), scan(call.getMethodSelect(), depth));
+        }
+
+        @Override
+        public Tree visitNewClass(NewClassTree call, Integer depth) {
+            return super.visitNewClass(call, depth + EXTRA_FOR_ARGUMENT);
         }
 
         @Override

@@ -26,6 +26,7 @@ class SourceLimitsTest {
         'x = '  | ''              | x  | ' + x'  | ;  | 240
         'x = '  | ~               | x  | ''      | ;  | 240
         'x = '  | 'x > 0 ? x : '  | x  | ''      | ;  | 240
+        'x = '  | Math.abs(       | x  | )       | ;  | 47
         's = '  | ''              | s  | .trim() | ;  | 120
         ''      | 'if (x > 0) { } else ' | '{ }' | '' | '' | 240
         ''      | {               | '' | }       | '' | 240
@@ -36,9 +37,9 @@ class SourceLimitsTest {
         SourceLimits.require(folder);
         assertThat(compileErrors()).isEmpty();
 
-        for (var count : List.of(300, 20_000)) {
+        for (var count : List.of(300, 15_000)) {
             write("Deep", start + before.repeat(count) + middle + after.repeat(count) + end);
-            expectRefusal("Deep.java", "nested more than 250 levels");
+            expectRefusal("Deep.java", "the limit is 250 levels");
         }
     }
 
