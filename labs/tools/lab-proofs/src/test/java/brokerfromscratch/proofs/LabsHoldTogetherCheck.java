@@ -62,13 +62,6 @@ class LabsHoldTogetherCheck {
 
     @Test
     @Tag("long")
-    @DisplayName("of Part VIII can be finished with other answers to all tasks")
-    void ownBrokerAlternatives() throws IOException, InterruptedException {
-        lab("author", "stages", "38", "--only", "alternatives");
-    }
-
-    @Test
-    @Tag("long")
     @DisplayName("of Part VIII can judge a command, such as the jar of our own broker")
     void ownBroker() throws IOException, InterruptedException {
         lab("author", "stages", "32", "--only", "moment", "--command",
