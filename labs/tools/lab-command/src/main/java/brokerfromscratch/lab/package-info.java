@@ -7,6 +7,7 @@
  *   steps        lab.yaml and wrong answers
  *   marks        lessons in the finished code, and the starters that are made from them
  *   pieces       the small broker after each listing of chapters 31 to 38
+ *   answers      carries a reader's answers into the program of another step
  *   slips        where a reader's small broker differs from those listings
  *   check        runs checks of the learner's code
  *   course       the two kinds of lab, and the learner's progress

@@ -25,13 +25,15 @@ public final class LabProgress {
     String finished;
     /** The steps that were green when they were last checked. */
     SortedSet<Integer> green = new TreeSet<>();
+    /** The steps that have turned red after being green, for example because of a later stub. */
+    SortedSet<Integer> wereGreen = new TreeSet<>();
     /** For each step, the fingerprint of the lab's sources at its last check. Older progress files have none. */
     SortedMap<Integer, String> checked = new TreeMap<>();
     /** The steps that {@code lab start --step} has filled in with the finished code. */
     SortedSet<Integer> given = new TreeSet<>();
     /** The steps whose finished code {@code lab solution} has shown. */
     SortedSet<Integer> solutions = new TreeSet<>();
-    /** True if a command has put files of our small broker into the project in this lab; otherwise null. */
+    /** True if the learner took our files in this lab, otherwise null. The code that {@code --tasks} gives doesn't count. */
     Boolean taken;
     boolean moment;
     /** How many hints were shown, by step. */
@@ -79,6 +81,10 @@ public final class LabProgress {
 
     public boolean isGreen(int step) {
         return green.contains(step);
+    }
+
+    boolean wasEverGreen(int step) {
+        return isGreen(step) || wereGreen.contains(step) || finished != null;
     }
 
     /** True if the last verdict on a step, green or not, was about the sources with this fingerprint. */

@@ -4,6 +4,8 @@ import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.answers.Given;
+import brokerfromscratch.lab.answers.ReaderProject;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.LabReport;
@@ -20,6 +22,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -48,6 +51,16 @@ public final class OwnBrokerLab extends CourseLab {
             }
         }
         return pieces;
+    }
+
+    /**
+     * Reads a learner's broker, to tell who has written each task.
+     *
+     * @param sources a folder such as {@code src/main/java}
+     * @param given   from {@link Progress#tasksGiven}; empty if there is no record
+     */
+    public ReaderProject readProject(Path sources, Map<String, Given> given) throws IOException {
+        return new ReaderProject(pieces(), OwnBrokerSource.read(sources).files(), given);
     }
 
     /** Returns our broker as it is before this lab. */

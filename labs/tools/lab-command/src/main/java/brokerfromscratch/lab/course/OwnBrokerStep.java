@@ -1,10 +1,13 @@
 package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.answers.Given;
 import brokerfromscratch.lab.slips.Occasion;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Shows our code of a step in labs 31 to 38, or puts it into the learner's project. */
@@ -28,7 +31,7 @@ public record OwnBrokerStep(OwnBrokerLab lab, int step, LearnerContext context) 
 
     void takeBefore() throws IOException {
         var ours = new StarterFiles(lab, lab.oursAfter(step - 1).files());
-        take(ours, ours.changed());
+        take(ours, ours.changed(), step - 1);
         say("Your project has our program from before step %d. Your progress stays.%n", step);
     }
 
@@ -36,7 +39,7 @@ public record OwnBrokerStep(OwnBrokerLab lab, int step, LearnerContext context) 
     public void takeAfter(List<String> typed) throws IOException {
         var ours = new StarterFiles(lab, lab.oursAfter(step).files());
         var names = typed.stream().map(name -> named(name, ours)).toList();
-        take(ours, names.isEmpty() ? ours.changed() : names.stream().filter(ours::isChanged).toList());
+        take(ours, names.isEmpty() ? ours.changed() : names.stream().filter(ours::isChanged).toList(), step);
         say("%s", Paragraph.indented("", "Your project has our " + (names.isEmpty() ? "program" : inWords(names))
             + " from after step " + step + ". Your progress stays."));
     }
@@ -48,19 +51,24 @@ public record OwnBrokerStep(OwnBrokerLab lab, int step, LearnerContext context) 
             () -> new WrongUse("our program has no %s after this step. Its files: %s".formatted(wanted, inWords(names))));
     }
 
-    /** Saves a copy of the project, writes these files, and notes that the learner has taken our code. */
-    void take(StarterFiles ours, List<String> names) throws IOException {
-        if (names.isEmpty()) {
-            return;
-        }
-        if (!lab.isEmpty()) {
-            say("A copy of all your sources is in%n  %s", context.repository().show(ours.saveAll()));
-        }
-        // Delete first, because on Windows and macOS, their server.java is the same file as our Server.java.
-        ours.write(names.stream().sorted(Comparator.comparing(ours.texts()::containsKey)).toList());
-        if (!lab.isEmpty()) {
+    /** Writes these files, and notes that the learner has taken our code, including our answers in them. */
+    private void take(StarterFiles ours, List<String> names, int lastStep) throws IOException {
+        write(ours, names);
+        if (!names.isEmpty() && !lab.isEmpty()) {
             context.progress().oursTaken(lab.lab());
         }
+        var tasks = lab.pieces().tasks().stream().filter(task -> names.contains(task.path())).toList();
+        context.progress().changeTasks(tasks, (task, old) -> task.compareToStep(Integer.parseInt(lab.lab()), lastStep) <= 0
+            ? new TaskRecord(Given.ANSWER, task.step(), null) : old.savedIn() == null ? TaskRecord.NONE : old);
+    }
+
+    /** Saves a copy of the project and writes these files. Returns the copy, unless there was nothing to save or to write. */
+    Optional<Path> write(StarterFiles files, List<String> names) throws IOException {
+        var copy = names.isEmpty() || lab.isEmpty() ? Optional.<Path>empty() : Optional.of(files.saveAll());
+        copy.ifPresent(folder -> say("A copy of all your sources is in%n  %s", context.repository().show(folder)));
+        // Delete first, because on Windows and macOS, their server.java is the same file as our Server.java.
+        files.write(names.stream().sorted(Comparator.comparing(files.texts()::containsKey)).toList());
+        return copy;
     }
 
     private static String inWords(List<String> names) {

@@ -2,8 +2,11 @@ package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.answers.Given;
 import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.steps.LabFile;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
@@ -20,12 +23,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -55,6 +60,9 @@ public final class Progress {
         @JsonDeserialize(as = TreeSet.class)
         public Set<String> incidents = new TreeSet<>();     // those that were repaired
         public Map<String, LabProgress> labs = new TreeMap<>();
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @JsonDeserialize(as = TreeMap.class)
+        public Map<String, TaskRecord> tasks = new TreeMap<>();     // of labs 31 to 38, by id
     }
 
     private Progress(Repository repository, boolean readOnly) {
@@ -145,6 +153,9 @@ public final class Progress {
      */
     public void imported(LabFile lab, Progress other, boolean replace) {
         var saved = other.read();
+        if (replace && lab.lab().equals(String.valueOf(OwnBrokerSource.FIRST_LAB))) {
+            change(place -> place.tasks = saved.tasks);     // they describe the files, which come with the first lab
+        }
         var theirs = saved.labs.get(lab.lab());
         if (theirs != null) {
             var here = theirs.edition() == lab.edition() ? theirs : new LabProgress(lab.edition(), theirs);
@@ -193,9 +204,13 @@ public final class Progress {
 
     private boolean checked(LabFile lab, Map<Integer, Boolean> greenByStep, String sources) {
         stayOnRoute(lab.lab());
+        change(place -> greenByStep.forEach((step, green) -> place.tasks.replaceAll(
+            (id, task) -> green && id.startsWith(lab.lab() + "-") ? task.afterGreen(step) : task)));
         return changeAndTest(lab, progress -> greenByStep.forEach((step, green) -> {
             progress.checked.put(step, sources);
-            progress.green.remove(step);
+            if (progress.green.remove(step) && !green) {
+                progress.wereGreen.add(step);
+            }
             if (green) {
                 progress.green.add(step);
             }
@@ -233,8 +248,10 @@ public final class Progress {
 
     /** Forgets which steps are green, after the learner's files were reset. */
     public void begunAgain(String lab) {
+        change(place -> place.tasks.keySet().removeIf(id -> id.startsWith(lab + "-")));
         changeLab(lab, progress -> {
             progress.green.clear();
+            progress.wereGreen.clear();
             progress.given.clear();
             progress.taken = null;
             progress.moment = false;
@@ -262,6 +279,32 @@ public final class Progress {
 
     void oursTaken(String lab) {
         changeLab(lab, progress -> progress.taken = true);
+    }
+
+    /** Returns what {@code lab} last gave for each task in the project of labs 31 to 38, by the task's id. */
+    public Map<String, Given> tasksGiven() {
+        var given = new TreeMap<String, Given>();
+        read().tasks.forEach((id, task) -> given.put(id, task.savedIn() == null ? task.given() : null));
+        given.values().removeIf(Objects::isNull);
+        return given;
+    }
+
+    TaskRecord task(Piece task) {
+        return read().tasks.getOrDefault(task.id(), TaskRecord.NONE);
+    }
+
+    /** Forgets what was given for these tasks, after their file was reset. */
+    public void tasksRemoved(List<Piece> tasks) {
+        changeTasks(tasks, (task, old) -> TaskRecord.NONE);
+    }
+
+    void changeTasks(List<Piece> tasks, BiFunction<Piece, TaskRecord, TaskRecord> change) {
+        change(place -> {
+            for (var task : tasks) {
+                place.tasks.put(task.id(), change.apply(task, place.tasks.getOrDefault(task.id(), TaskRecord.NONE)));
+            }
+            place.tasks.values().removeIf(TaskRecord.NONE::equals);
+        });
     }
 
     private void changeLab(String lab, Consumer<LabProgress> change) {
@@ -298,6 +341,7 @@ public final class Progress {
     /** Somebody may have edited the file: a current lab without progress is ignored. */
     private static Saved withoutUnknown(Saved place) {
         place.labs.values().removeIf(Objects::isNull);
+        place.tasks.values().removeIf(Objects::isNull);
         place.current = place.current != null && place.labs.containsKey(place.current) ? place.current : null;
         return place;
     }

@@ -1,85 +1,121 @@
 package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.check.RulesRun;
-import brokerfromscratch.lab.marks.OpenTodo;
-import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.answers.Analysis;
+import brokerfromscratch.lab.answers.AnswerTransfer;
+import brokerfromscratch.lab.answers.AnswerTransfer.Result;
+import brokerfromscratch.lab.answers.Given;
+import brokerfromscratch.lab.answers.ReaderProject;
+import brokerfromscratch.lab.answers.TaskState;
 import brokerfromscratch.lab.pieces.Piece;
-import brokerfromscratch.lab.pieces.ReaderAnswers;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
 
 /** Performs {@code lab start --tasks}: the learner gets our program at the end of a step and writes only its tasks. */
 public record TaskStart(OwnBrokerLab lab, int step, LearnerContext context) {
-    /** @param catchesUp true to replace the answers of earlier steps that aren't green */
+    /** @param catchesUp true to replace the earlier answers that have never been green, and whatever doesn't compile */
     public void run(boolean catchesUp) throws IOException {
-        var answers = new ReaderAnswers(lab.pieces(), OwnBrokerSource.read(lab.sourceRoot()).files());
-        var tasks = lab.pieces().tasks().stream().filter(task -> isEarlier(task) || isCurrent(task)).toList();
-        if (!catchesUp) {
-            tasks.forEach(task -> requireReadable(task, answers));
+        var project = read(catchesUp);
+        Result result;
+        try (var analysis = new Analysis(Analysis.jarsOf(Errors.class, Logger.class))) {
+            result = withSavedAnswers(transfer(project, catchesUp, analysis), project, catchesUp, analysis);
         }
-        var kept = tasks.stream().filter(task -> answers.has(task) && !(catchesUp && isUnproven(task))).toList();
-        var open = tasks.stream().filter(task -> isCurrent(task) && !kept.contains(task)).toList();
-        var files = new StarterFiles(lab, answers.movedInto(lab.oursAfter(step).files(), kept, open));
-        new OwnBrokerStep(lab, step, context).take(files, files.changed());
+        var files = new StarterFiles(lab, result.files());
+        var copy = new OwnBrokerStep(lab, step, context)
+            .write(files, files.changed().stream().filter(name -> name.endsWith(".java")).toList());
+        var text = new TaskStartText(this, project, result);
         new LabStart(lab, context).begin();
-
-        say("Your project has our code up to the end of this step, apart from your tasks.");
-        tasks.stream().filter(task -> isEarlier(task) || kept.contains(task)).forEach(task -> say("  %-7s %s%s",
-            kept.contains(task) ? "yours" : "ours", nameOf(task),
-            kept.contains(task) && isUnproven(task) ? ", but step " + task.lab() + "." + task.step() + " isn't green" : ""));
-        if (kept.stream().anyMatch(this::isUnproven)) {
-            say("A wrong answer can fail this step, too. To replace those that aren't green:%n  %s",
-                LearnerContext.type("start", lab.lab(), step, "--tasks --ours"));
-        }
-        sayWhatToWrite(tasks.stream().filter(this::isCurrent).toList());
+        text.sayWhatHappened();
+        record(project, result.kept(), copy);
+        text.sayWhatToWrite();
     }
 
-    private void requireReadable(Piece task, ReaderAnswers answers) {
-        answers.syntaxErrorNear(task).ifPresent(line -> {
-            throw new LabException(("%s:%d has a syntax error, so your answers there can't be kept. Nothing has changed. "
-                + "Fix it, or add --ours to go on with our answers where needed").formatted(task.file(), line));
+    private ReaderProject read(boolean catchesUp) throws IOException {
+        if (ToolProvider.getSystemJavaCompiler() == null) {
+            throw new LabException("this Java has no compiler, so it can't find your answers. Use a JDK");
+        }
+        var project = lab.readProject(lab.sourceRoot(), context.progress().tasksGiven());
+        project.syntaxErrors().forEach((path, line) -> {
+            if (!catchesUp && lab.pieces().tasks().stream().anyMatch(task -> task.path().equals(path))) {
+                throw new LabException(("%s:%d has a syntax error, so your answers there can't be kept. Nothing has changed. "
+                    + "Fix it, or add --ours to go on with our answers where needed").formatted(StarterFiles.simple(path), line));
+            }
+        });
+        return project;
+    }
+
+    private Result transfer(ReaderProject project, boolean catchesUp, Analysis analysis) {
+        var ours = lab.oursAfter(step).files();
+        var program = new TreeMap<>(ours);
+        tasks().filter(this::isCurrent).forEach(task -> program.compute(task.path(), (path, text) -> task.task().withStubIn(text)));
+        var transfer = new AnswerTransfer(project, toKeep(tasks(), project, catchesUp), ours, program, analysis);
+        var result = catchesUp ? transfer.compiling() : transfer.keepingAll();
+        if (result.error().isPresent() && analysis.firstError(project.files()).isEmpty()) {
+            throw new LabException(new TaskStartText(this, project, result).refusal());
+        }
+        return result;
+    }
+
+    /** Brings back the answers that had to leave the project when the learner went back to an earlier step. */
+    private Result withSavedAnswers(Result first, ReaderProject project, boolean catchesUp, Analysis analysis) throws IOException {
+        var result = first;
+        var byCopy = tasks().filter(task -> savedCopy(task).isPresent() && !project.hasWorkIn(task))
+            .collect(Collectors.groupingBy(task -> savedCopy(task).orElseThrow(), TreeMap::new, Collectors.toList()));
+        for (var copy : byCopy.entrySet()) {
+            var saved = lab.readProject(copy.getKey(), copy.getValue().stream().collect(Collectors.toMap(Piece::id, any -> Given.STUB)));
+            var more = new AnswerTransfer(saved, toKeep(copy.getValue().stream(), saved, catchesUp), lab.oursAfter(step).files(),
+                result.files(), analysis).compiling();
+            result = more.kept().isEmpty() ? result : result.followedBy(more);
+        }
+        return result;
+    }
+
+    private List<Piece> toKeep(Stream<Piece> tasks, ReaderProject project, boolean catchesUp) {
+        return tasks.filter(project::hasWorkIn)
+            .filter(task -> !catchesUp || isCurrent(task) || project.state(task) == TaskState.READERS && wasGreen(task)).toList();
+    }
+
+    private void record(ReaderProject before, List<Piece> kept, Optional<Path> copy) {
+        context.progress().changeTasks(lab.pieces().tasks(), (task, old) -> {
+            if (kept.contains(task)) {
+                return before.state(task) == TaskState.OPEN ? new TaskRecord(Given.STUB, task.step(), null) : old.withSavedIn(null);
+            } else if (order(task) <= 0) {
+                return new TaskRecord(isCurrent(task) ? Given.STUB : Given.ANSWER, task.step(), null);
+            } else if (before.hasWorkIn(task) && copy.isPresent()) {
+                return old.withSavedIn(copy.get().getFileName().toString());
+            }
+            return old.savedIn() == null ? TaskRecord.NONE : old;
         });
     }
 
-    private void sayWhatToWrite(List<Piece> tasks) {
-        say("%nLab %s, step %d: %s", lab.lab(), step, lab.file().step(step).title());
-        for (var task : tasks) {
-            var file = lab.sources().resolve(task.file());
-            var line = OpenTodo.linesOf(file).indexOf(task.task().stub().get(0)) + 1;
-            say("  write   %s (piece %d in the chapter)", nameOf(task), task.number());
-            say("  open    %s%s", context.repository().show(file), line > 0 ? ":" + line : "");
-        }
-        if (tasks.isEmpty()) {
-            say("  This step has no task.");
-        } else if (RulesRun.LABS.contains(lab.lab())) {
-            say("  test    %s", LearnerContext.type("check", lab.lab(), RulesRun.OPTION));
-        }
-        say("  then    %s", LearnerContext.type("check", lab.lab(), step));
-        say("  book    %s    explains the code and each \"Your turn\"", LearnerContext.type("book", lab.lab()));
+    /** Returns the tasks up to the end of this step. */
+    Stream<Piece> tasks() {
+        return lab.pieces().tasks().stream().filter(task -> order(task) <= 0);
     }
 
-    private boolean isUnproven(Piece task) {
-        return isEarlier(task) && !context.progress().lab(String.valueOf(task.lab())).isGreen(task.step());
+    /** Returns true if the task's step has been green since {@code lab} last wrote the method. */
+    boolean wasGreen(Piece task) {
+        return context.progress().lab(String.valueOf(task.lab())).wasEverGreen(task.step())
+            && context.progress().task(task).untestedStep() == null;
     }
 
-    private boolean isEarlier(Piece piece) {
-        return piece.compareToStep(number(), step) < 0;
+    Optional<Path> savedCopy(Piece task) {
+        return Optional.ofNullable(context.progress().task(task).savedIn()).map(lab.aside()::resolve);
     }
 
-    private boolean isCurrent(Piece piece) {
-        return piece.compareToStep(number(), step) == 0;
+    boolean isCurrent(Piece piece) {
+        return order(piece) == 0;
     }
 
-    private int number() {
-        return Integer.parseInt(lab.lab());
-    }
-
-    private static String nameOf(Piece task) {
-        return task.file().replace(".java", "." + task.task().method());
-    }
-
-    private void say(String format, Object... values) {
-        context.terminal().say(format, values);
+    int order(Piece piece) {
+        return piece.compareToStep(Integer.parseInt(lab.lab()), step);
     }
 }

@@ -4,6 +4,7 @@ import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.StarterFiles;
 import java.io.IOException;
 import java.util.List;
@@ -49,6 +50,9 @@ public final class ResetCommand extends LearnerCommand {
         }
         reset(given, changed, context);
         sharing.forEach(context.progress()::begunAgain);
+        if (typedFile != null && lab instanceof OwnBrokerLab own) {
+            context.progress().tasksRemoved(own.pieces().tasks().stream().filter(task -> changed.contains(task.path())).toList());
+        }
         if (sharing.size() > 1 && !green.isEmpty()) {
             context.terminal().say("The steps of %s are open again.", Course.inWords(green));
         }

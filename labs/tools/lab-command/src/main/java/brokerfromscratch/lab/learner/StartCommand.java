@@ -3,6 +3,7 @@ package brokerfromscratch.lab.learner;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.course.StubRequest;
 import brokerfromscratch.lab.course.TaskStart;
 import java.io.IOException;
 import picocli.CommandLine.Command;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Parameters;
     "Starts a lab: shows its goal, the file and the line to open, and the next command.",
     "Without NN, it continues where you stopped. The other commands use this lab if you do not name one.",
     "With a step, it opens the lab there: the steps before it get the finished code, unless yours is green.",
-    "In labs 31 to 38, only --ours and --tasks change your files.",
+    "In labs 31 to 38, only --ours, --tasks and --stub change your files.",
     "Example: ./lab start 02, ./lab start 02 --step 3, or ./lab start 33 3 --tasks"})
 public final class StartCommand extends LearnerCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
@@ -31,13 +32,25 @@ public final class StartCommand extends LearnerCommand {
     private boolean ours;
 
     @Option(names = "--tasks", description = "Labs 31 to 38: save a copy of your sources, and take our program as it is after "
-        + "the step, with a stub for each of its tasks. Your answers to tasks stay; with --ours, only those of green steps do.")
+        + "the step, with a stub for each of its tasks. Your answers stay. With --ours, ours replace those that have never been "
+        + "green.")
     private boolean tasks;
+
+    @Option(names = "--stub", paramLabel = "TASK", description = "Labs 31 to 38: save a copy of your sources, and put a stub in "
+        + "place of our answer to one task, such as originalOf. Everything else stays.")
+    private String stub;
 
     @Override
     int at(LearnerContext context) throws IOException {
         if (step != null && stepOption != null) {
             throw new WrongUse("name the step only once, with or without --step");
+        }
+        if (stub != null) {
+            if (tasks || ours) {
+                throw new WrongUse("--stub changes only one method, so use it without --tasks and --ours");
+            }
+            new StubRequest(context.course().ownBrokerLabs().get(0), context).run(stub);
+            return 0;
         }
         var lab = context.existingLab(typed == null ? whereYouWere(context) : typed);
         var chosen = step == null ? stepOption : step;

@@ -1,23 +1,19 @@
 package brokerfromscratch.lab.pieces;
 
-import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
-import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
-import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.Trees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
@@ -65,8 +61,10 @@ public record ParsedFile(String text, CompilationUnitTree unit, SourcePositions 
         }
     }
 
-    private static JavaFileObject forJavac(String name, String text) {
-        return new SimpleJavaFileObject(URI.create("text:/" + name), JavaFileObject.Kind.SOURCE) {
+    /** Returns a source for javac, which compares the last part of the path with the name of a public class. */
+    public static JavaFileObject forJavac(String path, String text) {
+        return new SimpleJavaFileObject(URI.create("text:/" + URLEncoder.encode(path, StandardCharsets.UTF_8)),
+                JavaFileObject.Kind.SOURCE) {
             @Override
             public CharSequence getCharContent(boolean ignoreEncodingErrors) {
                 return text;
@@ -88,49 +86,5 @@ public record ParsedFile(String text, CompilationUnitTree unit, SourcePositions 
     /** Returns the offset after a tree's last character, or -1 if javac has made the tree up. */
     public int end(Tree tree) {
         return (int) positions.getEndPosition(unit, tree);
-    }
-
-    /**
-     * @param parameters a method's parameter types, or null for a field or a class
-     * @param text       as it was typed
-     * @param code       as javac prints it, without comments
-     */
-    record Member(String name, List<String> parameters, String text, String code) {
-        boolean mentions(String word) {
-            return Pattern.compile("\\b" + Pattern.quote(word) + "\\b").matcher(code).find();
-        }
-
-        boolean hasSignatureOf(Member other) {
-            return name.equals(other.name) && Objects.equals(parameters, other.parameters);
-        }
-    }
-
-    List<String> imports() {
-        return unit.getImports().stream().map(each -> each.toString().strip()).toList();
-    }
-
-    List<Member> members() {
-        var members = new ArrayList<Member>();
-        var classes = unit.getTypeDecls().stream().filter(ClassTree.class::isInstance).map(ClassTree.class::cast);
-        for (var tree : classes.flatMap(type -> type.getMembers().stream()).filter(each -> start(each) < end(each)).toList()) {
-            var parameters = tree instanceof MethodTree method
-                ? method.getParameters().stream().map(each -> String.valueOf(each.getType())).toList() : null;
-            members.add(new Member(nameOf(tree), parameters, text.substring(start(tree), end(tree)), tree.toString()));
-        }
-        return members;
-    }
-
-    private static String nameOf(Tree member) {
-        if (member instanceof MethodTree method) {
-            return method.getName().toString();
-        } else if (member instanceof VariableTree field) {
-            return field.getName().toString();
-        }
-        return member instanceof ClassTree type ? type.getSimpleName().toString() : "<block>";
-    }
-
-    /** Returns the member with the same name and parameter types. */
-    Optional<Member> counterpartOf(Member other) {
-        return members().stream().filter(other::hasSignatureOf).findFirst();
     }
 }

@@ -51,6 +51,12 @@ public record Task(List<String> signature, List<String> body, List<String> alter
         return JavaFile.STRING_OR_COMMENT.matcher(code).results().anyMatch(found -> found.group().equals(message));
     }
 
+    /** Returns a file of ours with the stub in place of our answer. The imports stay, because the reader may need them. */
+    public String withStubIn(String file) {
+        var head = String.join("\n", signature) + "\n";
+        return file.replace(head + String.join("\n", body), head + String.join("\n", stub()));
+    }
+
     /** Returns the index of the body's first line, or -1 if the code doesn't contain this method unchanged. */
     int bodyIn(List<String> code) {
         var start = Collections.indexOfSubList(code, Stream.of(signature, body, List.of(END)).flatMap(List::stream).toList());

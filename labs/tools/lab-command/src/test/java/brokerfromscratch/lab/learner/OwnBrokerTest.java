@@ -83,7 +83,7 @@ class OwnBrokerTest {
 
         assertThat(course.say(new StartCommand(), "31", "2", "--tasks")).containsPattern("Settings.java:\\d+");
         assertThat(project()).isEqualTo(OURS.withStubs().programAfter(31, 2));
-        assertThat(course.progress().lab("31").wasOursTaken()).isTrue();
+        assertThat(course.progress().lab("31").wasOursTaken()).isFalse();
 
         assertThat(course.say(new StartCommand(), "32", "1", "--tasks")).contains("A copy", "ours    Settings.self", "no task");
         assertThat(project()).isEqualTo(OURS.programAfter(32, 1));

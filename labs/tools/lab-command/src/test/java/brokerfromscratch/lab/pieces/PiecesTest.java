@@ -134,18 +134,6 @@ class PiecesTest {
             .allSatisfy((name, text) -> assertThat(sources.resolve(name)).hasContent(text));
     }
 
-    @Test
-    @DisplayName("leave each task unanswered until the reader writes it, even if it replaces an earlier method")
-    void unanswered() {
-        var pieces = Pieces.read(OURS);
-        var other = pieces.withAlternatives();
-
-        assertThat(pieces.all()).filteredOn(Piece::isTask).isNotEmpty().allSatisfy(task -> {
-            assertThat(new ReaderAnswers(pieces, other.programAfter(task.lab(), task.step() - 1)).has(task)).isFalse();
-            assertThat(new ReaderAnswers(pieces, other.programAfter(task)).has(task)).isTrue();
-        });
-    }
-
     private Pieces read(String source, String pieces) throws IOException {
         Folders.write(module.resolve("src/main/java/ownbroker/Names.java"), source);
         Folders.write(module.resolve("pieces/31.yaml"), pieces);

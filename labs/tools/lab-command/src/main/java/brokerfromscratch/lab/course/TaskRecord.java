@@ -1,0 +1,23 @@
+package brokerfromscratch.lab.course;
+
+import brokerfromscratch.lab.answers.Given;
+import com.fasterxml.jackson.annotation.JsonInclude;
+
+/**
+ * What the progress file says about one task of labs 31 to 38. Each component may be null.
+ *
+ * @param untestedStep the task's step, until it has been green with what was given. An older verdict is about other code
+ * @param savedIn      the saved copy that has the learner's answer, while the project is at an earlier step
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record TaskRecord(Given given, Integer untestedStep, String savedIn) {
+    static final TaskRecord NONE = new TaskRecord(null, null, null);
+
+    TaskRecord afterGreen(int step) {
+        return untestedStep != null && untestedStep == step ? new TaskRecord(given, null, savedIn) : this;
+    }
+
+    TaskRecord withSavedIn(String folderOrNull) {
+        return new TaskRecord(given, untestedStep, folderOrNull);
+    }
+}

@@ -1,0 +1,107 @@
+package brokerfromscratch.lab.course;
+
+import brokerfromscratch.lab.answers.AnswerTransfer.Result;
+import brokerfromscratch.lab.answers.Place;
+import brokerfromscratch.lab.answers.ReaderProject;
+import brokerfromscratch.lab.answers.TaskState;
+import brokerfromscratch.lab.check.RulesRun;
+import brokerfromscratch.lab.pieces.Piece;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What {@code lab start --tasks} tells the learner.
+ *
+ * @param before the project as it was. All line numbers of replaced code refer to it
+ */
+record TaskStartText(TaskStart start, ReaderProject before, Result result) {
+    private static final int SHOWN_CHARACTERS = 70;
+
+    static String nameOf(Piece task) {
+        return task.file().replace(".java", "." + task.task().method());
+    }
+
+    String refusal() {
+        var error = result.error().orElseThrow();
+        var lines = new ArrayList<>(List.of("nothing has changed, because your answers wouldn't compile in this step's program:",
+            "  " + StarterFiles.simple(error.place().path()) + ": " + error.place().text()));
+        error.message().lines().forEach(line -> lines.add("    " + line));
+        if (!result.replaced().isEmpty()) {
+            lines.add("They may depend on one of these lines, which our code would replace:");
+            result.replaced().forEach(place -> lines.add(shown(place)));
+        }
+        lines.add("Change your code, or add --ours to go on with our answers where needed");
+        return String.join(System.lineSeparator(), lines);
+    }
+
+    void sayWhatHappened() {
+        say("Your project has our code up to the end of this step, apart from your tasks.");
+        for (var task : start.lab().pieces().tasks()) {
+            if (result.kept().contains(task)) {
+                say("  %-7s %s%s", before.state(task) == TaskState.OPEN ? "begun" : "yours", nameOf(task), remarkOnKept(task));
+            } else if (start.order(task) > 0 && before.hasWorkIn(task)) {
+                say("  saved   %s: it comes back with step %d.%d", nameOf(task), task.lab(), task.step());
+            } else if (start.order(task) < 0 || start.isCurrent(task) && !remarkOnReplaced(task).isEmpty()) {
+                say("  %-7s %s%s", start.isCurrent(task) ? "stub" : "ours", nameOf(task), remarkOnReplaced(task));
+            }
+        }
+        result.renamed().forEach(each -> say("Your %s in %s is called %s now, because our code needs that name.", each.from(),
+            StarterFiles.simple(each.path()), each.to()));
+        if (!result.replaced().isEmpty()) {
+            say("These lines differed from the given code and were replaced. The copy still has them:");
+            result.replaced().forEach(place -> say("%s", shown(place)));
+        }
+        result.error().ifPresent(error -> say("Your project still doesn't compile: %s: %s", error.place().fileAndLine(),
+            error.message().lines().findFirst().orElse("")));
+        if (result.kept().stream().anyMatch(this::isUnproven)) {
+            say("A wrong answer can fail this step, too. To replace those that have never been green:%n  %s",
+                LearnerContext.type("start", start.lab().lab(), start.step(), "--tasks --ours"));
+        }
+    }
+
+    private String remarkOnKept(Piece task) {
+        if (before.state(task) == TaskState.OPEN) {
+            return ", which still throws \"Your turn\"";
+        }
+        return isUnproven(task) ? ", but step %d.%d isn't green".formatted(task.lab(), task.step()) : "";
+    }
+
+    private String remarkOnReplaced(Piece task) {
+        if (before.hasWorkIn(task)) {
+            return ", which has replaced yours at %s:%d".formatted(task.file(), before.lineOf(task));
+        }
+        return start.savedCopy(task).map(copy -> "; yours stays in " + start.context().repository().show(copy)).orElse("");
+    }
+
+    private boolean isUnproven(Piece task) {
+        return !start.isCurrent(task) && (before.state(task) == TaskState.OPEN || !start.wasGreen(task));
+    }
+
+    private static String shown(Place place) {
+        var text = place.text();
+        return "  " + place.fileAndLine() + "  "
+            + (text.length() > SHOWN_CHARACTERS ? text.substring(0, SHOWN_CHARACTERS) + "..." : text);
+    }
+
+    void sayWhatToWrite() {
+        var lab = start.lab();
+        var tasks = start.tasks().filter(start::isCurrent).toList();
+        say("%nLab %s, step %d: %s", lab.lab(), start.step(), lab.file().step(start.step()).title());
+        for (var task : tasks) {
+            var line = result.files().get(task.path()).lines().toList().indexOf(task.task().stub().get(0)) + 1;
+            say("  write   %s (piece %d in the chapter)", nameOf(task), task.number());
+            say("  open    %s%s", start.context().repository().show(lab.sources().resolve(task.file())), line > 0 ? ":" + line : "");
+        }
+        if (tasks.isEmpty()) {
+            say("  This step has no task.");
+        } else if (RulesRun.LABS.contains(lab.lab())) {
+            say("  test    %s", LearnerContext.type("check", lab.lab(), RulesRun.OPTION));
+        }
+        say("  then    %s", LearnerContext.type("check", lab.lab(), start.step()));
+        say("  book    %s    explains the code and each \"Your turn\"", LearnerContext.type("book", lab.lab()));
+    }
+
+    private void say(String format, Object... values) {
+        start.context().terminal().say(format, values);
+    }
+}
