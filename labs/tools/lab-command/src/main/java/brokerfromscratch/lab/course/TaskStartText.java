@@ -94,8 +94,8 @@ record TaskStartText(TaskStart start, ReaderProject before, Result result) {
         }
         if (tasks.isEmpty()) {
             say("  This step has no task.");
-        } else if (RulesRun.LABS.contains(lab.lab())) {
-            say("  test    %s", LearnerContext.type("check", lab.lab(), RulesRun.OPTION));
+        } else {
+            say("  test    %s", LearnerContext.type("check", lab.lab(), start.step(), RulesRun.OPTION));
         }
         say("  then    %s", LearnerContext.type("check", lab.lab(), start.step()));
         say("  book    %s    explains the code and each \"Your turn\"", LearnerContext.type("book", lab.lab()));
