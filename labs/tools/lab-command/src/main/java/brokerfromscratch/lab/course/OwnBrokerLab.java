@@ -14,6 +14,7 @@ import brokerfromscratch.lab.check.Problem;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.marks.SourceLimits;
 import brokerfromscratch.lab.pieces.Pieces;
 import brokerfromscratch.lab.slips.GuidedWay;
 import brokerfromscratch.lab.slips.Occasion;
@@ -60,6 +61,7 @@ public final class OwnBrokerLab extends CourseLab {
      * @param given   from {@link Progress#tasksGiven}; empty if there is no record
      */
     public ReaderProject readProject(Path sources, Map<String, Given> given) throws IOException {
+        SourceLimits.require(sources);
         return new ReaderProject(pieces(), OwnBrokerSource.read(sources).files(), given);
     }
 

@@ -7,10 +7,13 @@ import brokerfromscratch.lab.answers.AnswerTransfer.Result;
 import brokerfromscratch.lab.answers.Given;
 import brokerfromscratch.lab.answers.ReaderProject;
 import brokerfromscratch.lab.answers.TaskState;
+import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.marks.SourceLimits;
 import brokerfromscratch.lab.pieces.Piece;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -42,7 +45,15 @@ public record TaskStart(OwnBrokerLab lab, int step, LearnerContext context) {
         if (ToolProvider.getSystemJavaCompiler() == null) {
             throw new LabException("this Java has no compiler, so it can't find your answers. Use a JDK");
         }
-        var project = lab.readProject(lab.sourceRoot(), context.progress().tasksGiven());
+        ReaderProject project;
+        try {
+            project = lab.readProject(lab.sourceRoot(), context.progress().tasksGiven());
+        } catch (LabException beyondLimits) {
+            if (!catchesUp) {
+                throw beyondLimits;
+            }
+            project = new ReaderProject(lab.pieces(), filesWithinLimits(), context.progress().tasksGiven());
+        }
         project.syntaxErrors().forEach((path, line) -> {
             if (!catchesUp && lab.pieces().tasks().stream().anyMatch(task -> task.path().equals(path))) {
                 throw new LabException(("%s:%d has a syntax error, so your answers there can't be kept. Nothing has changed. "
@@ -50,6 +61,19 @@ public record TaskStart(OwnBrokerLab lab, int step, LearnerContext context) {
             }
         });
         return project;
+    }
+
+    private Map<String, String> filesWithinLimits() throws IOException {
+        var files = new TreeMap<>(OwnBrokerSource.read(lab.sourceRoot()).files());
+        for (var path : List.copyOf(files.keySet())) {
+            try {
+                SourceLimits.require(lab.sourceRoot().resolve(path));
+            } catch (LabException e) {
+                context.terminal().say("Nothing is kept of %s.", e.getMessage());
+                files.remove(path);
+            }
+        }
+        return files;
     }
 
     private Result transfer(ReaderProject project, boolean catchesUp, Analysis analysis) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
+import brokerfromscratch.lab.answers.Given;
 import brokerfromscratch.lab.steps.LabFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -55,6 +56,18 @@ class ProgressTest {
         assertThat(later.lab("02").hintsShown(3)).isEqualTo(2);
         assertThat(root.resolve(".lab")).isDirectoryContaining("glob:**/progress.json")
             .isDirectoryNotContaining("glob:**/*.new");
+    }
+
+    @Test
+    @DisplayName("remembers what was given for each task in the project, and which steps have been green")
+    void tasks() throws IOException {
+        var file = Files.createDirectories(root.resolve(".lab")).resolve("progress.json");
+        Files.copy(Path.of("src/test/resources/progress/release-10-tasks.json"), file);
+        progress.hintsShown("32", 1, 1);
+
+        assertThat(progress.tasksGiven()).isEqualTo(Map.of("31-settings-self", Given.STUB, "31-validate", Given.ANSWER));
+        assertThat(List.of(1, 2, 3)).map(progress.lab("31")::wasEverGreen).containsExactly(true, true, false);
+        assertThat(file).content().contains("untestedStep", "2026-12-30-101500");
     }
 
     @Test

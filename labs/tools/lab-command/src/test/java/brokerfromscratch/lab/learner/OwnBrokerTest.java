@@ -108,10 +108,12 @@ class OwnBrokerTest {
     void keepsAnswers() throws Exception {
         var course = course(root);
         course.say(new StartCommand(), "31", "3", "--tasks");
-        course.write(MAIN.replace("Main", "Rules"), "class Rules {}");
+        course.write(MAIN.replace("Main", "Rules"),
+            "package ownbroker; class Rules { static <T> T of(Object any) { return null; } }");
         course.write(MAIN.replace("Main", "Topics"), "\uFEFF" + project().get("ownbroker/Topics.java")
             .replace("Set<String> existing", "Set<String> taken").replaceFirst("import ", "import java.util.BitSet;\nimport ")
-            .replaceFirst("throw .*Your turn.*", "return mine(\"}\"); } BitSet legal; Errors mine(String s) { Rules.of(legal);")
+            .replaceFirst("throw .*Your turn.*",
+                "return mine(\"}\"); } static BitSet legal; static Errors mine(String s) { return Rules.of(legal);")
             .replace("\n", "\r\n"));
 
         course.say(new StartCommand(), "31", "3", "--tasks");
@@ -239,7 +241,7 @@ class OwnBrokerTest {
         assertThat(fresh.progress().lab("33").isFinished()).isTrue();
     }
 
-    private static SmallCourse course(Path root) throws IOException {
+    static SmallCourse course(Path root) throws IOException {
         var course = new SmallCourse(root);
         course.write(MAIN, OwnBrokerSource.EMPTY.files().get("ownbroker/Main.java"));
         for (var folder : List.of("solutions/31-38-own-broker/src/main", "solutions/31-38-own-broker/pieces",
