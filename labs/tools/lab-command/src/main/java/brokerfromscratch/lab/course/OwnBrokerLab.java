@@ -12,6 +12,7 @@ import brokerfromscratch.lab.check.Problem;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.pieces.ChangedPieces;
 import brokerfromscratch.lab.pieces.Pieces;
 import brokerfromscratch.lab.slips.GuidedWay;
 import brokerfromscratch.lab.slips.Occasion;
@@ -71,12 +72,19 @@ public final class OwnBrokerLab extends CourseLab {
             : context.step(file(), null);
         if (withOurs) {
             new OwnBrokerStep(this, step.number(), context).takeBefore();
+        } else if (isEmpty()) {
+            noteLatestPieces(context.progress());
         }
         var opening = new LabStart(this, context);
         opening.begin();
         opening.tell(() -> step, any -> repository().show(isEmpty() ? sources().resolve("Main.java") : sources()));
         context.terminal().say("  guided  open \"The guided way\" there: it builds this step line by line");
         offerOurs(step.number(), context.terminal());
+    }
+
+    /** Saves that the project has no code from an earlier release, so that all pieces are compared. */
+    void noteLatestPieces(Progress progress) throws IOException {
+        progress.piecesAreOf(ChangedPieces.read(solution()).latest());
     }
 
     /** Says how to begin without the steps before, if the learner has not done them. */

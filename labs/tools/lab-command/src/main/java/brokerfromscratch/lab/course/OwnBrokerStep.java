@@ -50,6 +50,9 @@ public record OwnBrokerStep(OwnBrokerLab lab, int step, LearnerContext context) 
 
     /** Saves a copy of the project, writes these files, and notes that the learner has taken our code. */
     void take(StarterFiles ours, List<String> names) throws IOException {
+        if (names.containsAll(ours.changed())) {
+            lab.noteLatestPieces(context.progress());
+        }
         if (names.isEmpty()) {
             return;
         }

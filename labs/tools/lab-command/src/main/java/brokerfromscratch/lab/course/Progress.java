@@ -54,6 +54,8 @@ public final class Progress {
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @JsonDeserialize(as = TreeSet.class)
         public Set<String> incidents = new TreeSet<>();     // those that were repaired
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        public int piecesRelease;
         public Map<String, LabProgress> labs = new TreeMap<>();
     }
 
@@ -153,6 +155,7 @@ public final class Progress {
                 place.current = place.current == null && lab.lab().equals(saved.current) ? saved.current : place.current;
                 place.route = place.route == null ? saved.route : place.route;
                 place.finales.addAll(saved.finales);
+                place.piecesRelease = replace && lab.lab().matches("3[1-8]") ? saved.piecesRelease : place.piecesRelease;
             });
         }
     }
@@ -162,6 +165,15 @@ public final class Progress {
         var editions = new TreeMap<String, Integer>();
         read().labs.forEach((lab, progress) -> editions.put(lab, progress.edition()));
         return editions;
+    }
+
+    /** Returns the release whose pieces the project of labs 31 to 38 was built from, or 0 if that isn't known. */
+    public int piecesRelease() {
+        return read().piecesRelease;
+    }
+
+    void piecesAreOf(int release) {
+        change(place -> place.piecesRelease = release);
     }
 
     /** Makes this lab the current one. */

@@ -12,6 +12,7 @@ import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.pieces.ChangedPieces;
 import brokerfromscratch.lab.pieces.Pieces;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -185,6 +186,27 @@ class OwnBrokerTest {
         assertThat(after.apply("python3 broker.py", error)).isEmpty();
         assertThat(after.apply(null, null)).isEmpty();
         assertThat(course.progress().lab("31").wasSolutionShown(1)).isFalse();
+    }
+
+    @Test
+    @DisplayName("counts as begun under an earlier release, unless it was started empty or has received all our code")
+    void release() throws Exception {
+        var latest = ChangedPieces.read(COURSE.resolve("solutions/31-38-own-broker")).latest();
+        var fresh = course(root.resolve("fresh"));
+        fresh.say(new StartCommand(), "31");
+        assertThat(fresh.progress().piecesRelease()).isEqualTo(latest);
+
+        var course = course(root);
+        course.write(MAIN, "class Main { int mine; }");
+        course.say(new StartCommand(), "31");
+        course.say(new SolutionCommand(), "31", "1", "--take", "Frames");
+        assertThat(course.progress().piecesRelease()).isZero();
+
+        course.say(new SolutionCommand(), "31", "1", "--take");
+        assertThat(course.progress().piecesRelease()).isEqualTo(latest);
+
+        course.write(".lab/progress.json", "{ \"piecesRelease\" : 10, \"labs\" : { } }");
+        assertThat(course.progress().piecesRelease()).isEqualTo(10);
     }
 
     @Test

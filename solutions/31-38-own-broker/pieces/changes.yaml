@@ -1,0 +1,15 @@
+# The pieces that each release has added or changed, by lab. In a project that was begun under an earlier release, the
+# comparison with the book leaves them out. CONTRIBUTING.md says what to list.
+
+9:
+  31: [use-settings, create-one, validate]
+  32: [read, read-stops, stop, batches-from, may-send]
+  33: [journal-open]
+  34: [find-coordinator, fetch, fetch-one]
+  35: [expire, is-empty]
+  36: [peer, exchange, raft-start, decode]
+  37: [raft-makes-replication, disconnect]
+  38: [asked-at, support-since-asking, note-asking, committed-at-start, note-committed-at-start, catch-up-first]
+
+10:
+  31: [settings]
