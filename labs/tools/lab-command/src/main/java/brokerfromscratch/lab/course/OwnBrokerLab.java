@@ -155,7 +155,9 @@ public final class OwnBrokerLab extends CourseLab {
         }
         try {
             guidedWay = guidedWay == null ? new GuidedWay(pieces()) : guidedWay;
-            var lines = guidedWay.compare(sources, new Occasion(kind, Integer.parseInt(lab()), step, failure));
+            var release = sources.equals(sourceRoot()) ? Progress.of(repository()).piecesRelease() : 0;
+            var lines = guidedWay.compare(sources, new Occasion(kind, Integer.parseInt(lab()), step, failure),
+                ChangedPieces.read(solution()).after(release));
             return lines.isEmpty() ? lines : Stream.concat(Stream.of(""), lines.stream()).toList();
         } catch (IOException | UncheckedIOException | LabException e) {
             return List.of();                       // an editor is replacing a file, or ours are missing: the verdict stands

@@ -3,6 +3,8 @@ package brokerfromscratch.lab.slips;
 import com.github.difflib.DiffUtils;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The tokens of a member or a statement. */
@@ -21,12 +23,26 @@ record Code(List<Token> tokens) {
         return tokens.get(0);
     }
 
+    Token last() {
+        return tokens.get(size() - 1);
+    }
+
     List<String> words() {
         return tokens.stream().map(Token::word).toList();
     }
 
     List<String> shape() {
         return tokens.stream().map(Token::shape).toList();
+    }
+
+    /** Returns this code as it was typed. */
+    String text() {
+        return isEmpty() ? "" : first().source().text().substring(first().offset(), last().end());
+    }
+
+    List<Code> lines() {
+        return tokens.stream().collect(Collectors.groupingBy(token -> token.offset() - token.column(), TreeMap::new,
+            Collectors.toList())).values().stream().map(Code::new).toList();
     }
 
     /** Splits this code after each semicolon and brace, so line breaks don't matter. */

@@ -2,98 +2,96 @@ package brokerfromscratch.lab.slips;
 
 import brokerfromscratch.lab.pieces.Piece;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Finds all differences between a project and our program at the reader's position. */
-record Comparison(GuidedWay book, List<Outline> files, Position position) {
-    Comparison(GuidedWay book, List<Outline> files) {
-        this(book, files, new Position(book, files));
+final class Comparison {
+    private final GuidedWay book;
+    private final Position position;
+    private final Set<String> revised;
+    private final List<Finding> findings = new ArrayList<>();
+    private boolean meetsRevisedPieces;
+
+    /** @param revised the ids of the pieces that have changed since the project was begun. They get no findings */
+    Comparison(GuidedWay book, List<Outline> files, Position position, Set<String> revised) {
+        this.book = book;
+        this.position = position;
+        this.revised = revised;
+        book.history().keySet().forEach(this::compare);
+        files.forEach(file -> findings.addAll(Imports.compare(file.source(), book, position.reached())));
     }
 
-    List<Finding> findings() {
-        var found = new ArrayList<Finding>();
-        var typed = new HashSet<Piece>();               // the reader has at least one line of these, right or wrong
-        book.history().keySet().forEach(member -> compare(member, found, typed));
-        var findings = new ArrayList<>(found.stream().filter(each -> typed.contains(each.piece())).toList());
-        found.stream().filter(each -> !typed.contains(each.piece()))
-            .collect(Collectors.groupingBy(Finding::piece, LinkedHashMap::new, Collectors.toList()))
-            .values().forEach(ofPiece -> findings.add(skipped(ofPiece)));
-        files.forEach(file -> findings.addAll(imports(file.source())));
-        return findings;
-    }
-
-    private void compare(String member, List<Finding> found, Set<Piece> typed) {
+    private void compare(String member) {
         var version = position.ours(member);
-        if (version.index() == GuidedWay.START && version.code().isEmpty()) {
+        var editors = book.editorsOf(member, version.index());
+        if (version.code().isEmpty() && editors.isEmpty()) {
             return;
         }
         var ours = position.compared(member, version.code());
-        var differences = Difference.between(position.compared(member, position.yours(member)), ours).stream()
-            .filter(each -> !(each.isMove() && (each.ours().first().is("case") || member.endsWith("{}")))).toList();
-        ours.statements().stream().filter(our -> our.size() > 1 && differences.stream().noneMatch(any -> any.ours().equals(our)))
-            .forEach(same -> typed.add(book.authorOf(same.first())));
-        for (var difference : differences) {
-            var remover = book.removerOf(difference.yours(), member, version.index());
-            var token = difference.ours().isEmpty() ? difference.near() : difference.firstIn(difference.ours());
-            var piece = remover.orElseGet(() -> token == null ? book.pieces().get(version.index()) : book.authorOf(token));
-            if (!difference.yours().isEmpty() && remover.isEmpty()) {
-                typed.add(piece);
-            }
-            var isRevised = EarlierRelease.explainsOrder(difference, member, position.yours(member))
-                || EarlierRelease.explains(difference, member)
-                && !(difference.ours().isEmpty() && book.hasEver(member, difference.yours()));
-            var finding = describe(difference, piece, remover.isPresent(), isRevised);
-            if (found.stream().noneMatch(other -> other.place().equals(finding.place()) && other.piece() == piece)) {
-                found.add(finding);
+        for (var difference : differencesIn(member, ours, editors)) {
+            var remover = removerOf(difference, editors);
+            var piece = remover.orElseGet(() -> authorOf(difference, member, ours));
+            var isUntyped = difference.yours().isEmpty() || remover.isPresent();
+            if (isRevised(piece) || !isUntyped && mayBeOlder(difference, member)) {
+                meetsRevisedPieces = true;
+            } else if (!isUntyped || book.pieces().indexOf(piece) <= position.reached()) {
+                findings.add(Finding.of(difference, piece, remover.isPresent()));
             }
         }
     }
 
-    private Finding describe(Difference difference, Piece piece, boolean isOld, boolean isRevised) {
-        var yours = difference.firstIn(difference.yours());
-        var ours = difference.firstIn(difference.ours());
-        var near = difference.near();
-        if (difference.isMove() && ours.is("}")) {
-            return new Finding(Finding.Kind.CHANGE, piece, near.place(), "in the book, a } follows this line", near, null);
+    /** Leaves out the order of cases, and the lines that serve the reader's own members, such as an answer's field. */
+    private List<Difference> differencesIn(String member, Code ours, List<Piece> editors) {
+        var all = new ArrayList<>(Difference.between(position.compared(member, position.yours(member)), ours));
+        all.removeIf(each -> each.isMove() && (each.ours().first().is("case") || member.endsWith("{}")));
+        var additions = all.stream().filter(each -> each.ours().isEmpty() && ours.sharedWith(each.yours()) == 0)
+            .filter(each -> removerOf(each, editors).isEmpty()).toList();
+        if (additions.stream().map(Difference::yours).anyMatch(position::usesOwnMember)) {
+            all.removeAll(additions);
         }
-        var isAddition = !isOld && (ours == null || position.usesOwnMember(difference.yours()));
-        var place = yours != null ? yours.place() : near != null ? near.place() : piece.file();
-        var remark = difference.isMove() ? "in the book, this comes after your line " + near.lineNumber()
-            : yours == null ? near == null ? "this is missing" : "code is missing after this line"
-            : ours != null ? "" : isOld ? "the piece removes this line" : "the book doesn't have this line";
-        return new Finding(isAddition ? Finding.Kind.ADDITION : Finding.Kind.CHANGE, piece, place, remark, yours,
-            difference.isMove() ? null : ours, difference.yours().distanceTo(difference.ours()), isRevised);
+        position.copiesOf(member).forEach(copy -> all.add(new Difference(copy.statements().get(0), Code.NONE, null)));
+        return all;
     }
 
-    private static Finding skipped(List<Finding> ofPiece) {
-        var first = ofPiece.get(0);
-        return new Finding(Finding.Kind.SKIPPED, first.piece(), first.place(), "skipped? You already have later pieces",
-            first.yours(), first.ours(), ofPiece.stream().mapToInt(Finding::size).sum(),
-            ofPiece.stream().allMatch(Finding::isRevised));
+    /** Returns the last of these pieces whose listing strikes out the reader's line. */
+    private static Optional<Piece> removerOf(Difference difference, List<Piece> editors) {
+        if (difference.yours().isEmpty() || difference.isMove()) {
+            return Optional.empty();
+        }
+        var line = difference.firstIn(difference.yours()).line().replaceAll("\\s", "");
+        return editors.stream().filter(piece -> piece.removed().stream().anyMatch(old -> old.replaceAll("\\s", "").equals(line)))
+            .reduce((older, newer) -> newer);
     }
 
-    /** Finds the classes that a file uses without our import. An IDE offers several classes called Node or Record. */
-    private List<Finding> imports(Source source) {
-        var found = new LinkedHashMap<String, Finding>();
-        var code = String.join(" ", new Code(source.tokens()).words());
-        for (var piece : book.pieces().subList(0, position.reached() + 1)) {
-            for (var line : piece.file().equals(source.name()) ? piece.addedImports() : List.<String>of()) {
-                var name = line.replaceAll(".*\\.|;", "");
-                var yours = Pattern.compile("(?m)^\\h*import\\s.*\\." + name + ";").matcher(source.text()).results().findFirst();
-                var isImported = yours.map(any -> any.group().endsWith(line.substring("import ".length())))
-                    .orElse(source.text().contains(line.replace(name + ";", "*;")));
-                if (!isImported && Pattern.compile("(?<!\\.) " + name + " ").matcher(code).find()) {
-                    var token = yours.map(any -> source.at(any.start())).orElse(null);
-                    found.put(line, new Finding(Finding.Kind.IMPORT, piece, token == null ? source.name() : token.place(),
-                        token == null ? "this import is missing" : "", token, new Source(source.name(), line).at(0)));
-                }
-            }
+    /** If lines have changed places, the newest piece among them is the one that was put in the wrong place. */
+    private Piece authorOf(Difference difference, String member, Code ours) {
+        if (!difference.ours().isEmpty() && !difference.isMove()) {
+            return book.authorOf(difference.firstIn(difference.ours()));
         }
-        return List.copyOf(found.values());
+        var involved = difference.isMove() ? difference.crossedIn(position.yours(member)) : difference.yours();
+        return ours.statements().stream().filter(our -> our.size() > 2 && involved.sharedWith(our) > 0)
+            .map(our -> book.authorOf(our.first())).max(Comparator.comparingInt(book.pieces()::indexOf))
+            .orElseGet(() -> book.pieces().get(Math.max(0, position.ours(member).index())));
+    }
+
+    /** We don't know what an earlier release printed. So in a revised member, any extra or moved line may be from there. */
+    private boolean mayBeOlder(Difference difference, String member) {
+        return (difference.ours().isEmpty() || difference.isMove())
+            && book.editorsOf(member, book.pieces().size()).stream().anyMatch(this::isRevised);
+    }
+
+    boolean isRevised(Piece piece) {
+        return revised.contains(piece.id());
+    }
+
+    List<Finding> findings() {
+        return findings;
+    }
+
+    boolean meetsRevisedPieces() {
+        return meetsRevisedPieces;
     }
 }

@@ -54,7 +54,7 @@ record Difference(Code yours, Code ours, Token near) {
 
     private static Token above(Chunk<Code> chunk, List<Code> statements) {
         var statement = statements.isEmpty() ? Code.NONE : statements.get(Math.max(0, chunk.getPosition() - 1));
-        return statement.isEmpty() ? null : statement.tokens().get(statement.size() - 1);
+        return statement.isEmpty() ? null : statement.last();
     }
 
     private static Code partnerOf(Code our, AbstractDelta<Code> delta, List<Code> free) {
@@ -98,6 +98,23 @@ record Difference(Code yours, Code ours, Token near) {
 
     boolean isMove() {
         return yours.matches(ours);
+    }
+
+    /** Returns the part of the reader's member from a moved statement to the place where it belongs. */
+    Code crossedIn(Code member) {
+        var start = Math.min(yours.first().offset(), near.offset() + 1);
+        var end = Math.max(yours.last().offset(), near.offset());
+        return new Code(member.tokens().stream().filter(token -> start <= token.offset() && token.offset() <= end).toList());
+    }
+
+    /** Returns pairs of the reader's name and ours if only names differ, and otherwise nothing. */
+    List<List<String>> renamings() {
+        if (yours.size() != ours.size()) {
+            return List.of();
+        }
+        var pairs = IntStream.range(0, ours.size()).mapToObj(at -> List.of(yours.shape().get(at), ours.shape().get(at)))
+            .filter(pair -> !pair.get(0).equals(pair.get(1))).toList();
+        return pairs.stream().flatMap(List::stream).allMatch(word -> word.matches("\\p{L}.*")) ? pairs : List.of();
     }
 
     /** Returns the first token that differs on one of the two sides, or null if that side is empty. */

@@ -11,19 +11,38 @@ import java.util.stream.Stream;
  * @param yours     the first token that differs; null if the reader has no such line
  * @param ours      the same on our side
  * @param size      how many tokens differ. Slips are small, and deliberate changes are usually larger
- * @param isRevised true if we have changed this place since the earlier release, and the reader's code agrees with that one
+ * @param renamings see {@link Difference#renamings}
  */
-record Finding(Kind kind, Piece piece, String place, String remark, Token yours, Token ours, int size, boolean isRevised) {
-    /** An {@code ADDITION} is a line that we never had, or one that uses a member of the reader's own. */
-    enum Kind { CHANGE, ADDITION, SKIPPED, IMPORT }
-
+record Finding(Piece piece, String place, String remark, Token yours, Token ours, int size, List<List<String>> renamings) {
     /** With its label, a line fits 80 columns. */
     private static final int WIDTH = 66;
     private static final String CUT = "...";
 
     /** Creates the finding of a small slip. */
-    Finding(Kind kind, Piece piece, String place, String remark, Token yours, Token ours) {
-        this(kind, piece, place, remark, yours, ours, 0, false);
+    Finding(Piece piece, String place, String remark, Token yours, Token ours) {
+        this(piece, place, remark, yours, ours, 0, List.of());
+    }
+
+    /** @param isStruck true if the piece strikes out the reader's line */
+    static Finding of(Difference difference, Piece piece, boolean isStruck) {
+        var yours = difference.firstIn(difference.yours());
+        var ours = difference.firstIn(difference.ours());
+        var near = difference.near();
+        if (yours == null) {
+            return near == null ? new Finding(piece, piece.file(), "skipped? This is missing", null, ours)
+                : new Finding(piece, near.place(), "skipped? Code is missing after this line", null, ours);
+        } else if (difference.isMove()) {
+            return ours.is("}") ? new Finding(piece, near.place(), "in the book, a } follows this line", near, null)
+                : new Finding(piece, yours.place(), "in the book, this comes after your line " + near.lineNumber(), yours, null);
+        }
+        var remark = ours == null ? isStruck ? "the piece removes this line" : "the book doesn't have this here"
+            : isStruck ? "skipped? The piece replaces this line" : "";
+        return new Finding(piece, yours.place(), remark, yours, ours, difference.yours().distanceTo(difference.ours()),
+            difference.renamings());
+    }
+
+    boolean isImport() {
+        return (yours == null ? ours : yours).line().strip().startsWith("import ");
     }
 
     /** Returns the reader's line above ours, with a caret where they begin to differ. */
@@ -35,7 +54,7 @@ record Finding(Kind kind, Piece piece, String place, String remark, Token yours,
         if (ours != null) {
             lines.add("    ours   " + excerpt(ours));
         }
-        if (lines.size() == 2 && kind != Kind.SKIPPED && kind != Kind.IMPORT) {
+        if (lines.size() == 2 && !isImport()) {
             lines.add("           " + " ".repeat(Math.max(0, ours.column() - firstColumn(ours))) + "^");
         }
         return lines;
@@ -55,6 +74,6 @@ record Finding(Kind kind, Piece piece, String place, String remark, Token yours,
     private String excerpt(Token token) {
         var rest = token.line().substring(firstColumn(token)).stripTrailing().replaceAll("\\p{Cc}", " ");
         var shown = firstColumn(token) > indentOf(token) ? CUT + rest.substring(CUT.length()) : rest;
-        return shown.length() <= WIDTH || shown.startsWith("import ") ? shown : shown.substring(0, WIDTH - CUT.length()) + CUT;
+        return shown.length() <= WIDTH || isImport() ? shown : shown.substring(0, WIDTH - CUT.length()) + CUT;
     }
 }

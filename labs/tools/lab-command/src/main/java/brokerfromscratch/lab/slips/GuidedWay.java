@@ -1,12 +1,10 @@
 package brokerfromscratch.lab.slips;
 
-import brokerfromscratch.lab.EditorText;
-import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.JavaFile;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Pieces;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,7 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 
 /** Every version of every member of our small broker, with a stub in each task. Making one parses all pieces, so keep it. */
 public final class GuidedWay {
@@ -52,15 +50,21 @@ public final class GuidedWay {
      * Returns the lines that show where a project differs from the book. There are none if it has another design.
      *
      * @param sources the folder {@code src/main/java}
+     * @param revised the ids of the pieces that have changed since the project was begun
      */
-    public List<String> compare(Path sources, Occasion occasion) throws IOException {
-        var files = new ArrayList<Source>();
-        for (var path : MarkedLayer.sourceFiles(sources)) {
-            if (path.toString().endsWith(".java")) {
-                files.add(new Source(path.getFileName().toString(), EditorText.decoded(Files.readAllBytes(path))));
-            }
+    public List<String> compare(Path sources, Occasion occasion, Set<String> revised) throws IOException {
+        var files = Outline.of(OwnBrokerSource.read(sources).files().entrySet().stream()
+            .map(file -> new Source(file.getKey().replaceFirst(".*/", ""), file.getValue())).toList());
+        var text = new ComparisonText(occasion);
+        var broken = files.stream().filter(file -> file.errorLine() != 0).findFirst();
+        if (broken.isPresent()) {
+            return SyntaxSlip.in(broken.get(), this).filter(slip -> new Position(this,
+                files.stream().map(file -> file == broken.get() ? slip.repaired() : file).toList()).followsBook())
+                .map(slip -> text.of(slip.finding())).orElse(List.of());
         }
-        return new ComparisonText(new Comparison(this, Outline.of(files)), occasion).lines();
+        var position = new Position(this, files);
+        return !position.followsBook() ? List.of()
+            : text.of(new Diagnosis(this, position, new Comparison(this, files, position, revised), occasion));
     }
 
     static Source sourceOf(Piece piece, JavaFile file) {
@@ -115,19 +119,9 @@ public final class GuidedWay {
         return history.get(member).stream().filter(each -> each.index() <= index).reduce((older, newer) -> newer).orElseThrow();
     }
 
-    boolean hasEver(String member, Code statement) {
-        return history.get(member).stream().anyMatch(version -> version.code().sharedWith(statement) > 0);
-    }
-
-    /** Returns the piece, up to this index, that has removed a statement from a member for good. */
-    Optional<Piece> removerOf(Code statement, String member, int index) {
-        Piece remover = null;
-        var wasThere = false;
-        for (var version : history.get(member).stream().filter(each -> each.index() <= index).toList()) {
-            var isThere = version.code().sharedWith(statement) > 0;
-            remover = isThere ? null : wasThere ? pieces.get(version.index()) : remover;
-            wasThere = isThere;
-        }
-        return Optional.ofNullable(remover);
+    /** Returns the pieces, up to this index, that change a member. */
+    List<Piece> editorsOf(String member, int index) {
+        return history.get(member).stream().map(Version::index).filter(each -> each != START && each <= index)
+            .map(pieces::get).toList();
     }
 }

@@ -1,8 +1,8 @@
 package brokerfromscratch.lab.slips;
 
+import brokerfromscratch.lab.pieces.ParsedFile;
 import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ClassTree;
-import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.EnhancedForLoopTree;
 import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.ForLoopTree;
@@ -11,7 +11,6 @@ import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.tree.WhileLoopTree;
-import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreePathScanner;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -30,24 +29,22 @@ final class MemberScanner extends TreePathScanner<Void, String> {
     /** A print statement is harmless, unless it consumes what it prints. */
     private static final Pattern PRINT = Pattern.compile(
         "(?s)System\\.(out|err)\\.print(?!.*\\.((read|remove|poll)\\w*\\(|(get(Short|Int|Long)?|next|flip|accept)\\(\\)))");
-    private static final Pattern MESSAGE = Pattern.compile("\"(?!Your turn: )(?=.* )(?=.*\\p{L})");
+    private static final Pattern MESSAGE = Pattern.compile("\"(?=.* )(?=.*\\p{L})");
 
     private final TreeMap<Integer, Token> tokens = new TreeMap<>();         // by offset
     private final Map<Integer, String> bracesAfter = new HashMap<>();       // those that were left out, by a token's offset
     private final Map<String, Tree> trees = new LinkedHashMap<>();          // a class comes after its members
     private final Source source;
-    private final CompilationUnitTree unit;
-    private final SourcePositions positions;
+    private final ParsedFile parsed;
 
-    MemberScanner(Source source, CompilationUnitTree unit, SourcePositions positions) {
+    MemberScanner(Source source, ParsedFile parsed) {
         this.source = source;
-        this.unit = unit;
-        this.positions = positions;
+        this.parsed = parsed;
         source.tokens().forEach(token -> tokens.put(token.offset(), token));
     }
 
     Map<String, Code> members() {
-        scan(unit, "");
+        scan(parsed.unit(), "");
         OPTIONAL.matcher(source.text()).results().forEach(found -> tokens.subMap(found.start(), found.end()).clear());
         var members = new LinkedHashMap<String, Code>();
         trees.forEach((name, tree) -> {
@@ -147,14 +144,13 @@ final class MemberScanner extends TreePathScanner<Void, String> {
 
     private void addBraces(Tree body) {
         if (body != null && !(body instanceof BlockTree)) {
-            bracesAfter.merge(tokens.lowerKey((int) positions.getStartPosition(unit, body)), "{", String::concat);
-            bracesAfter.merge(tokens.lowerKey((int) positions.getEndPosition(unit, body)), "}", String::concat);
+            bracesAfter.merge(tokens.lowerKey(parsed.start(body)), "{", String::concat);
+            bracesAfter.merge(tokens.lowerKey(parsed.end(body)), "}", String::concat);
         }
     }
 
     /** Returns a view of the tokens from the start of one tree to the end of another. */
     private Map<Integer, Token> between(Tree first, Tree last) {
-        var start = (int) positions.getStartPosition(unit, first);
-        return tokens.subMap(start, Math.max(start, (int) positions.getEndPosition(unit, last)));
+        return tokens.subMap(parsed.start(first), Math.max(parsed.start(first), parsed.end(last)));
     }
 }

@@ -17,15 +17,15 @@ public record Occasion(Kind kind, int lab, int step, String failure) {
 
     /** Returns a negative number for a piece of an earlier step, and a positive one for a later step. */
     int orderOf(Piece piece) {
-        return piece.lab() != lab || step == WHOLE_LAB ? piece.lab() - lab : piece.step() - step;
+        return piece.compareToStep(lab, step == WHOLE_LAB ? piece.step() : step);
     }
 
     boolean isFailedTest() {
         return kind == Kind.FAILED_CHECK || kind == Kind.FAILED_RULE;
     }
 
-    String scope() {
-        return step == WHOLE_LAB ? "lab" : "step";
+    boolean is(Kind other) {
+        return kind == other;
     }
 
     boolean names(String placeOrName) {

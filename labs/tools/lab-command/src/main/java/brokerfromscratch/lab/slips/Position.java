@@ -16,12 +16,22 @@ final class Position {
     private final Map<String, Code> own = new LinkedHashMap<>();            // the members that we don't have
     private final Map<String, Code> shared = new LinkedHashMap<>();         // by our name
     private final Map<String, Integer> closest = new HashMap<>();           // the index of our most similar version
-    private int reached = GuidedWay.START;
+    private int reached;
 
     Position(GuidedWay book, List<Outline> files) {
         this.book = book;
-        files.forEach(this::add);
+        for (var file : files) {
+            var type = ourNameOf(file, files);
+            file.members().forEach((name, code) -> own.put(type == null ? name : inClass(type, name), code));
+        }
         book.history().keySet().forEach(this::match);
+        locate();
+        book.history().keySet().stream().filter(member -> yours(member).isEmpty()).forEach(this::matchRenamed);
+        locate();
+    }
+
+    private void locate() {
+        reached = GuidedWay.START;
         for (int index = 0, score = 0, best = 0; index < book.pieces().size(); index++) {
             score += isPresent(index) ? WEIGHT : -1;
             if (score >= best && isPresent(index) || reached == index - 1 && isBegun(index)) {
@@ -29,29 +39,37 @@ final class Position {
                 reached = index;
             }
         }
-        book.history().keySet().stream().filter(member -> yours(member).isEmpty()).forEach(this::matchMisspelled);
     }
 
-    /** A misspelled class is recognized by the name of its file. */
-    private void add(Outline file) {
-        var type = file.source().name().replace(".java", "");
-        var isMisspelled = book.history().containsKey(type) && !file.members().containsKey(type);
-        file.members().forEach((name, code) -> own.put(isMisspelled ? name.replaceFirst("[^.]*", type) : name, code));
+    /** A renamed class is recognized by the name of its file, or else by the names of its members. Others get null. */
+    private String ourNameOf(Outline file, List<Outline> files) {
+        var members = file.members().keySet().stream().filter(name -> name.contains(".") && !name.contains("<init>")).toList();
+        var fileName = file.source().name().replace(".java", "");
+        return book.history().keySet().stream()
+            .filter(type -> !type.contains(".") && files.stream().noneMatch(any -> any.members().containsKey(type)))
+            .filter(type -> book.history().containsKey(fileName) ? type.equals(fileName) : members.size()
+                < 2 * members.stream().filter(name -> book.history().containsKey(inClass(type, name))).count())
+            .findFirst().orElse(null);
     }
 
+    /** Of two equally good overloads, the newer one is ours, and the other is left over. */
     private void match(String member) {
-        own.keySet().stream().filter(name -> name.replace("'", "").equals(member.replace("'", "")))
-            .min(Comparator.comparingInt(name -> distance(member, own.get(name), closestTo(member, own.get(name)).code())))
+        var closestFirst = Comparator.comparingInt((Code code) -> distance(member, code, closestTo(member, code).code()))
+            .thenComparingInt(code -> -closestTo(member, code).index());
+        own.keySet().stream().filter(name -> isOverload(name, member)).min(Comparator.comparing(own::get, closestFirst))
             .ifPresent(name -> shared.put(member, own.remove(name)));
         closest.put(member, closestTo(member, yours(member)).index());
     }
 
-    /** Finds a member of the same class that differs only in its name: one token on each side. */
-    private void matchMisspelled(String member) {
-        var ours = ours(member).code();
+    /** Finds a member of the same class that differs in its name, and in little else. A method may be of the next piece. */
+    private void matchRenamed(String member) {
+        var ours = book.versionAt(member, member.endsWith("()") ? reached + 1 : reached).code();
+        var tolerance = book.tasks().containsKey(member) ? 2 : Math.max(2, ours.size() / 4);
         own.keySet().stream().filter(name -> name.startsWith(member.substring(0, member.lastIndexOf('.') + 1)))
-            .filter(name -> !ours.isEmpty() && distance(member, own.get(name), ours) == 2).findFirst()
-            .ifPresent(name -> shared.put(member, own.get(name)));
+            .filter(name -> !ours.isEmpty() && distance(member, own.get(name), ours) <= tolerance).findFirst().ifPresent(name -> {
+                shared.put(member, own.remove(name));
+                closest.put(member, closestTo(member, yours(member)).index());
+            });
     }
 
     /** Whole statements count most, because the lines that two pieces add to a switch look alike. */
@@ -66,9 +84,13 @@ final class Position {
         return book.tasks().containsKey(member) ? signature(one).distanceTo(signature(other)) : one.distanceTo(other);
     }
 
-    /** Returns only the signature if the member is a task. */
+    /** Returns only the name if the member is a task, because an answer may need other modifiers or types. */
     Code compared(String member, Code code) {
-        return isAnswer(member) || book.tasks().containsKey(member) && yours(member).isEmpty() ? signature(code) : code;
+        if (!isAnswer(member) && !(book.tasks().containsKey(member) && yours(member).isEmpty())) {
+            return code;
+        }
+        var open = signature(code).words().lastIndexOf("(");
+        return open < 1 ? signature(code) : new Code(code.tokens().subList(open - 1, open));
     }
 
     private static Code signature(Code method) {
@@ -111,6 +133,12 @@ final class Position {
         return expected.code().isEmpty() ? expected : book.versionAt(member, Math.max(reached, closest.get(member)));
     }
 
+    /** Returns the versions of a member that the reader has in addition: an old one, or the same one again. */
+    List<Code> copiesOf(String member) {
+        return own.keySet().stream().filter(name -> isOverload(name, member)).map(own::get)
+            .filter(code -> closestTo(member, code).code().matches(code)).toList();
+    }
+
     boolean usesOwnMember(Code code) {
         return own.keySet().stream().anyMatch(name -> code.shape().contains(name.replaceAll(".*\\.|[()']", "")));
     }
@@ -128,5 +156,13 @@ final class Position {
             typed += yours.size();
         }
         return reached != GuidedWay.START && 2 * same > expected && 3 * same > typed;
+    }
+
+    private static boolean isOverload(String one, String other) {
+        return one.replace("'", "").equals(other.replace("'", ""));
+    }
+
+    private static String inClass(String type, String member) {
+        return member.replaceFirst("[^.]*", type);
     }
 }

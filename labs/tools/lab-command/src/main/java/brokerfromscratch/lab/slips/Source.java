@@ -1,10 +1,7 @@
 package brokerfromscratch.lab.slips;
 
-import java.net.URI;
 import java.util.List;
 import java.util.regex.Pattern;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
 
 /** The text of a Java file, with a name such as {@code Main.java}. */
 record Source(String name, String text) {
@@ -19,14 +16,5 @@ record Source(String name, String text) {
 
     Token at(int offset) {
         return new Token("", Token.NOT_LOCAL, this, offset);
-    }
-
-    JavaFileObject forJavac(int id) {
-        return new SimpleJavaFileObject(URI.create("text:/" + id + ".java"), JavaFileObject.Kind.SOURCE) {
-            @Override
-            public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-                return text;
-            }
-        };
     }
 }

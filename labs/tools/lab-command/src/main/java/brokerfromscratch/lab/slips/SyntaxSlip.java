@@ -2,18 +2,16 @@ package brokerfromscratch.lab.slips;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.patch.AbstractDelta;
-import com.github.difflib.patch.Chunk;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Finds the cause of a syntax error, such as a lost brace, which javac may notice much further down. It undoes each small
- * difference from our file in turn, and reports one only if the file then parses.
+ * difference from our file in turn, and reports one only if the file then parses. It reports nothing inside a task.
  */
 record SyntaxSlip(Finding finding, Outline repaired) {
-    private static final int MAX_TOKENS = 24;
     private static final int MAX_TRIES = 40;
 
     static Optional<SyntaxSlip> in(Outline broken, GuidedWay book) {
@@ -21,52 +19,34 @@ record SyntaxSlip(Finding finding, Outline repaired) {
         var ours = book.pieces().stream().filter(piece -> piece.file().equals(broken.source().name()))
             .map(piece -> new Code(GuidedWay.sourceOf(piece, piece.after()).tokens()))
             .map(code -> Map.entry(code, code.distanceTo(yours))).min(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
-        return ours.filter(yours::resembles).flatMap(code -> between(yours, code, broken.errorLine(), book));
+        return ours.filter(yours::resembles).stream()
+            .flatMap(code -> DiffUtils.diff(yours.lines(), code.lines(), Code::matches).getDeltas().stream()
+                .filter(SyntaxSlip::isSmall).limit(MAX_TRIES).map(delta -> undo(delta, yours.lines(), code.lines(), book)))
+            .flatMap(Optional::stream).min(Comparator.comparingInt(slip -> slip.finding().size()));
     }
 
-    private static Optional<SyntaxSlip> between(Code yours, Code ours, int errorLine, GuidedWay book) {
-        var deltas = DiffUtils.diff(yours.tokens(), ours.tokens(), Token::matches).getDeltas().stream()
-            .filter(delta -> delta.getSource().size() <= 2 && delta.getTarget().size() <= MAX_TOKENS)
-            .filter(delta -> !book.authorOf(at(ours, delta.getTarget(), -1)).isTask())
-            .sorted(Comparator.comparingInt(delta -> Math.abs(at(yours, delta.getSource(), 0).lineNumber() - errorLine)))
-            .limit(MAX_TRIES).toList();
-        var repaired = Outline.of(deltas.stream().map(delta -> undo(delta, yours)).toList());
-        return IntStream.range(0, deltas.size()).filter(index -> repaired.get(index).errorLine() == 0)
-            .mapToObj(index -> new SyntaxSlip(describe(deltas.get(index), yours, ours, book), repaired.get(index))).findFirst();
-    }
-
-    private static Source undo(AbstractDelta<Token> delta, Code yours) {
-        var source = yours.first().source();
-        var above = at(yours, delta.getSource(), -1);
-        var last = at(yours, delta.getSource(), delta.getSource().size() - 1);
+    /** True for a missing line, an extra line that opens or closes a block, and a line with a wrong token. */
+    private static boolean isSmall(AbstractDelta<Code> delta) {
+        var yours = delta.getSource().getLines();
         var ours = delta.getTarget().getLines();
-        var inserted = ours.isEmpty() ? ""
-            : ours.get(0).source().text().substring(ours.get(0).offset(), endOf(ours.get(ours.size() - 1)));
-        var start = delta.getSource().size() == 0 ? endOf(above) : at(yours, delta.getSource(), 0).offset();
-        return new Source(source.name(), source.text().substring(0, start) + inserted + source.text().substring(endOf(last)));
+        if (delta.getSource().getPosition() == 0 || delta.getTarget().getPosition() == 0 || yours.size() > 1 || ours.size() > 1) {
+            return false;
+        }
+        return ours.isEmpty() ? "{}".contains(yours.get(0).last().word())
+            : yours.isEmpty() || yours.get(0).distanceTo(ours.get(0)) <= 2;
     }
 
-    private static Finding describe(AbstractDelta<Token> delta, Code yours, Code ours, GuidedWay book) {
-        var isMissing = delta.getSource().size() == 0;
-        var isExtra = delta.getTarget().size() == 0;
-        var your = at(yours, delta.getSource(), isMissing ? -1 : 0);
-        var our = at(ours, delta.getTarget(), isExtra ? -1 : 0);
-        var lacksLine = isMissing && beginsLine(our);
-        var hasExtraLine = isExtra && beginsLine(your);
-        var remark = lacksLine ? "code is missing after this line" : hasExtraLine ? "the book doesn't have this here" : "";
-        return new Finding(Finding.Kind.CHANGE, book.authorOf(our), your.place(), remark, lacksLine ? null : your,
-            hasExtraLine ? null : our);
-    }
-
-    private static boolean beginsLine(Token token) {
-        return token.line().substring(0, token.column()).isBlank();
-    }
-
-    private static int endOf(Token token) {
-        return token.offset() + token.word().length();
-    }
-
-    private static Token at(Code code, Chunk<Token> chunk, int shift) {
-        return code.tokens().get(Math.max(0, Math.min(chunk.getPosition() + shift, code.size() - 1)));
+    private static Optional<SyntaxSlip> undo(AbstractDelta<Code> delta, List<Code> yours, List<Code> ours, GuidedWay book) {
+        var your = delta.getSource().getLines().stream().findFirst().orElse(Code.NONE);
+        var our = delta.getTarget().getLines().stream().findFirst().orElse(Code.NONE);
+        var above = yours.get(delta.getSource().getPosition() - 1).last();
+        var text = new StringBuilder(above.source().text());
+        text.replace(above.end(), (your.isEmpty() ? above : your.last()).end(), "\n" + our.text());
+        var repaired = Outline.of(List.of(new Source(above.source().name(), text.toString()))).get(0);
+        var isInTask = book.tasks().keySet().stream().filter(repaired.members()::containsKey).map(repaired.members()::get)
+            .anyMatch(task -> task.first().offset() < above.end() && above.end() <= task.last().offset());
+        var piece = book.authorOf(ours.get(Math.min(delta.getTarget().getPosition(), ours.size() - 1)).first());
+        return repaired.errorLine() != 0 || isInTask ? Optional.empty()
+            : Optional.of(new SyntaxSlip(Finding.of(new Difference(your, our, above), piece, false), repaired));
     }
 }

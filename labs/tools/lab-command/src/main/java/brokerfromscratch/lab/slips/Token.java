@@ -31,6 +31,10 @@ record Token(String word, int variable, Source source, int offset) {
         return is(other.word) && isLocal() == other.isLocal();
     }
 
+    int end() {
+        return offset + word.length();
+    }
+
     int lineNumber() {
         return 1 + (int) source.text().chars().limit(offset).filter(each -> each == '\n').count();
     }

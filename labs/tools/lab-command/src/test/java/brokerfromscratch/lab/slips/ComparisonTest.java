@@ -3,6 +3,7 @@ package brokerfromscratch.lab.slips;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brokerfromscratch.lab.Folders;
+import brokerfromscratch.lab.pieces.ChangedPieces;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Pieces;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,13 +21,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The comparison with the guided way")
 class ComparisonTest {
-    private static final Pieces OURS = Pieces.read(Path.of("../../../solutions/31-38-own-broker"));
+    private static final Path MODULE = Path.of("../../../solutions/31-38-own-broker");
+    private static final Pieces OURS = Pieces.read(MODULE);
     private static final GuidedWay BOOK = new GuidedWay(OURS);
     private static final String MATCHES = "The code that the book gives you matches.";
 
     @TempDir
     private Path sources;
     private Map<String, String> project = OURS.programAfter(31, 1);
+    private Set<String> revised = Set.of();
 
     @ParameterizedTest
     @DisplayName("shows the file, the line and the piece of a slip, with the reader's line above ours")
@@ -89,7 +93,8 @@ class ComparisonTest {
             """.replace("    ", "\t").replace("\n", "\r\n");
         Files.writeString(Folders.fill(sources, project).resolve("ownbroker/Frames.java"), text, encoding);
 
-        assertThat(BOOK.compare(sources, new Occasion(Occasion.Kind.REQUEST, 31, 1, ""))).hasSize(2).endsWith("  " + MATCHES);
+        assertThat(BOOK.compare(sources, new Occasion(Occasion.Kind.REQUEST, 31, 1, ""), revised))
+            .hasSize(2).endsWith("  " + MATCHES);
     }
 
     @Test
@@ -146,25 +151,117 @@ class ComparisonTest {
     @DisplayName("puts the failing step before older differences, and fits on a screen")
     void olderDifferences() throws IOException {
         project = OURS.programAfter(33, 2);
-        project.replaceAll((name, text) -> text.replace("ArrayList", "LinkedList").replace("1024", "1000"));
+        project.replaceAll((name, text) -> text.replace("ArrayList", "LinkedList").replace("1024", "1000")
+            .replace("< 0", "<= 0"));
         edit("Journal", "!= crcOf", "== crcOf");
 
         var text = afterFailureOf(33, 2);
-        assertThat(text).containsSubsequence("== crcOf", "possibly unrelated", "more.");
+        assertThat(text).containsSubsequence("== crcOf", "more.");
         assertThat(text.lines()).hasSizeLessThan(16).allMatch(line -> line.length() < 80);
     }
 
     @Test
-    @DisplayName("accepts a line as release 8 printed it, but not a slip in that line")
+    @DisplayName("shows a struck line that was left in, even if its piece prints that line again")
+    void struckLine() throws IOException {
+        project = OURS.programAfter(31, 3);
+        edit("Broker", "synchronized (topics)", "response = handle(request);\nsynchronized (topics)");
+
+        assertThat(afterFailureOf(31, 3)).contains(piece(31, "lock") + ": the piece removes this line")
+            .doesNotContain(MATCHES, "your answer");
+    }
+
+    @ParameterizedTest
+    @DisplayName("shows an old signature or an old method that was left in")
+    @CsvSource(delimiter = '|', textBlock = """
+        Partition | MemoryRecords read( | MemoryRecords read(long offset) {
+        Broker    | byte[] answer(      | Broker(Node self) { this.metadata = new MetadataRequests(self); }
+        """)
+    void leftOver(String file, String place, String old) throws IOException {
+        project = OURS.programAfter(32, 3);
+        edit(file, place, old + "\n" + place);
+
+        assertThat(afterFailureOf(32, 3)).contains("yours  " + old).doesNotContain(MATCHES, " ours ");
+    }
+
+    @Test
+    @DisplayName("names the newer piece if the lines of two pieces have changed places")
+    void misplacedPiece() throws IOException {
+        project = OURS.programAfter(33, 3);
+        var lines = String.join("\n", OURS.named(33, "append-once").added());
+        edit("Partition", lines, "");
+        edit("Partition", "return batch.baseOffset();", lines + "\nreturn batch.baseOffset();");
+
+        assertThat(afterFailureOf(33, 3)).containsOnlyOnce(piece(33, "append-once") + ":").doesNotContain("chapter 32");
+    }
+
+    @ParameterizedTest
+    @DisplayName("reports a renamed field, method or class once, and after a slip")
+    @CsvSource({"byName, topicMap", "partitionCount, sizeOf", "MetadataRequests, Describer"})
+    void renaming(String ours, String theirs) throws IOException {
+        project = OURS.programAfter(31, 3);
+        edit("Frames", "out.flush();", "");
+        project.replaceAll((name, text) -> text.replaceAll("\\b" + ours + "\\b", theirs));
+        project.put("ownbroker/Describer.java", project.remove("ownbroker/MetadataRequests.java"));
+
+        assertThat(afterFailureOf(31, 3)).containsOnlyOnce("yours").containsSubsequence("out.flush();", "yours", theirs);
+    }
+
+    @Test
+    @DisplayName("shows an import that hides one of the project's classes")
+    void hidingImport() throws IOException {
+        project = OURS.programAfter(33, 1);
+        edit("Journal", "import java.util.List;", "import java.util.List;\nimport java.util.Map.Entry;");
+
+        assertThat(afterFailureOf(33, 1)).contains("Journal.java:", "yours  import java.util.Map.Entry;").doesNotContain(MATCHES);
+    }
+
+    @Test
+    @DisplayName("accepts an answer's own modifiers, imports, fields and helpers, and the lines that initialize them")
+    void untidyAnswer() throws IOException {
+        project = OURS.programAfter(36, 3);
+        edit("Election", "import java.util.Map;", "import java.util.Map;\nimport java.util.Map.Entry;");
+        edit("Election", "private boolean hasMajority() {", """
+            private final int needed;
+            static { System.setProperty("tried", "yes"); }
+            private boolean hasMajority(long count) { return count >= needed; }
+            synchronized boolean hasMajority() {""");
+        edit("Election", "if (Files.exists(file))", "var half = voters / 2; needed = half + 1; if (Files.exists(file))");
+
+        assertThat(afterFailureOf(36, 3)).contains(MATCHES, "look at your answer in hasMajority");
+    }
+
+    @Test
+    @DisplayName("doesn't offer the method that a task replaces as the fix for a syntax error in the answer")
+    void brokenAnswer() throws IOException {
+        project = OURS.programAfter(36, 3);
+        edit("Election", "1 + others > voters / 2;", "1 + supportedAtMs.size() > voters / 2");
+
+        assertThat(afterFailureOf(36, 3)).isBlank();
+    }
+
+    @Test
+    @DisplayName("says once that pieces have changed since an earlier release, and shows only the slips in other pieces")
     void earlierRelease() throws IOException {
         project = OURS.programAfter(33, 1);
         edit("Journal", "tryLock(Long.MAX_VALUE - 1, 1, false)", "tryLock()");
         edit("Partition", "var batches =", "if (offset < 0 || offset > endOffset()) { "
             + "throw Errors.OFFSET_OUT_OF_RANGE.exception(); } var batches =");
-        assertThat(afterFailureOf(33, 1)).contains(MATCHES, "earlier release");
+        assertThat(afterFailureOf(33, 1)).contains("tryLock()").doesNotContain("earlier release");
 
-        edit("Journal", "tryLock() ==", "tryLock() !=");
-        assertThat(afterFailureOf(33, 1)).contains("tryLock() !=");
+        revised = ChangedPieces.read(MODULE).after(8);
+        assertThat(afterFailureOf(33, 1)).containsOnlyOnce("earlier release").doesNotContain("yours", MATCHES);
+
+        edit("Frames", "out.flush();", "");
+        assertThat(afterFailureOf(33, 1)).contains("out.flush();");
+    }
+
+    @Test
+    @DisplayName("knows each piece in the list of changes, and applies only the later releases' entries")
+    void listOfChanges() throws IOException {
+        var changes = ChangedPieces.read(MODULE);
+
+        assertThat(changes.after(0)).contains("31-validate").isSubsetOf(OURS.all().stream().map(Piece::id).toList());
+        assertThat(changes.after(changes.latest())).isEmpty();
     }
 
     @Test
@@ -202,7 +299,7 @@ class ComparisonTest {
 
     private String afterFailureOf(int lab, int step) throws IOException {
         var occasion = new Occasion(Occasion.Kind.FAILED_CHECK, lab, step, "");
-        return String.join("\n", BOOK.compare(Folders.fill(sources, project), occasion)) + "\n";
+        return String.join("\n", BOOK.compare(Folders.fill(sources, project), occasion, revised)) + "\n";
     }
 
     private static String piece(int lab, String name) {
