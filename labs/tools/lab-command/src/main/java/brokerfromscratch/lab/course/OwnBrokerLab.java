@@ -15,6 +15,7 @@ import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.marks.SourceLimits;
+import brokerfromscratch.lab.pieces.ChangedPieces;
 import brokerfromscratch.lab.pieces.Pieces;
 import brokerfromscratch.lab.slips.GuidedWay;
 import brokerfromscratch.lab.slips.Occasion;
@@ -86,12 +87,19 @@ public final class OwnBrokerLab extends CourseLab {
             : context.step(file(), null);
         if (withOurs) {
             new OwnBrokerStep(this, step.number(), context).takeBefore();
+        } else if (isEmpty()) {
+            noteLatestPieces(context.progress());
         }
         var opening = new LabStart(this, context);
         opening.begin();
         opening.tell(() -> step, any -> repository().show(isEmpty() ? sources().resolve("Main.java") : sources()));
         context.terminal().say("  guided  open \"The guided way\" there: it builds this step line by line");
         offerOurs(step.number(), context.terminal());
+    }
+
+    /** Saves that the project has no code from an earlier release, so that all pieces are compared. */
+    void noteLatestPieces(Progress progress) throws IOException {
+        progress.piecesAreOf(ChangedPieces.read(solution()).latest());
     }
 
     /** Says how to begin without the steps before, if the learner has not done them. */
@@ -162,7 +170,9 @@ public final class OwnBrokerLab extends CourseLab {
         }
         try {
             guidedWay = guidedWay == null ? new GuidedWay(pieces()) : guidedWay;
-            var lines = guidedWay.compare(sources, new Occasion(kind, Integer.parseInt(lab()), step, failure));
+            var release = sources.equals(sourceRoot()) ? Progress.of(repository()).piecesRelease() : 0;
+            var lines = guidedWay.compare(sources, new Occasion(kind, Integer.parseInt(lab()), step, failure),
+                ChangedPieces.read(solution()).after(release));
             return lines.isEmpty() ? lines : Stream.concat(Stream.of(""), lines.stream()).toList();
         } catch (IOException | UncheckedIOException | LabException e) {
             return List.of();                       // an editor is replacing a file, or ours are missing: the verdict stands

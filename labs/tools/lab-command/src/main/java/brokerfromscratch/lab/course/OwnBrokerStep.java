@@ -53,6 +53,9 @@ public record OwnBrokerStep(OwnBrokerLab lab, int step, LearnerContext context) 
 
     /** Writes these files, and notes that the learner has taken our code, including our answers in them. */
     private void take(StarterFiles ours, List<String> names, int lastStep) throws IOException {
+        if (names.containsAll(ours.changed())) {
+            lab.noteLatestPieces(context.progress());
+        }
         write(ours, names);
         if (!names.isEmpty() && !lab.isEmpty()) {
             context.progress().oursTaken(lab.lab());

@@ -37,6 +37,7 @@ public record TaskStart(OwnBrokerLab lab, int step, LearnerContext context) {
         var text = new TaskStartText(this, project, result);
         new LabStart(lab, context).begin();
         text.sayWhatHappened();
+        lab.noteLatestPieces(context.progress());
         record(project, result.kept(), copy);
         text.sayWhatToWrite();
     }
