@@ -67,7 +67,8 @@ public final class Analysis implements AutoCloseable {
         var error = problems.getDiagnostics().stream().filter(each -> each.getKind() == Diagnostic.Kind.ERROR).findFirst();
         return new Outcome(units, Trees.instance(task), error.map(found -> {
             var path = paths.get(Math.max(0, sources.indexOf(found.getSource())));
-            return new CompileError(Place.of(path, program.get(path), (int) found.getLineNumber()), found.getMessage(Locale.ROOT));
+            return new CompileError(Place.of(path, program.get(path), (int) found.getLineNumber()),
+                found.getMessage(Locale.ROOT));
         }));
     }
 

@@ -4,6 +4,7 @@ import brokerfromscratch.lab.answers.Part.Kind;
 import brokerfromscratch.lab.pieces.ParsedFile;
 import brokerfromscratch.lab.pieces.Piece;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,9 @@ final class Changes {
         for (var child : theirs.children()) {
             var ours = toBase.getOrDefault(child, typedAhead.get(child));
             var counterpart = typedAhead.getOrDefault(child, baseToNext.get(ours));
-            offset = counterpart == null ? offset : counterpart.end();
+            if (ours != null) {
+                offset = counterpart == null ? afterNewParts(offset, nextChildren, baseToNext.values()) : counterpart.end();
+            }
             if (answers.contains(child)) {
                 continue;
             }
@@ -86,6 +89,13 @@ final class Changes {
             }
         }
         return theirs.children().stream().filter(toBase::containsKey).map(toBase::get).toList().equals(base.children());
+    }
+
+    /** Skips the parts that have taken the place of a removed one, because the reader's next line may depend on their work. */
+    private static int afterNewParts(int offset, List<Part> parts, Collection<Part> old) {
+        return parts.stream().filter(part -> part.end() > offset)
+            .takeWhile(part -> !old.contains(part) && !part.firstCode().text().matches("return|throw"))
+            .mapToInt(Part::end).max().orElse(offset);
     }
 
     /** The given files have stubs, so a task with our answer would look like an edit. Only its comments can be the reader's. */

@@ -65,7 +65,8 @@ public record Renaming(String path, String owner, String from, String to) {
     private static String unused(String name, Map<String, String> project, Map<String, String> program) {
         var prefix = name.matches("[A-Z\\d_]{2,}") ? "MY_" : Character.isUpperCase(name.charAt(0)) ? "My" : "my";
         var renamed = prefix + Character.toUpperCase(name.charAt(0)) + name.substring(1);
-        var isTaken = Stream.concat(project.values().stream(), program.values().stream()).anyMatch(text -> text.contains(renamed));
+        var isTaken = Stream.concat(project.values().stream(), program.values().stream())
+            .anyMatch(text -> text.contains(renamed));
         return isTaken ? unused(renamed, project, program) : renamed;
     }
 
@@ -90,7 +91,8 @@ public record Renaming(String path, String owner, String from, String to) {
         new TreePathScanner<Void, Void>() {
             @Override
             public Void scan(Tree tree, Void unused) {
-                var isUse = tree instanceof IdentifierTree || tree instanceof MemberSelectTree || tree instanceof MemberReferenceTree;
+                var isUse = tree instanceof IdentifierTree || tree instanceof MemberSelectTree
+                    || tree instanceof MemberReferenceTree;
                 var isDeclaration = tree instanceof ClassTree || tree instanceof MethodTree || tree instanceof VariableTree;
                 if ((isUse || isDeclaration) && isRenamed(trees.getElement(new TreePath(getCurrentPath(), tree)))) {
                     var start = positions.getStartPosition(unit, tree);

@@ -80,7 +80,8 @@ public record TaskStart(OwnBrokerLab lab, int step, LearnerContext context) {
     private Result transfer(ReaderProject project, boolean catchesUp, Analysis analysis) {
         var ours = lab.oursAfter(step).files();
         var program = new TreeMap<>(ours);
-        tasks().filter(this::isCurrent).forEach(task -> program.compute(task.path(), (path, text) -> task.task().withStubIn(text)));
+        tasks().filter(this::isCurrent)
+            .forEach(task -> program.compute(task.path(), (path, text) -> task.task().withStubIn(text)));
         var transfer = new AnswerTransfer(project, toKeep(tasks(), project, catchesUp), ours, program, analysis);
         var result = catchesUp ? transfer.compiling() : transfer.keepingAll();
         if (result.error().isPresent() && analysis.firstError(project.files()).isEmpty()) {
@@ -90,12 +91,14 @@ public record TaskStart(OwnBrokerLab lab, int step, LearnerContext context) {
     }
 
     /** Brings back the answers that had to leave the project when the learner went back to an earlier step. */
-    private Result withSavedAnswers(Result first, ReaderProject project, boolean catchesUp, Analysis analysis) throws IOException {
+    private Result withSavedAnswers(Result first, ReaderProject project, boolean catchesUp, Analysis analysis)
+            throws IOException {
         var result = first;
         var byCopy = tasks().filter(task -> savedCopy(task).isPresent() && !project.hasWorkIn(task))
             .collect(Collectors.groupingBy(task -> savedCopy(task).orElseThrow(), TreeMap::new, Collectors.toList()));
         for (var copy : byCopy.entrySet()) {
-            var saved = lab.readProject(copy.getKey(), copy.getValue().stream().collect(Collectors.toMap(Piece::id, any -> Given.STUB)));
+            var saved = lab.readProject(copy.getKey(),
+                copy.getValue().stream().collect(Collectors.toMap(Piece::id, any -> Given.STUB)));
             var more = new AnswerTransfer(saved, toKeep(copy.getValue().stream(), saved, catchesUp), lab.oursAfter(step).files(),
                 result.files(), analysis).compiling();
             result = more.kept().isEmpty() ? result : result.followedBy(more);
@@ -111,7 +114,8 @@ public record TaskStart(OwnBrokerLab lab, int step, LearnerContext context) {
     private void record(ReaderProject before, List<Piece> kept, Optional<Path> copy) {
         context.progress().changeTasks(lab.pieces().tasks(), (task, old) -> {
             if (kept.contains(task)) {
-                return before.state(task) == TaskState.OPEN ? new TaskRecord(Given.STUB, task.step(), null) : old.withSavedIn(null);
+                return before.state(task) == TaskState.OPEN ? new TaskRecord(Given.STUB, task.step(), null)
+                    : old.withSavedIn(null);
             } else if (order(task) <= 0) {
                 return new TaskRecord(isCurrent(task) ? Given.STUB : Given.ANSWER, task.step(), null);
             } else if (before.hasWorkIn(task) && copy.isPresent()) {

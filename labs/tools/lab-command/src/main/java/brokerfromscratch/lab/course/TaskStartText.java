@@ -5,7 +5,9 @@ import brokerfromscratch.lab.answers.Place;
 import brokerfromscratch.lab.answers.ReaderProject;
 import brokerfromscratch.lab.answers.TaskState;
 import brokerfromscratch.lab.check.RulesRun;
+import brokerfromscratch.lab.pieces.ChangedPieces;
 import brokerfromscratch.lab.pieces.Piece;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -34,7 +36,7 @@ record TaskStartText(TaskStart start, ReaderProject before, Result result) {
         return String.join(System.lineSeparator(), lines);
     }
 
-    void sayWhatHappened() {
+    void sayWhatHappened() throws IOException {
         say("Your project has our code up to the end of this step, apart from your tasks.");
         for (var task : start.lab().pieces().tasks()) {
             if (result.kept().contains(task)) {
@@ -50,6 +52,9 @@ record TaskStartText(TaskStart start, ReaderProject before, Result result) {
         if (!result.replaced().isEmpty()) {
             say("These lines differed from the given code and were replaced. The copy still has them:");
             result.replaced().forEach(place -> say("%s", shown(place)));
+            if (start.context().progress().piecesRelease() < ChangedPieces.read(start.lab().solution()).latest()) {
+                say("If you began with an earlier release, some of them may be ours: see CHANGELOG.md.");
+            }
         }
         result.error().ifPresent(error -> say("Your project still doesn't compile: %s: %s", error.place().fileAndLine(),
             error.message().lines().findFirst().orElse("")));
@@ -90,7 +95,8 @@ record TaskStartText(TaskStart start, ReaderProject before, Result result) {
         for (var task : tasks) {
             var line = result.files().get(task.path()).lines().toList().indexOf(task.task().stub().get(0)) + 1;
             say("  write   %s (piece %d in the chapter)", nameOf(task), task.number());
-            say("  open    %s%s", start.context().repository().show(lab.sources().resolve(task.file())), line > 0 ? ":" + line : "");
+            say("  open    %s%s", start.context().repository().show(lab.sources().resolve(task.file())),
+                line > 0 ? ":" + line : "");
         }
         if (tasks.isEmpty()) {
             say("  This step has no task.");

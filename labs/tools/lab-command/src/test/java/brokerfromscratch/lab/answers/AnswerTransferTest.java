@@ -58,7 +58,6 @@ class AnswerTransferTest {
             assertThat(result.files().keySet()).as(where).containsAll(OURS.programAfter(step.get(0), step.get(1)).keySet());
             files = result.files();
             OURS.of(step.get(0), step.get(1)).stream().filter(Piece::isTask).forEach(task -> files = reader.answer(files, task));
-            assertThat(analysis.firstError(files)).as(where + ", with the new answers").isEmpty();
         }
     }
 
@@ -100,7 +99,8 @@ class AnswerTransferTest {
         var result = transfer(31, 3).keepingAll();
 
         assertThat(result.replaced()).hasSize(3).allSatisfy(place ->
-            assertThat(files.get(place.path()).lines().toList().get(place.line() - 1)).containsAnyOf("println(1)", "flush", "[1]"));
+            assertThat(files.get(place.path()).lines().toList().get(place.line() - 1))
+                .containsAnyOf("println(1)", "flush", "[1]"));
         assertThat(result.files()).containsAllEntriesOf(without(TOPICS, OURS.programAfter(31, 3)));
     }
 

@@ -98,7 +98,8 @@ final class UntidyAnswers {
     /** Inserts at the start or the end of the file's first class. */
     private void member(String path, String code) {
         var place = random.nextBoolean() ? "(?m)^(public )?(final )?(class|record) [^{]*\\{" : "(?m)(?=^}$)";
-        files.compute(path, (any, text) -> text.replaceFirst(place, "$0" + Matcher.quoteReplacement("\n    " + keep(code) + "\n")));
+        files.compute(path,
+            (any, text) -> text.replaceFirst(place, "$0" + Matcher.quoteReplacement("\n    " + keep(code) + "\n")));
     }
 
     private void edit(String path, String old, String code) {

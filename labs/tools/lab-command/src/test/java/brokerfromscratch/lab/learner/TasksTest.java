@@ -96,7 +96,8 @@ class TasksTest {
             + "interface Limits { String MINE = null; }");
         course.finish("31");
 
-        assertThatThrownBy(() -> start("32 1 --tasks")).hasMessageContainingAll("nothing has changed", "MINE", "implements Limits");
+        assertThatThrownBy(() -> start("32 1 --tasks"))
+            .hasMessageContainingAll("nothing has changed", "MINE", "implements Limits");
         assertThat(main).content().contains("implements Limits");
 
         assertThat(start("32 1 --tasks --ours")).contains("ours    Topics.validate", "implements Limits");
