@@ -70,6 +70,26 @@ public final class Folders {
         return folder;
     }
 
+    /** Makes the copy of a script executable if the original is. */
+    public static void keepExecutable(Path original, Path copy) {
+        if (Files.isExecutable(original)) {
+            copy.toFile().setExecutable(true, false);
+        }
+    }
+
+    /** Copies the files below a folder, which need not exist, into another one. */
+    public static void copy(Path folder, Path to) throws IOException {
+        if (Files.isDirectory(folder)) {
+            try (var all = Files.walk(folder.toRealPath())) {
+                for (var file : all.filter(Files::isRegularFile).toList()) {
+                    var copy = to.resolve(folder.toRealPath().relativize(file));
+                    Files.createDirectories(copy.getParent());
+                    Files.write(copy, Files.readAllBytes(file));
+                }
+            }
+        }
+    }
+
     /** Writes a file, and creates its folders first. */
     public static void write(Path file, String text) throws IOException {
         Files.createDirectories(file.getParent());

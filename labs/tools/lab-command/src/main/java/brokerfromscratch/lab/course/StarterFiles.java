@@ -77,6 +77,7 @@ public record StarterFiles(CourseLab lab, Map<String, String> texts) {
         for (var name : names) {
             Files.createDirectories(folder.resolve(name).getParent());
             Files.write(folder.resolve(name), Files.readAllBytes(root.resolve(name)));      // not read-only, even if the source is
+            Folders.keepExecutable(root.resolve(name), folder.resolve(name));
         }
     }
 

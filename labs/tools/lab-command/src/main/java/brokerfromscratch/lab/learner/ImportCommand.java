@@ -10,9 +10,9 @@ import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Night;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.course.ReaderFiles;
 import brokerfromscratch.lab.course.StarterFiles;
 import brokerfromscratch.lab.demo.PassedFinale;
-import brokerfromscratch.lab.marks.MarkedLayer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +40,9 @@ public final class ImportCommand extends LearnerCommand {
     /** A lab in the older clone: its starters and the files that the learner has changed. */
     private record OldLab(CourseLab lab, StarterFiles starters, List<String> changed, int edition) {}
 
+    /** What happened to the older sources of a lab. */
+    private enum Sources { NOTHING_NEW, COPIED, SAVED }
+
     @Override
     int at(LearnerContext context) throws IOException {
         var old = oldClone(context.repository());
@@ -47,11 +50,22 @@ public final class ImportCommand extends LearnerCommand {
         var labs = read(old, progress, context);            // everything, before anything is written
         var imported = false;
         var projects = new HashSet<Path>();
+        var onlySaved = new HashSet<Path>();
         for (var lab : labs) {
             if (projects.add(lab.lab.home())) {
-                imported |= take(lab, progress, context);
+                var sources = take(lab, progress, context);
+                imported |= sources != Sources.NOTHING_NEW;
+                if (sources == Sources.SAVED) {
+                    onlySaved.add(lab.lab.home());
+                }
             } else {                                        // labs 32 to 38 have the files of lab 31
                 context.progress().imported(lab.lab.file(), progress, false);
+            }
+        }
+        projects.clear();
+        for (var lab : context.course().labs()) {           // a chapter without a lab can have a folder, too
+            if (projects.add(lab.home())) {
+                imported |= new OtherFilesImport(lab, lab.in(old).home(), context).run(!onlySaved.contains(lab.home()));
             }
         }
         takeFinales(old, progress, context);
@@ -114,8 +128,7 @@ public final class ImportCommand extends LearnerCommand {
         }
     }
 
-    /** Returns true if there was anything to import. */
-    private static boolean take(OldLab old, Progress progress, LearnerContext context) throws IOException {
+    private static Sources take(OldLab old, Progress progress, LearnerContext context) throws IOException {
         var lab = old.lab;
         var from = old.starters.root();
         var here = lab.starters();
@@ -136,7 +149,7 @@ public final class ImportCommand extends LearnerCommand {
             context.terminal().say("%s: your files here stay as they are. Those of the older clone are in %s", lab.folder(),
                 context.repository().show(saved));
         }
-        return isNew || !isFree && !old.changed.isEmpty();
+        return isNew ? Sources.COPIED : isFree || old.changed.isEmpty() ? Sources.NOTHING_NEW : Sources.SAVED;
     }
 
     private static void sayNewEdition(CourseLab lab, Optional<Path> saved, LearnerContext context) {
@@ -165,7 +178,8 @@ public final class ImportCommand extends LearnerCommand {
 
     /** What `lab reset` and earlier editions have saved there. */
     private static void saveAgain(Path from, Path to) throws IOException {
-        var files = MarkedLayer.sourceFiles(from);
+        var files = ReaderFiles.below(from).stream().map(from::resolve).filter(Files::isRegularFile)
+            .filter(file -> !file.getParent().equals(from)).toList();
         for (var folder : files.stream().map(file -> from.relativize(file).getName(0)).distinct().toList()) {
             var root = from.resolve(folder);
             StarterFiles.save(root, files.stream().filter(file -> file.startsWith(root)).map(root::relativize)

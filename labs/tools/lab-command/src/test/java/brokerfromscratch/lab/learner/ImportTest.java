@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("After an update, the learner's work")
 class ImportTest {
+    private static final String LAB = "labs/02-segments/";
+
     @TempDir
     private Path root;
     private SmallCourse old;
@@ -48,6 +50,52 @@ class ImportTest {
         assertThat(importOld()).contains("There is no file to copy");
         assertThat(files(here)).isEqualTo(after);
         assertThat(files(old)).isEqualTo(before);
+    }
+
+    @Test
+    @DisplayName("comes with its tests, notes and binary files, but without build output")
+    void otherFiles() throws Exception {
+        old.write(LAB + "src/test/java/MyTest.java", "class MyTest {}");
+        old.write("labs/19-high-availability/notes.txt", "restore first");
+        old.write(LAB + "target/classes/banner.txt", "built");
+        var picture = Files.write(old.lab().home().resolve("sketch.png"), new byte[] {-119, 0, 13, 10});
+
+        assertThat(importOld()).contains("MyTest.java", "notes.txt", "sketch.png").doesNotContain("banner.txt");
+
+        assertThat(here.lab().programs().resolve("MyTest.java")).hasContent("class MyTest {}");
+        assertThat(here.lab().home().resolve("sketch.png")).hasSameBinaryContentAs(picture);
+        assertThat(here.lab().home().resolve("target")).doesNotExist();
+        assertThat(importOld()).contains("There is no file to copy");
+    }
+
+    @Test
+    @DisplayName("never replaces a check or a file that was written here, and the older one is saved and named")
+    void otherFilesOnBothSides() throws Exception {
+        old.write(LAB + "notes.txt", "older");
+        old.write(LAB + "src/test/java/minibroker/segment/ScanCheck.java", "changed");
+        var notes = here.write(LAB + "notes.txt", "newer");
+
+        assertThat(importOld()).contains("imported-files", "notes.txt", "ScanCheck.java");
+
+        assertThat(notes).hasContent("newer");
+        assertThat(here.lab().programs()).doesNotExist();
+        assertThat(here.lab().aside().resolve("imported-files/notes.txt")).hasContent("older");
+    }
+
+    @Test
+    @DisplayName("includes a changed pom, which gets the new parent, but not the unchanged one of an older release")
+    void pom() throws Exception {
+        var shipped = Files.readString(Path.of("src/test/resources/imports/pom-of-release-9.xml"));
+        old.write(LAB + "pom.xml", shipped.replace("\n", "\r\n"));
+        var current = shipped.replace("9-SNAPSHOT", "10-SNAPSHOT");
+        var pom = here.write(LAB + "pom.xml", current);
+        assertThat(importOld()).doesNotContain("pom.xml");
+
+        old.write(LAB + "pom.xml", shipped + "<!-- mine -->");
+
+        assertThat(importOld()).containsSubsequence("your version replaces the course's", "pom.xml");
+        assertThat(pom).hasContent(current + "<!-- mine -->");
+        assertThat(importOld()).doesNotContain("pom.xml");
     }
 
     @Test

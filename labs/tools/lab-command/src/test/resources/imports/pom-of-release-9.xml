@@ -1,0 +1,21 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>brokerfromscratch</groupId>
+    <artifactId>labs</artifactId>
+    <version>9-SNAPSHOT</version>
+  </parent>
+  <artifactId>lab-02-segments</artifactId>
+  <name>labs/02-segments</name>
+  <description>Your segments: the append-only file, its sparse indexes, recovery of a torn tail</description>
+
+  <dependencies>
+    <!-- the classes of this layer that are given, and the layers below it; yours come first -->
+    <dependency>
+      <groupId>brokerfromscratch</groupId>
+      <artifactId>solution-02-segments</artifactId>
+    </dependency>
+  </dependencies>
+</project>
