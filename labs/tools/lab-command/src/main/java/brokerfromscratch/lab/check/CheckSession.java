@@ -142,7 +142,8 @@ final class CheckSession {
     }
 
     private Optional<Problem> compileChecks(RunnerRequest request, LearnerClasses classes, Path checkClasses) {
-        var source = Path.of(request.checks());
+        var ofOwnBroker = Path.of(request.checks(), "ownbroker/checks");       // the learner's own tests are beside this package
+        var source = Files.isDirectory(ofOwnBroker) ? ofOwnBroker : Path.of(request.checks());
         var wanted = new Compiled(checkClasses, Snapshot.of(List.of(source)), declared);
         if (wanted.equals(compiledChecks) && Files.isDirectory(checkClasses)) {
             return Optional.empty();

@@ -28,8 +28,8 @@ import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /**
- * Compiles Java sources, and copies manifests. In the same process, the second compilation takes a tenth of the first. Old class
- * files are deleted before.
+ * Compiles Java sources, and copies manifests and resources. In the same process, the second compilation takes a tenth of the
+ * first. Old class files are deleted before.
  */
 public final class Compilation implements AutoCloseable {
     private static final boolean IS_17 = Runtime.version().feature() == 17;
@@ -98,6 +98,9 @@ public final class Compilation implements AutoCloseable {
             DeclarationCheck declared) {
         try {
             Folders.empty(output);
+            for (var root : sourceRoots.stream().filter(root -> root.endsWith("src/main/java")).toList()) {
+                Folders.copy(root.resolveSibling("resources"), output);
+            }
             var sources = new ArrayList<JavaFileObject>();
             for (var text : texts.entrySet()) {
                 if (isManifest(text.getKey())) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The sizes and times of sources. Comparing them every 150 ms is cheap, and works on each system. */
+/** The sizes and times of sources and resources. Comparing them every 150 ms is cheap, and works on each system. */
 record Snapshot(Map<Path, Stamp> files) {
     record Stamp(long size, long timeMs) {}
 
@@ -22,7 +22,8 @@ record Snapshot(Map<Path, Stamp> files) {
                 Files.walkFileTree(folder, new SimpleFileVisitor<>() {
                     @Override
                     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                        if (MarkedLayer.isSource(file) || file.equals(folder)) {
+                        var isResource = folder.endsWith("resources") && !file.getFileName().toString().startsWith(".");
+                        if (MarkedLayer.isSource(file) || isResource || file.equals(folder)) {
                             files.put(file, new Stamp(attributes.size(), attributes.lastModifiedTime().toMillis()));
                         }
                         return FileVisitResult.CONTINUE;

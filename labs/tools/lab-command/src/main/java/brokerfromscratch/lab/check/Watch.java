@@ -130,6 +130,7 @@ public final class Watch {
     }
 
     private Snapshot look() {
-        return Snapshot.of(Stream.concat(Stream.of(job.sources(), job.checks()), job.judge().files().stream()).toList());
+        var folders = Stream.of(job.sources(), job.sources().resolveSibling("resources"), job.checks());
+        return Snapshot.of(Stream.concat(folders, job.judge().files().stream()).toList());
     }
 }

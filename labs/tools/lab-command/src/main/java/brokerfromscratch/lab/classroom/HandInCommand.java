@@ -10,6 +10,7 @@ import brokerfromscratch.lab.check.ResultsFile;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.course.ReaderFiles;
 import brokerfromscratch.lab.publish.Portfolio;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -73,6 +74,8 @@ public final class HandInCommand implements Callable<Integer> {
         results(lab, job, engine, terminal).ifPresent(results -> entries.put("results.json", results));
         sheet.given().forEach(step -> terminal.say("Step %d was filled in by `lab start --step`: its finished code earns no "
             + "points.", step));
+        ReaderFiles.below(lab.sourceRoot().resolveSibling("resources")).forEach(resource ->
+            terminal.say("Your resource %s is left out, because only sources are graded.", resource));
 
         var file = out.resolve("hand-in-%s-%s.zip".formatted(lab.lab(), TextFiles.forFileName(sheet.name())));
         TextFiles.write(file, zipped(entries));
