@@ -105,7 +105,7 @@ final class CompileError {
         } else if (newer.isPresent()) {
             lines.add(newer.get());
         } else if (error.getCode() != null && error.getCode().startsWith("compiler.err.cant.resolve")) {
-            lines.addAll(unknownName(javac));
+            lines.addAll(unknownName(javac, error));
         } else if (PLAIN_WORDS.containsKey(error.getCode())) {
             lines.add(PLAIN_WORDS.get(error.getCode()));
             javac.forEach(line -> lines.add("javac: " + line));
@@ -124,7 +124,7 @@ final class CompileError {
     }
 
     /** {@code cannot find symbol}, {@code symbol: variable foo}, {@code location: class Segment}. */
-    private static List<String> unknownName(List<String> javac) {
+    private static List<String> unknownName(List<String> javac, Diagnostic<? extends JavaFileObject> error) {
         var symbol = valueOf(javac, "symbol:");
         var location = valueOf(javac, "location:");
         if (symbol == null) {
@@ -132,6 +132,10 @@ final class CompileError {
         }
         var mayBeClass = MAY_BE_CLASS.matcher(symbol).matches();
         var help = mayBeClass ? "Is an import missing, or is it misspelled?" : "Is it misspelled, or not declared yet?";
+        if (mayBeClass && error.getSource() != null && !sourceOf(error).contains("package ownbroker")) {
+            help = MissingImport.of(symbol.split("\\s+")[1], Path.of(error.getSource().toUri()))
+                .map("Is `import %s;` missing?"::formatted).orElse(help);
+        }
         var what = mayBeClass ? symbol.replaceFirst("^variable", "class or variable") : symbol;
         var where = location == null ? "" : " in " + location;
         return List.of("there is no " + what.replaceAll("\\s+", " ") + where + ". " + help);
