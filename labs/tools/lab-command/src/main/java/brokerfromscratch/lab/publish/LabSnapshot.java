@@ -4,6 +4,7 @@ import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.course.ReaderFiles;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,20 +15,33 @@ import java.util.TreeMap;
 /**
  * The sources of a lab. They are read once, so the learner can go on editing while they are checked.
  *
- * @param sources by their paths below {@code src/main/java}
+ * @param sources   by their paths below {@code src/main/java}
+ * @param resources those that can be published, by their paths below {@code src/main/resources}
  */
-record LabSnapshot(CourseLab lab, Map<String, byte[]> sources) {
+record LabSnapshot(CourseLab lab, Map<String, byte[]> sources, Map<String, byte[]> resources) {
     static LabSnapshot read(CourseLab lab, Path root) throws IOException {
         var sources = new TreeMap<String, byte[]>();
         for (var file : MarkedLayer.sourceFiles(root)) {
             sources.put(MarkedLayer.name(root, file), Files.readAllBytes(file));
         }
-        return new LabSnapshot(lab, sources);
+        var resources = new TreeMap<String, byte[]>();
+        var folder = root.resolveSibling("resources");
+        for (var name : ReaderFiles.below(folder)) {
+            if (ProjectFiles.reasonToLeave(folder, name).isEmpty()) {
+                resources.put(name, Files.readAllBytes(folder.resolve(name)));
+            }
+        }
+        return new LabSnapshot(lab, sources, resources);
     }
 
-    /** Returns the path of a lab's sources in the published folder. Part VIII is the project of that folder. */
+    /** Returns what precedes the paths of a lab's files in the published folder. Part VIII is the project of that folder. */
+    static String prefixOf(CourseLab lab) {
+        return lab instanceof OwnBrokerLab ? "" : "labs/" + lab.folder() + "/";
+    }
+
+    /** Returns the path of a lab's sources in the published folder. */
     static String placeOf(CourseLab lab) {
-        return (lab instanceof OwnBrokerLab ? "" : "labs/" + lab.folder() + "/") + "src/main/java";
+        return prefixOf(lab) + "src/main/java";
     }
 
     /** Returns the path of a lab's recording in the published folder. */
@@ -55,10 +69,15 @@ record LabSnapshot(CourseLab lab, Map<String, byte[]> sources) {
         return written;
     }
 
-    /** Makes the sources the only content of a folder, and returns it. */
-    Path copyTo(Path folder) throws IOException {
+    /** Copies the sources and the resources into a project's folder, and returns the folder of the sources. */
+    Path copyTo(Path project) throws IOException {
+        fill(project.resolve("src/main/resources"), resources);
+        return fill(project.resolve("src/main/java"), sources);
+    }
+
+    private static Path fill(Path folder, Map<String, byte[]> files) throws IOException {
         Folders.empty(folder);
-        for (var source : sources.entrySet()) {
+        for (var source : files.entrySet()) {
             var file = folder.resolve(source.getKey());
             Files.createDirectories(file.getParent());
             Files.write(file, source.getValue());

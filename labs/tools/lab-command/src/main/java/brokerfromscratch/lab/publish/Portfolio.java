@@ -15,14 +15,15 @@ import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LayerLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.course.ReaderFiles;
 import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.publish.Readme.Section;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,8 @@ public final class Portfolio {
     /** The files and source folders that this run replaces, and their new content. */
     private final List<String> places = new ArrayList<>();
     private final Map<String, byte[]> files = new TreeMap<>();
+    /** The other files of the labs that this run updates. */
+    private final Map<CourseLab, ProjectFiles> projects = new LinkedHashMap<>();
 
     public Portfolio(LearnerContext context, Path typed) throws IOException {
         this.context = context;
@@ -90,16 +93,31 @@ public final class Portfolio {
                 works.add(inClone);
                 places.add(LabSnapshot.placeOf(lab));
                 files.putAll(inClone.files());
+                projects.put(lab, ProjectFiles.of(lab));
             } else if (folder.labs().contains(lab.lab()) && !inFolder.sources().isEmpty()) {
                 works.add(inFolder);
             }
         }
+        nameFilesWithoutCode(namedOrNull == null ? context.course().labs() : List.of(namedOrNull));
         if (works.stream().noneMatch(work -> namedOrNull == null || work.lab().equals(namedOrNull))) {
             throw new LabException("there is nothing to publish yet: you have written no code in "
                 + (namedOrNull == null ? "any lab" : "lab " + namedOrNull.lab()));
         }
         works.forEach(work -> places.add(LabSnapshot.recordingOf(work.lab())));
         return works;
+    }
+
+    /** The page reports on checked Java sources, so it has no place for a lab with only notes or a broker in another language. */
+    private void nameFilesWithoutCode(List<CourseLab> labs) throws IOException {
+        var published = projects.keySet().stream().map(CourseLab::home).toList();
+        for (var home : labs.stream().map(CourseLab::home).distinct().filter(home -> !published.contains(home)).toList()) {
+            var folder = new ReaderFiles(home);
+            var names = folder.changed().stream().filter(name -> !folder.isCourseMaterial(name)).toList();
+            if (!names.isEmpty()) {
+                context.terminal().say("Left out, because %s has no Java code of yours to check: %s",
+                    context.repository().show(home), String.join(", ", names));
+            }
+        }
     }
 
     /** Returns the labs with which the page begins on the route for applications, and none on another route. */
@@ -124,7 +142,10 @@ public final class Portfolio {
     private Section examine(LabSnapshot work, CheckEngine engine, ScriptRecorder filming, Path scratch)
             throws IOException, InterruptedException {
         context.terminal().say("Checking lab %s%s ...", work.lab().folder(), work.isOwnBroker() ? " and those before it" : "");
-        var job = work.lab().check().withSources(work.copyTo(scratch.resolve("sources"))).withWork(scratch.resolve("work"));
+        var job = work.lab().check().withSources(work.copyTo(scratch.resolve("project"))).withWork(scratch.resolve("work"));
+        if (work.isOwnBroker() && projects.containsKey(work.lab())) {
+            OwnTests.keepCompiling(projects.get(work.lab()), work.lab(), job.sources(), scratch.resolve("tests"));
+        }
         var report = engine.check(work.isOwnBroker() ? job.withMoment(CheckJob.When.ALWAYS) : job);
         if (!ResultsFile.isFor(report)) {
             throw new NotJudged("nothing was written: " + String.join(" ", report.problem().lines()));
@@ -151,18 +172,18 @@ public final class Portfolio {
         var page = new Readme(context.course(), privacy,
             labsOfApplication().contains(first.lab()) && !first.file().packageName().startsWith("minibroker"));
         var readme = page.of(sections, name, address, finales);
-        var offered = new TreeMap<>(Map.of(Readme.LICENCE, Files.readAllBytes(repository.root().resolve("LICENSE"))));
+        var licence = Files.readAllBytes(repository.root().resolve("LICENSE"));
         for (var section : sections) {
             var lab = section.work().lab();
             section.picture().ifPresent(picture -> files.put(LabSnapshot.recordingOf(lab), picture.svg().getBytes(UTF_8)));
-            offered.putAll(lab instanceof OwnBrokerLab own ? ProjectFiles.of(own) : Map.of());
         }
-        folder.replace(places, files, repository.learner().resolve("aside/published/" + LocalDate.now()))
+        folder.replace(places, files, PublishedFolder.aside(repository))
             .ifPresent(saved -> context.terminal().say("The folder's older sources are saved in %s", repository.show(saved)));
-        for (var file : offered.entrySet()) {
-            if (!folder.offer(file.getKey(), file.getValue())) {
-                context.terminal().say("Your own %s stays as it is.", file.getKey());
-            }
+        if (!folder.offer(Readme.LICENCE, licence)) {
+            context.terminal().say("Your own %s stays as it is.", Readme.LICENCE);
+        }
+        for (var project : projects.entrySet()) {
+            project.getValue().publish(project.getKey(), folder, privacy, context);
         }
         folder.finish(page.title(), readme, sections.stream().map(section -> section.report().lab().lab()).toList());
         sections.forEach(section -> warnOfNames(section.work()));
@@ -178,8 +199,7 @@ public final class Portfolio {
     /** Sources are published as they were checked, so only the learner can remove a line such as an IDE's "Created by". */
     private void warnOfNames(LabSnapshot work) {
         var starters = work.lab().starters().texts();
-        work.written().forEach((file, text) -> text.lines().filter(privacy::isIn)
-            .filter(line -> !starters.getOrDefault(file, "").contains(line)).findFirst().ifPresent(line ->
-                context.terminal().say("Your %s seems to have a name or path of this computer: %s", file, line.strip())));
+        work.sources().forEach((file, content) -> privacy.warning(file, content, starters.getOrDefault(file, ""))
+            .ifPresent(warning -> context.terminal().say("%s", warning)));
     }
 }

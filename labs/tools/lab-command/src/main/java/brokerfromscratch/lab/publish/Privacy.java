@@ -1,11 +1,15 @@
 package brokerfromscratch.lab.publish;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Repository;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -17,6 +21,7 @@ final class Privacy {
     private static final String WORD_BEGINS = "(?<![\\p{L}\\p{N}_])";
     private static final String WORD_ENDS = "(?![\\p{L}\\p{N}_])";
     private static final Pattern COMMAND = Pattern.compile("\\.[/\\\\]lab\\b");
+    private static final Pattern BINARY = Pattern.compile("[\\p{Cntrl}&&\\S]");
 
     private final Pattern pattern;
 
@@ -46,6 +51,18 @@ final class Privacy {
 
     boolean isIn(String text) {
         return pattern.matcher(text).find();
+    }
+
+    /** Returns a warning if a file has a path or a name in a line that its original lacks. */
+    Optional<String> warning(String name, byte[] content, String original) {
+        var warning = "Your " + name + " seems to have a name or path of this computer";
+        var text = EditorText.decoded(content);
+        var inUtf8 = new String(content, UTF_8);
+        if (BINARY.matcher(text).find() || !isIn(text) && isIn(inUtf8)) {          // no line to show
+            return Optional.of(warning + ".").filter(any -> isIn(text) || isIn(inUtf8));
+        }
+        return text.lines().filter(line -> isIn(line) && !original.contains(line)).findFirst()
+            .map(line -> warning + ": " + line.strip());
     }
 
     /** Leaves out each line with a path, a name or a command of the course, and a line with a colon that introduces it. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.LabException;
+import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.StarterFiles;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -12,6 +13,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * The folder that is published. It may be a Git repository with files of the learner's own.
@@ -48,6 +51,15 @@ final class PublishedFolder {
                 throw new LabException("%s cannot be read. Restore it, or choose a new folder".formatted(root.resolve(LIST)), e);
             }
         }
+    }
+
+    /** Returns the folder of the clone in which files are saved before they are replaced or deleted. */
+    static Path aside(Repository repository) {
+        return repository.learner().resolve("aside/published/" + LocalDate.now());
+    }
+
+    Path root() {
+        return root;
     }
 
     /** Returns the numbers of the labs that the last run has published. */
@@ -101,6 +113,23 @@ final class PublishedFolder {
             write(name, content);
         }
         return isFree;
+    }
+
+    /** Moves these files of earlier runs away, unless the learner has changed them. Returns the folder that has them, if any. */
+    Optional<Path> withdraw(Predicate<String> isOutdated, Path aside) throws IOException {
+        var names = new ArrayList<String>();
+        for (var name : hashes.keySet()) {
+            var file = root.resolve(name).normalize();
+            if (isOutdated.test(name) && file.startsWith(root) && Files.isRegularFile(file) && isAsWritten(name)) {
+                names.add(name);
+            }
+        }
+        var saved = names.isEmpty() ? Optional.<Path>empty() : Optional.of(StarterFiles.save(root, names, aside));
+        for (var name : names) {
+            Files.delete(root.resolve(name));
+            hashes.remove(name);
+        }
+        return saved;
     }
 
     /** Writes the README's text between the marks, and then the list of what was written. A new README gets the title. */

@@ -22,6 +22,18 @@
       <artifactId>slf4j-simple</artifactId>
       <version>@slf4j.version@</version>
     </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <version>@junit.version@</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <version>@assertj.version@</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -29,6 +41,10 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>@compiler.plugin.version@</version>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <version>@surefire.version@</version>
       </plugin>
       <!-- one jar that runs: java -jar my-broker.jar server.properties -->
       <plugin>

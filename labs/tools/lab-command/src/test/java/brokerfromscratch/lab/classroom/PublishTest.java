@@ -9,6 +9,7 @@ import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.check.SmallLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.publish.Portfolio;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -83,6 +84,29 @@ class PublishTest {
         write(1, "return 2 - 1;");
 
         assertThat(publish()).contains("does not have the sources of lab 02 as they were then");
+    }
+
+    @Test
+    @Tag("long")
+    @DisplayName("takes the other files of a lab, warns of paths in them, names a key that it leaves, and follows a deletion")
+    void otherFiles() throws Exception {
+        var said = new ByteArrayOutputStream();
+        context = LearnerContext.at(small.repository(), Terminal.into(new PrintStream(said)));
+        write(1, "return 1;");
+        small.write("clone/labs/02-segments/notes.txt", "see " + small.repository().root());
+        small.write("clone/labs/02-segments/cluster.yaml", "client-key-data: AAAA");
+
+        publish();
+
+        assertThat(said.toString()).contains("notes.txt seems to have a name or path", "cluster.yaml is left out");
+        assertThat(folder.resolve("shown/labs/02-segments/notes.txt")).exists();
+        assertThat(folder.resolve("shown/labs/02-segments/cluster.yaml")).doesNotExist();
+
+        Files.delete(folder.resolve("clone/labs/02-segments/notes.txt"));
+        publish();
+
+        assertThat(folder.resolve("shown/labs/02-segments/notes.txt")).doesNotExist();
+        assertThat(folder.resolve("clone/.lab/aside/published")).isDirectoryRecursivelyContaining("glob:**/notes.txt");
     }
 
     @Test

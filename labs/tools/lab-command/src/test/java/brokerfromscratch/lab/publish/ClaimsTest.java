@@ -70,7 +70,7 @@ class ClaimsTest {
     @DisplayName("has a pom for Part VIII with a version of Kafka, and none of the course's artifacts")
     void project() throws IOException {
         var lab = Course.of(new Repository(Path.of("../../.."))).ownBrokerLabs().get(0);
-        var files = ProjectFiles.of(lab);
+        var files = ProjectFiles.of(lab).files();
 
         assertThat(new String(files.get("pom.xml"), UTF_8)).doesNotContain("@", "brokerfromscratch", "<parent>")
             .containsPattern("kafka-clients</artifactId>\\s*<version>\\d+\\.\\d+\\.\\d+<");
