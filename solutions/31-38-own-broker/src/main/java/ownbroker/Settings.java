@@ -3,6 +3,7 @@ package ownbroker;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,8 +16,12 @@ final class Settings {
     private final Properties file = new Properties();
 
     Settings(Path path) throws IOException {
+        var text = new String(Files.readAllBytes(path), StandardCharsets.UTF_8);
+        if (text.contains("\uFFFD") || text.contains("\0")) {
+            throw new IllegalArgumentException(path + " must be saved with the encoding UTF-8");
+        }
         // Some editors begin a file with this invisible character.
-        file.load(new StringReader(Files.readString(path).replace("\uFEFF", "")));
+        file.load(new StringReader(text.replace("\uFEFF", "")));
     }
 
     private String text(String key) {
