@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  *   │ open when the segment began │ aborted │ aborted │ … │ empty: the segment is closed │ end │
  * </pre>
  *
- * <p>Only a repair needs the {@link End}, and releases before 7 neither write nor read it. After a clean stop, the file of the
+ * <p>Only a repair needs the {@link End}, and the older format of this file has none. After a clean stop, the file of the
  * active segment can have one, too.
  *
  * <p>Memory holds only the place and the offsets of each snapshot, and those snapshots that the disk has rejected. The file is

@@ -195,7 +195,10 @@ final class IsolationState implements DerivedState {
         return found;
     }
 
-    /** If its first records are there, compaction has not removed the marker, but a repair of release 6 may have moved it. */
+    /**
+     * If its first records are there, compaction has not removed the marker. But in a log whose abort files have no
+     * {@link AbortFile.End}, an earlier repair may have moved it.
+     */
     private void addTo(List<AbortedTransaction> found, List<TransactionRange> ranges) throws IOException {
         for (var range : ranges) {
             if (segments.hasBatchAt(range.markerOffset()) || segments.hasDataAt(range.firstOffset())) {

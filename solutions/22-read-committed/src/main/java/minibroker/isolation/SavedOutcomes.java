@@ -71,7 +71,7 @@ final class SavedOutcomes {
         return Outcome.UNKNOWN;
     }
 
-    /** A file of release 6 or earlier has no end. If it begins in the gap, we assume that it reaches to the next file. */
+    /** The older format of an abort file has no end. If it begins in the gap, we assume that it reaches the next file. */
     private Optional<AbortFile.End> endOf(long baseOffset) throws IOException {
         var file = files.get(baseOffset);
         var next = files.higherEntry(baseOffset);

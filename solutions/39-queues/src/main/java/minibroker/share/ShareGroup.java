@@ -156,14 +156,14 @@ final class ShareGroup implements Group {
         return Collections.unmodifiableMap(states);
     }
 
-    /** A state shows that the group has begun, too, because release 4 stored nothing else. */
+    /** A state shows that the group has begun, too, because the older format has no record for a beginning. */
     Optional<Beginning> beginning(String topic) {
         return Optional.ofNullable(beginnings.get(topic)).or(() -> coordinator.image().topic(topic)
                 .filter(known -> !partitionsWithState(known).isEmpty())
                 .map(known -> Beginning.EMPTY));
     }
 
-    /** Returns the beginnings that a group of release 4 lacks. Without them, it would forget a topic that is deleted. */
+    /** Returns the beginnings that a group in the older format lacks. Without them, it would forget a deleted topic. */
     List<ShareRecord> missingBeginnings() {
         var used = states.keySet().stream().flatMap(each -> coordinator.image().topic(each.topicId()).stream()).map(Topic::name);
         return Stream.concat(used, topics().stream()).distinct()

@@ -46,7 +46,7 @@ sealed interface ShareRecord {
             return new StateOf(partition, newValue, epochs);
         }
 
-        /** Release 4 stored only the epoch of the last leader, and 0 after a reset. */
+        /** A state in the older format, without leader epochs, has only the epoch of the last leader, and 0 after a reset. */
         NavigableMap<Integer, Long> epochsOrGuess() {
             return !epochs.isEmpty() ? epochs : LeaderLog.upTo(value.leaderEpoch() > 0 ? value.leaderEpoch() : Integer.MAX_VALUE);
         }

@@ -34,7 +34,8 @@ import org.apache.kafka.common.protocol.types.Type;
  * </pre>
  *
  * <p>The first two are Kafka's {@code ShareGroupMemberMetadata} and {@code ShareGroupMetadata}. The others are our own, because
- * Kafka has a topic and a coordinator only for these states. Release 4 ignores the leader epochs of a state, and the last kind.
+ * Kafka has a topic and a coordinator only for these states. The <i>older format</i> has neither the leader epochs
+ * of a state nor the last kind, and a broker that knows only that format ignores both.
  *
  * <p>A {@link LeaderLog} travels in a tagged field of ReadShareGroupState: its three offsets, and then its epochs as above.
  */

@@ -11,8 +11,8 @@ public interface ShareStore {
     /**
      * Reads the state, and makes all writes of earlier leaders fail from now on. The state is null after an error.
      *
-     * @param log decides where the group begins, or how far it must go back. A leader of release 4 sends none; then a new state
-     *            has no start offset
+     * @param log decides where the group begins, or how far it must go back. A leader that knows only the older format
+     *            of {@link ShareRecordCodec} sends none; then a new state has no start offset
      */
     void read(String groupId, Partition partition, int leaderEpoch, Optional<LeaderLog> log,
             BiConsumer<Errors, StoredState> then);

@@ -47,7 +47,7 @@ class ShareRecordCodecTest {
     }
 
     @Test
-    @DisplayName("have the leader epochs after the ranges, where release 4 does not look")
+    @DisplayName("have the leader epochs after the ranges, where a reader of the older format does not look")
     void epochs() {
         var epochs = new TreeMap<>(Map.of(1, 0L, 4, 9L));
 
