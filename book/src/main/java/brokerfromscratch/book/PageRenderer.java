@@ -66,6 +66,7 @@ final class PageRenderer implements AutoCloseable {
         current = source;
         var document = asciidoctor.loadFile(source.toFile(), options("html5", false, Map.of("showtitle", "")));
         var html = document.convert();
+        reportBackticks(html);
         return new Printed(document.getDoctitle(), Diagrams.inTheColoursOfThePage(html));
     }
 
@@ -80,16 +81,17 @@ final class PageRenderer implements AutoCloseable {
         current = source;
         asciidoctor.requireLibrary("asciidoctor-revealjs");
         var html = asciidoctor.load(text, options("revealjs", true, attributes)).convert();
+        reportBackticks(html);
         return Diagrams.inTheColoursOfThePage(Glossary.withoutLinks(html));
     }
 
     /**
-     * Writes the whole book into one file.
+     * Writes the whole book into one file, and returns its document.
      *
      * @param backend {@code pdf} or {@code epub3}
      * @param drawn   runs after all diagrams are drawn, before the file is written
      */
-    void book(String backend, Path source, Map<String, Object> attributes, Path file, Runnable drawn) {
+    Document book(String backend, Path source, Map<String, Object> attributes, Path file, Runnable drawn) {
         current = source;
         asciidoctor.requireLibrary("asciidoctor-" + backend);
         asciidoctor.javaExtensionRegistry().treeprocessor(new PaperBlocks()).treeprocessor(new Treeprocessor() {
@@ -103,7 +105,14 @@ final class PageRenderer implements AutoCloseable {
         });
         var options = options(backend, true, attributes);
         options.setToFile(file.toAbsolutePath().toString());
-        asciidoctor.convertFile(source.toFile(), options);
+        return asciidoctor.convertFile(source.toFile(), options, Document.class);
+    }
+
+    private void reportBackticks(String html) {
+        for (var text : Backticks.in(html)) {
+            problems.add(Sources.where(root, root.relativize(current), Backticks.inTheSource(text)),
+                "a backtick shows in \"" + text + "\". Next to a letter or an apostrophe, code needs two: ``Raft``'s");
+        }
     }
 
     private Options options(String backend, boolean standalone, Map<String, Object> more) {
