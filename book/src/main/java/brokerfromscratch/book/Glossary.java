@@ -7,7 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The words of {@code glossary.adoc}. A chapter links the first use of a word, {@code xref:../glossary.adoc#turn[turn]}; on paper
@@ -21,6 +27,8 @@ record Glossary(Map<String, Term> terms) {
     private static final Pattern TERM =
         Pattern.compile("(?m)^\\[\\[([a-z0-9-]+)]]\\(\\(([^)]+)\\)\\)::.*?((?: \\d\\d,?)*)$");
     private static final Pattern LINK = Pattern.compile("(?s)<a href=\"\\.\\./glossary\\.html#[^\"]*\">(.*?)</a>");
+    private static final String NUMBERS = "the chapters that explain them.";
+    private static final String NUMBERS_OF_THIN = "the chapters that explain or use them.";
 
     /** @param chapters the numbers of those that explain the word */
     record Term(String name, List<String> chapters) {}
@@ -37,16 +45,31 @@ record Glossary(Map<String, Term> terms) {
     }
 
     /**
-     * Returns the glossary's page with only the terms that a text links or mentions. Our own terms are ordinary words, such as
-     * "turn", so they need a link. Links between terms become text, because their target may be gone.
+     * Returns the glossary's page with only the terms that the thin volume links or mentions. Our own terms are ordinary words,
+     * such as "turn", so they need a link. Links between terms become text, because their target may be gone.
+     *
+     * @param texts of the volume's pages, by file name
      */
-    static String onlyUsedIn(String text, String page) {
-        return TERM.matcher(page).replaceAll(term -> {
+    static String onlyUsedIn(SortedMap<String, String> texts, String page) {
+        return TERM.matcher(page.replace(NUMBERS, NUMBERS_OF_THIN)).replaceAll(term -> {
             var mention = Pattern.compile("(?i)\\b" + Pattern.quote(term.group(2)) + "(e?s)?\\b");
-            var isUsed = text.contains("glossary.adoc#" + term.group(1) + "[")
-                || !term.group().toLowerCase(Locale.ROOT).contains("our term") && mention.matcher(text).find();
-            return isUsed ? "$0" : "";
+            var isOurs = term.group().toLowerCase(Locale.ROOT).contains("our term");
+            var users = Stream.concat(
+                texts.keySet().stream().filter(name -> texts.get(name).contains("glossary.adoc#" + term.group(1) + "[")),
+                texts.keySet().stream().filter(name -> !isOurs && mention.matcher(texts.get(name)).find())).toList();
+            return users.isEmpty() ? "" : Matcher.quoteReplacement(withChapters(term, users, texts.keySet()));
         }).replaceAll("<<[\\w-]+,([^>]+)>>", "$1");
+    }
+
+    /** Puts this volume's chapters first. If none explains the term, the first one that links or else mentions it stands in. */
+    private static String withChapters(MatchResult term, List<String> users, Set<String> pages) {
+        var byVolume = Stream.of(term.group(3).split("[ ,]+")).filter(number -> !number.isEmpty())
+            .collect(Collectors.partitioningBy(number -> pages.stream().anyMatch(name -> name.startsWith(number + "-"))));
+        var here = !byVolume.get(true).isEmpty() ? byVolume.get(true)
+            : users.stream().filter(name -> name.matches("\\d\\d-.*")).limit(1).map(name -> name.substring(0, 2)).toList();
+        var other = byVolume.get(false);
+        return term.group().substring(0, term.start(3) - term.start()) + (here.isEmpty() ? "" : " " + String.join(", ", here))
+            + (other.isEmpty() ? "" : " (vol.{nbsp}1: " + String.join(", ", other) + ")");
     }
 
     /** Removes the links to the glossary, because slides include parts of a chapter, but have no glossary. */

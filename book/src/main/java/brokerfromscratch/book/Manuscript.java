@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,17 +41,17 @@ final class Manuscript {
             var paper = new PaperPage(page, pages, volume, sources, glossary);
             var source = Files.readString(sources.root().resolve(page)) + new Signposts(sources.root()).after(page);
             Files.writeString(copy, paper.of(volume == Volume.THIN && page.equals(Glossary.PAGE)
-                ? Glossary.onlyUsedIn(textWithoutGlossary(), source) : source));
+                ? Glossary.onlyUsedIn(textsWithoutGlossary(), source) : source));
         }
         return Files.writeString(work.resolve("book.adoc"), wholeBook() + end);
     }
 
-    private String textWithoutGlossary() throws IOException {
-        var text = new StringBuilder();
+    private SortedMap<String, String> textsWithoutGlossary() throws IOException {
+        var texts = new TreeMap<String, String>();
         for (var page : inThisVolume(pages.stream().filter(page -> !page.equals(Glossary.PAGE)).toList())) {
-            text.append(Files.readString(sources.root().resolve(page)));
+            texts.put(page.getFileName().toString(), Files.readString(sources.root().resolve(page)));
         }
-        return text.toString();
+        return texts;
     }
 
     private String wholeBook() throws IOException {

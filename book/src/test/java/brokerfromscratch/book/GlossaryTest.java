@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,10 +48,11 @@ class GlossaryTest {
     @Test
     @DisplayName("is printed in the thin volume only if that volume uses it")
     void thin() throws IOException {
-        var page = Glossary.onlyUsedIn("Zombies turn to xref:../glossary.adoc#acl[a rule].",
-            Files.readString(ROOT.resolve(Glossary.PAGE)));
+        var texts = new TreeMap<>(Map.of("31-own-topics.adoc", "Zombies turn to xref:../glossary.adoc#acl[a rule]."));
+        var page = Glossary.onlyUsedIn(texts, Files.readString(ROOT.resolve(Glossary.PAGE)));
 
         assertThat(Glossary.of(page).terms()).containsOnlyKeys("acl", "zombie");
+        assertThat(page).contains("A denial wins. 31 (vol.{nbsp}1: 27)", "explain or use them");
     }
 
     @Test
