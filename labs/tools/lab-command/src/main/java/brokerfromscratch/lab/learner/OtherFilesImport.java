@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Imports the {@link ReaderFiles} of one lab's folder. Each file is copied, saved under {@code .lab/aside}, or left, and named. */
+/** Imports the {@link ReaderFiles} of one lab's folder. It names each file that it copies, saves aside or leaves. */
 final class OtherFilesImport {
     private static final Pattern PARENT = Pattern.compile("(?s)<parent>.*?</parent>");
     private static final String POM = "pom.xml";

@@ -25,7 +25,8 @@ import java.util.regex.Pattern;
 record ProjectFiles(Map<String, byte[]> files, Map<String, String> leftOut) {
     private static final int MOST_MB = 10;
     /** The published folder uses these names itself. */
-    private static final Pattern RESERVED = Pattern.compile("(?i)(labs|recordings|licenses)(/.*)?|readme\\.md|\\.published\\.json");
+    private static final Pattern RESERVED =
+        Pattern.compile("(?i)(labs|recordings|licenses)(/.*)?|readme\\.md|\\.published\\.json");
     private static final Pattern NAME_OF_SECRET = Pattern.compile(
         "(?i)(.*/)?(\\.(env.*|netrc|npmrc|ssh/.*|kube/.*|aws/.*|docker/.*)|.*(kubeconfig|credentials|secret)[^/]*(?<!\\.java)"
             + "|.*\\.(pem|key|p12|pfx|jks|keystore))");

@@ -19,7 +19,8 @@ record ProjectPom(String text, List<String> added) {
     /** Stands in the template for the version that follows this text in the course's own pom. */
     private static final Pattern VERSION = Pattern.compile("@([\\w.-]+)@");
     private static final Pattern DEPENDENCY = Pattern.compile("(?s)<dependency>.*?</dependency>");
-    private static final Pattern NO_DEPENDENCIES = Pattern.compile("(?s)<!--.*?-->|<(build|profiles|dependencyManagement)>.*?</\\1>");
+    private static final Pattern NO_DEPENDENCIES =
+        Pattern.compile("(?s)<!--.*?-->|<(build|profiles|dependencyManagement)>.*?</\\1>");
     private static final String END = "  </dependencies>";
 
     static ProjectPom of(CourseLab lab) throws IOException {
