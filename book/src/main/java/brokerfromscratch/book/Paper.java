@@ -6,12 +6,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.asciidoctor.ast.Document;
+import org.asciidoctor.ast.StructuralNode;
 
 /**
  * Builds the PDFs: {@code Paper ROOT TARGET thin,large}. The pages of a volume are one document for Asciidoctor, so that links
  * can have page numbers. A character that is missing in all fonts is a problem, like a wrong link.
  */
 final class Paper {
+    private static final String FIRST_SHEET = "pdf-page-start";
     private static final Map<String, Object> ATTRIBUTES = Map.ofEntries(
         Map.entry("doctype", "book"),
         Map.entry("title-page", ""),
@@ -43,21 +47,51 @@ final class Paper {
         }
     }
 
+    /** Asciidoctor can't print the page of a link's target, so the thin volume is set twice: first to find its answers' pages. */
     private void make(Volume volume) throws IOException {
+        var draft = target.resolve("paper/draft.pdf");
+        var pages = set(volume, Map.of(), draft);
+        if (volume == Volume.THIN && !set(volume, pages, draft).equals(pages)) {
+            problems.add(volume.fileName(), "the page numbers of hints and answers have moved a section to another page");
+            problems.exitIfAny();
+        }
+        Files.move(draft, target.resolve(volume.fileName() + ".pdf"), StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** Writes the PDF, and returns the pages of its hints and answers. */
+    private Map<String, Integer> set(Volume volume, Map<String, Integer> pages, Path draft) throws IOException {
         var work = target.resolve("paper");
         Trees.delete(work);
         var pictures = Files.createDirectories(work.resolve("pictures"));
         var sources = Sources.of(root);
         Pictures.copy(sources, pictures);
         var manuscript = new Manuscript(sources, volume).writeTo(work, volume == Volume.THIN ? "" : "[index]\n== Index\n");
+        if (volume == Volume.THIN) {
+            try (var chapters = Files.list(work.resolve("book/chapters"))) {
+                for (var chapter : chapters.toList()) {
+                    Files.writeString(chapter, PaperAnswers.withPages(Files.readString(chapter), pages));
+                }
+            }
+        }
 
         var colours = PaperPictures.of(pictures.resolve("picture.css"), "Noto Sans", "M+ 1mn");
-        var draft = work.resolve("draft.pdf");
         try (var press = new PageRenderer(root, pictures, problems)) {
-            press.book("pdf", manuscript, attributes(), draft, () -> colours.prepare(pictures));
+            var document = press.book("pdf", manuscript, attributes(), draft, () -> colours.prepare(pictures));
+            problems.exitIfAny();
+            return pagesOfAnswers(document);
         }
-        problems.exitIfAny();
-        Files.move(draft, target.resolve(volume.fileName() + ".pdf"), StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** Returns the printed page numbers by anchor. They begin with 1 at the first section, after the table of contents. */
+    static Map<String, Integer> pagesOfAnswers(Document document) {
+        var sections = document.findBy(Map.of("context", ":section")).stream()
+            .filter(section -> section.hasAttribute(FIRST_SHEET)).toList();
+        return sections.stream().filter(section -> String.valueOf(section.getId()).matches(".*-(hints|our-answers)"))
+            .collect(Collectors.toMap(StructuralNode::getId, section -> sheetOf(section) - sheetOf(sections.get(0)) + 1));
+    }
+
+    private static int sheetOf(StructuralNode section) {
+        return Integer.parseInt(section.getAttribute(FIRST_SHEET).toString());
     }
 
     private Map<String, Object> attributes() {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -52,6 +53,8 @@ class PaperPageTest {
         assertThat(paper(source)).containsSubsequence("#p-04-wire-task-a]\n.Your turn: Who wins?", "<<p-04-wire-hints,", "Go on.",
             "== Hints", "=== Who wins?", "Count.", "== Our answers", "=== Who wins?", "answer::a[lab=04]");
         assertThat(paper(source).lines().toList().indexOf("Go on.")).isEqualTo(source.lines().toList().indexOf("Go on."));
+        assertThat(PaperAnswers.withPages(paper(source), Map.of("p-04-wire-hints", 7, "p-04-wire-our-answers", 9)))
+            .contains("a hint>> on page 7 and <<p-04-wire-our-answers,our answer>> on page 9.\n");
     }
 
     @Test
