@@ -20,16 +20,26 @@ final class LearnerStackTrace {
 
     /** {@code Segment.recover, Segment.java:210}, innermost first. */
     List<String> in(StackTraceElement[] stack) {
+        return all(stack).stream().limit(LINES_SHOWN).toList();
+    }
+
+    /** The same, but a deep stack loses its inner lines, which change all the time while a loop runs. */
+    List<String> outermostIn(StackTraceElement[] stack) {
+        var lines = all(stack);
+        return lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size());
+    }
+
+    private List<String> all(StackTraceElement[] stack) {
         var lines = new LinkedHashSet<String>();
         for (var frame : stack) {
             if (classes.contains(frame.getClassName()) && frame.getLineNumber() > 0) {      // random calls add code without lines
                 lines.add(show(frame));
             }
         }
-        return lines.stream().limit(LINES_SHOWN).toList();
+        return List.copyOf(lines);
     }
 
-    /** The same for a failure. The lines of its innermost cause come first. */
+    /** Returns the learner's lines of a failure. The lines of its innermost cause come first. */
     List<String> in(Throwable failure) {
         var chain = new ArrayList<Throwable>();
         for (var cause = failure; cause != null && chain.size() < 20; cause = cause.getCause()) {

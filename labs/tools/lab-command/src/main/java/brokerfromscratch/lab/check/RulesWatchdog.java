@@ -62,7 +62,7 @@ final class RulesWatchdog {
 
         /** Returns the learner's lines that are running, on the test's thread or else on another. */
         List<String> places() {
-            var own = learner.in(testThread.getStackTrace());
+            var own = learner.outermostIn(testThread.getStackTrace());
             return own.isEmpty() ? learner.busyElsewhere() : own;
         }
     }
