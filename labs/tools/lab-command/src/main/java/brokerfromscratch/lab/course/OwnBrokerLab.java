@@ -12,6 +12,7 @@ import brokerfromscratch.lab.check.Problem;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.marks.SourceLimits;
 import brokerfromscratch.lab.pieces.ChangedPieces;
 import brokerfromscratch.lab.pieces.Pieces;
 import brokerfromscratch.lab.slips.GuidedWay;
@@ -154,13 +155,14 @@ public final class OwnBrokerLab extends CourseLab {
             return List.of();
         }
         try {
+            SourceLimits.require(sources);
             guidedWay = guidedWay == null ? new GuidedWay(pieces()) : guidedWay;
             var release = sources.equals(sourceRoot()) ? Progress.of(repository()).piecesRelease() : 0;
             var lines = guidedWay.compare(sources, new Occasion(kind, Integer.parseInt(lab()), step, failure),
                 ChangedPieces.read(solution()).after(release));
             return lines.isEmpty() ? lines : Stream.concat(Stream.of(""), lines.stream()).toList();
         } catch (IOException | UncheckedIOException | LabException e) {
-            return List.of();                       // an editor is replacing a file, or ours are missing: the verdict stands
+            return List.of();                       // a file is being replaced, is too large, or is missing: the verdict stands
         }
     }
 
