@@ -117,6 +117,11 @@ public record CheckResult(String className, String method, String title, String 
         return isMoment && title.matches("Lab \\d\\d, .*");
     }
 
+    /** Returns the number of the lab that such a result belongs to. */
+    public String earlierLab() {
+        return title.replaceFirst("Lab (\\d\\d), .*", "$1");
+    }
+
     public boolean passed() {
         return status == Status.PASSED;
     }

@@ -2,6 +2,11 @@ package brokerfromscratch.lab.check;
 
 /** Receives events while a job runs. */
 public interface JobListener {
+    /** In {@code lab watch}, before each run. Returns false to leave out the checks until the next change. */
+    default boolean wantsChecks() {
+        return true;
+    }
+
     default void ended(CheckResult check) {}
 
     /** In labs 31 to 38, where each step takes seconds. */

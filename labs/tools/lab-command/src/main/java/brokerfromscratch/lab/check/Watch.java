@@ -47,6 +47,9 @@ public final class Watch {
     public void next() throws InterruptedException {
         var changed = seen == null ? begin() : awaitChange();
         job = jobs.get();
+        if (!steps.wantsChecks() || !look().equals(seen)) {
+            return;
+        }
         ResultsFile.delete(job.work());
         var report = check(changed);
         engine.keepWarmSpare(job);

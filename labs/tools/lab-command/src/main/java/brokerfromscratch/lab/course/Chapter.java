@@ -1,7 +1,10 @@
 package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.marks.MarkedLayer;
+import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.steps.LabFile;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -18,6 +21,11 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
     /** Matches a folded block. The group is its title. */
     private static final Pattern FOLDED = Pattern.compile("(?m)^\\[%collapsible.*\\R(\\..*)\\R====$(?s:.*?)^====$");
 
+    /** Matches the rest of a step in chapters 31 to 38, from its tour of our code on. */
+    private static final Pattern FROM_TOUR =
+        Pattern.compile("(?ms)^\\[discrete]\\R=== The (code around|given code).*?(?=^(\\[#[\\w-]+]\\R)?== )");
+    private static final String HINT_OF_TASK = "(?ms)#task-%s]$.*?^\\[%%collapsible\\.hint]\\R\\V+\\R====$(.*?)^====$";
+
     /** It has no lines if this copy of the course has no book. */
     public static Chapter of(CourseLab lab) {
         return of(lab, UnaryOperator.identity());
@@ -26,7 +34,21 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
     /** Keeps the questions, but replaces each folded answer with a line that says where to read it. */
     static Chapter withoutAnswers(CourseLab lab) {
         var note = "[Think first, then look it up: key c in " + LearnerContext.type("watch", lab.lab()) + ".]";
-        return of(lab, text -> FOLDED.matcher(text).replaceAll("$1\n----\n" + Matcher.quoteReplacement(note) + "\n----"));
+        return of(lab, text -> FOLDED.matcher(FROM_TOUR.matcher(text).replaceAll(""))
+            .replaceAll("$1\n----\n" + Matcher.quoteReplacement(note) + "\n----"));
+    }
+
+    /** Returns the folded hint of each task in a step. */
+    static List<LabFile.Hint> hintsOfTasks(OwnBrokerLab lab, int step) {
+        var hints = new ArrayList<LabFile.Hint>();
+        for (var task : lab.pieces().of(Integer.parseInt(lab.lab()), step).stream().filter(Piece::isTask).toList()) {
+            var hint = of(lab, text -> Pattern.compile(HINT_OF_TASK.formatted(task.name())).matcher(text).results().findFirst()
+                .map(found -> "For " + task.task().method() + ": " + found.group(1).strip()).orElse(""));
+            if (!hint.lines.isEmpty()) {
+                hints.add(new LabFile.Hint(LabFile.Level.question, String.join("\n", hint.lines).strip()));
+            }
+        }
+        return hints;
     }
 
     private static Chapter of(CourseLab lab, UnaryOperator<String> edit) {

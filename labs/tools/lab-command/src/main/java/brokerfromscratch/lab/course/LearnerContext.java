@@ -6,6 +6,7 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.steps.LabFile;
+import java.util.List;
 
 /** What the learner's commands need: the course, the learner's progress and the terminal. */
 public record LearnerContext(Repository repository, Course course, Progress progress, Terminal terminal) {
@@ -49,7 +50,7 @@ public record LearnerContext(Repository repository, Course course, Progress prog
         return existingLab(typedOrNull);
     }
 
-    /** Returns the given step. Without a number, it is the first open step, or else the first one. */
+    /** Returns the given step. Without a number, it is the step of the learner's task, the first open one, or the first. */
     public LabFile.Step step(LabFile lab, String typedOrNull) {
         if (typedOrNull != null) {
             return lab.step(number(typedOrNull, lab));
@@ -57,8 +58,18 @@ public record LearnerContext(Repository repository, Course course, Progress prog
         if (lab.steps().isEmpty()) {
             throw new LabException("lab " + lab.folder() + " has no steps");
         }
-        var progress = progress().lab(lab.lab());
-        return lab.steps().stream().filter(step -> !progress.isGreen(step.number())).findFirst().orElse(lab.steps().get(0));
+        var ofTask = progress.givenUpTo().filter(stop -> progress.hasPace(Pace.TASKS) && lab.lab().equals("" + stop.lab()));
+        var saved = progress.lab(lab.lab());
+        return lab.steps().stream()
+            .filter(step -> ofTask.map(stop -> stop.step() == step.number()).orElse(!saved.isGreen(step.number())))
+            .findFirst().orElse(lab.steps().get(0));
+    }
+
+    /** Returns a step's hints. Task by task, they are about its tasks, because the learner was given the rest. */
+    public List<LabFile.Hint> hints(CourseLab lab, LabFile.Step step) {
+        var ofTasks = progress.hasPace(Pace.TASKS) && lab instanceof OwnBrokerLab own
+            ? Chapter.hintsOfTasks(own, step.number()) : List.<LabFile.Hint>of();
+        return ofTasks.isEmpty() ? step.hints() : ofTasks;
     }
 
     private static int number(String typed, LabFile lab) {

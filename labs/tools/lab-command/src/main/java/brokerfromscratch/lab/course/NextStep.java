@@ -19,7 +19,8 @@ public record NextStep(LearnerContext context) {
 
     public String inOneLine() {
         var current = context.progress().current().map(context.course()::lab).filter(CourseLab::exists);
-        return current.map(lab -> "You are in lab " + lab.folder() + ". " + next(lab.file()))
+        return current.map(lab -> "You are in lab " + lab.folder() + ". "
+                + TaskRoute.through(lab, context).flatMap(TaskRoute::advice).orElseGet(() -> next(lab.file())))
             .orElseGet(() -> "No lab is in progress. Start one: "
                 + LearnerContext.type("start", context.course().recommended(context.progress())));
     }

@@ -93,7 +93,12 @@ public final class OwnBrokerLab extends CourseLab {
         var opening = new LabStart(this, context);
         opening.begin();
         opening.tell(() -> step, any -> repository().show(isEmpty() ? sources().resolve("Main.java") : sources()));
-        context.terminal().say("  guided  open \"The guided way\" there: it builds this step line by line");
+        if (!context.progress().hasPace(Pace.DESIGN)) {
+            context.terminal().say("  guided  open \"The guided way\" there: it builds this step line by line");
+        }
+        if (context.progress().pace().isEmpty()) {
+            context.terminal().say("  faster  %s   you write only the rules", LearnerContext.type("start --tasks"));
+        }
         offerOurs(step.number(), context.terminal());
     }
 

@@ -55,6 +55,7 @@ public record OwnBrokerStep(OwnBrokerLab lab, int step, LearnerContext context) 
     private void take(StarterFiles ours, List<String> names, int lastStep) throws IOException {
         if (names.containsAll(ours.changed())) {
             lab.noteLatestPieces(context.progress());
+            context.progress().codeGiven(new Stop(Integer.parseInt(lab.lab()), lastStep));
         }
         write(ours, names);
         if (!names.isEmpty() && !lab.isEmpty()) {
@@ -62,7 +63,7 @@ public record OwnBrokerStep(OwnBrokerLab lab, int step, LearnerContext context) 
         }
         var tasks = lab.pieces().tasks().stream().filter(task -> names.contains(task.path())).toList();
         context.progress().changeTasks(tasks, (task, old) -> task.compareToStep(Integer.parseInt(lab.lab()), lastStep) <= 0
-            ? new TaskRecord(Given.ANSWER, task.step(), null) : old.savedIn() == null ? TaskRecord.NONE : old);
+            ? TaskRecord.of(Given.ANSWER, task.step()) : old.savedIn() == null ? TaskRecord.NONE : old);
     }
 
     /** Saves a copy of the project and writes these files. Returns the copy, unless there was nothing to save or to write. */

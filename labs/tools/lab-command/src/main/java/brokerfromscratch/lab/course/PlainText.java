@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -54,8 +55,16 @@ final class PlainText {
             attributes.put(attribute.group(1), attribute.group(2));
         } else if (line.startsWith("[start=")) {
             item = Integer.parseInt(line.replaceAll("\\D", "")) - 1;
+        } else if (line.matches("=== The (code around|given code).*")) {
+            block(List.of(line.substring(4).toUpperCase(Locale.ROOT)));     // it stays a part of its step
         } else if (line.matches("=+ .*")) {
             heading(withoutMarkup(line.replaceFirst("=+ ", "")));
+        } else if (line.matches("\\[%collapsible\\.(hint|answer)]")) {
+            var title = until("====", source).get(0).substring(1);
+            until("====", source);
+            block(List.of("[" + title + ": " + book + " shows it.]"));
+        } else if (line.startsWith("piece::")) {
+            block(List.of("[The stub is in your project, or in " + book + ".]"));
         } else if (line.matches("\\[.*\\.guided.*]")) {
             until("=====", source);                         // its title
             until("=====", source);

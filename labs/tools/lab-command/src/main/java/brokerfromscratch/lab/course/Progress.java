@@ -5,6 +5,8 @@ import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.answers.Given;
 import brokerfromscratch.lab.check.Fingerprint;
 import brokerfromscratch.lab.check.LabReport;
+import brokerfromscratch.lab.check.RulesReport;
+import brokerfromscratch.lab.check.Verdict;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.steps.LabFile;
@@ -34,6 +36,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The learner's progress: the file {@code .lab/progress.json} in the repository, which Git ignores. It is read before each use,
@@ -54,6 +57,10 @@ public final class Progress {
         public String current;
         @JsonInclude(JsonInclude.Include.NON_NULL)
         public String route;
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        public String pace;
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        public Stop givenUpTo;
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         public Set<String> finales = new TreeSet<>();       // the routes whose finale is passed
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -103,6 +110,33 @@ public final class Progress {
 
     public void routeChosen(String name) {
         change(place -> place.route = name);
+    }
+
+    /** Returns the pace for labs 31 to 38. Without a choice, {@code lab} supplies code only when it is asked to. */
+    public Optional<Pace> pace() {
+        var word = read().pace;
+        return Stream.of(Pace.values()).filter(pace -> pace.word().equals(word)).findFirst();
+    }
+
+    public boolean hasPace(Pace pace) {
+        return pace().equals(Optional.of(pace));
+    }
+
+    /** At the other paces, the learner adds code that {@code lab} knows nothing about. */
+    public void paceChosen(Pace pace) {
+        change(place -> {
+            place.pace = pace.word();
+            place.givenUpTo = pace == Pace.TASKS ? place.givenUpTo : null;
+        });
+    }
+
+    /** Returns the step up to which {@code lab} last wrote the whole project of labs 31 to 38. */
+    public Optional<Stop> givenUpTo() {
+        return Optional.ofNullable(read().givenUpTo);
+    }
+
+    void codeGiven(Stop upTo) {
+        change(place -> place.givenUpTo = upTo);
     }
 
     /** Saves that a command has succeeded, for each route that has only this finale left. */
@@ -156,7 +190,10 @@ public final class Progress {
     public void imported(LabFile lab, Progress other, boolean replace) {
         var saved = other.read();
         if (replace && lab.lab().equals(String.valueOf(OwnBrokerSource.FIRST_LAB))) {
-            change(place -> place.tasks = saved.tasks);     // they describe the files, which come with the first lab
+            change(place -> {                               // these describe the files, which come with the first lab
+                place.tasks = saved.tasks;
+                place.givenUpTo = saved.givenUpTo;
+            });
         }
         var theirs = saved.labs.get(lab.lab());
         if (theirs != null) {
@@ -165,6 +202,7 @@ public final class Progress {
                 place.labs.merge(lab.lab(), here, (mine, imported) -> replace ? imported : mine.withFinished(imported));
                 place.current = place.current == null && lab.lab().equals(saved.current) ? saved.current : place.current;
                 place.route = place.route == null ? saved.route : place.route;
+                place.pace = place.pace == null ? saved.pace : place.pace;
                 place.finales.addAll(saved.finales);
                 place.piecesRelease = replace && lab.lab().matches("3[1-8]") ? saved.piecesRelease : place.piecesRelease;
             });
@@ -239,6 +277,12 @@ public final class Progress {
             .ifPresent(route -> routeChosen(route.name()));
     }
 
+    /** Saves that all checks of a lab have passed as part of a later lab, which stays the current one. */
+    public void passedAgain(LabFile lab) {
+        checked(lab, lab.steps().stream().collect(Collectors.toMap(LabFile.Step::number, step -> true)));
+        momentChecked(lab, true);
+    }
+
     /** Saves the result of the moment. Returns true if this has finished the lab for the first time. */
     public boolean momentChecked(LabFile lab, boolean green) {
         return changeAndTest(lab, progress -> progress.moment = green);
@@ -260,7 +304,10 @@ public final class Progress {
 
     /** Forgets which steps are green, after the learner's files were reset. */
     public void begunAgain(String lab) {
-        change(place -> place.tasks.keySet().removeIf(id -> id.startsWith(lab + "-")));
+        change(place -> {
+            place.tasks.keySet().removeIf(id -> id.startsWith(lab + "-"));
+            place.givenUpTo = lab.equals(String.valueOf(OwnBrokerSource.FIRST_LAB)) ? null : place.givenUpTo;
+        });
         changeLab(lab, progress -> {
             progress.green.clear();
             progress.wereGreen.clear();
@@ -303,6 +350,20 @@ public final class Progress {
 
     TaskRecord task(Piece task) {
         return read().tasks.getOrDefault(task.id(), TaskRecord.NONE);
+    }
+
+    /** Returns true if the task's quick test passes, or if its step has been green since {@code lab} last wrote the method. */
+    boolean isProven(Piece task) {
+        var saved = task(task);
+        return saved.passed() != null || saved.untestedStep() == null && lab(String.valueOf(task.lab())).wasEverGreen(task.step());
+    }
+
+    /** Saves the verdicts on tasks. They never change whether a step is green. */
+    public void quickTested(RulesReport report) {
+        var decided = report.verdicts().stream().filter(verdict -> verdict.task() != null)
+            .filter(verdict -> verdict.kind() != Verdict.Kind.CANNOT_RUN && verdict.kind() != Verdict.Kind.NEEDS_TASK);
+        changeTasks(decided.map(Verdict::task).toList(),
+            (task, old) -> old.afterQuickTest(report.of(task).kind() == Verdict.Kind.PASSED));
     }
 
     /** Forgets what was given for these tasks, after their file was reset. */
@@ -354,6 +415,8 @@ public final class Progress {
     private static Saved withoutUnknown(Saved place) {
         place.labs.values().removeIf(Objects::isNull);
         place.tasks.values().removeIf(Objects::isNull);
+        place.givenUpTo = place.givenUpTo != null && String.valueOf(place.givenUpTo.lab()).matches("3[1-8]") ? place.givenUpTo
+            : null;
         place.current = place.current != null && place.labs.containsKey(place.current) ? place.current : null;
         return place;
     }

@@ -5,6 +5,7 @@ import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.answers.Given;
 import brokerfromscratch.lab.answers.ReaderProject;
 import brokerfromscratch.lab.answers.TaskState;
+import brokerfromscratch.lab.check.Verdict;
 import brokerfromscratch.lab.pieces.Piece;
 import java.io.IOException;
 import java.util.List;
@@ -20,9 +21,9 @@ public record StubRequest(OwnBrokerLab lab, LearnerContext context) {
         requireOurs(task, project);
         var files = new StarterFiles(lab, project.withStub(task));
         new OwnBrokerStep(lab, task.step(), context).write(files, List.of(task.path()));
-        context.progress().changeTasks(List.of(task), (any, old) -> new TaskRecord(Given.STUB, task.step(), null));
+        context.progress().changeTasks(List.of(task), (any, old) -> TaskRecord.of(Given.STUB, task.step()));
         var terminal = context.terminal();
-        terminal.say("%s is a stub again. The rest of your project hasn't changed.", TaskStartText.nameOf(task));
+        terminal.say("%s is a stub again. The rest of your project hasn't changed.", Verdict.titleOf(task));
         terminal.say("  open    %s:%d", context.repository().show(files.path(task.path())), project.lineOf(task));
         terminal.say("  then    %s", LearnerContext.type("check", task.lab(), task.step()));
         terminal.say("  book    %s    has the task at piece %d", LearnerContext.type("book", task.lab()), task.number());
@@ -30,17 +31,17 @@ public record StubRequest(OwnBrokerLab lab, LearnerContext context) {
 
     private Piece named(String typed) {
         var tasks = lab.pieces().tasks();
-        var found = tasks.stream().filter(task -> Stream.of(task.id(), task.task().method(), TaskStartText.nameOf(task))
+        var found = tasks.stream().filter(task -> Stream.of(task.id(), task.task().method(), Verdict.titleOf(task))
             .anyMatch(typed::equalsIgnoreCase)).toList();
         if (found.size() != 1) {
             throw new WrongUse(Paragraph.indented("", "--stub needs one of these tasks: "
-                + (found.isEmpty() ? tasks : found).stream().map(TaskStartText::nameOf).collect(Collectors.joining(", "))));
+                + (found.isEmpty() ? tasks : found).stream().map(Verdict::titleOf).collect(Collectors.joining(", "))));
         }
         return found.get(0);
     }
 
     private static void requireOurs(Piece task, ReaderProject project) {
-        var name = TaskStartText.nameOf(task);
+        var name = Verdict.titleOf(task);
         if (project.syntaxErrors().containsKey(task.path())) {
             throw new LabException("%s:%d has a syntax error. Nothing has changed. Fix it first"
                 .formatted(task.file(), project.syntaxErrors().get(task.path())));

@@ -8,16 +8,26 @@ import com.fasterxml.jackson.annotation.JsonInclude;
  *
  * @param untestedStep the task's step, until it has been green with what was given. An older verdict is about other code
  * @param savedIn      the saved copy that has the learner's answer, while the project is at an earlier step
+ * @param passed       true if the task's quick test passed when it last ran
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record TaskRecord(Given given, Integer untestedStep, String savedIn) {
-    static final TaskRecord NONE = new TaskRecord(null, null, null);
+record TaskRecord(Given given, Integer untestedStep, String savedIn, Boolean passed) {
+    static final TaskRecord NONE = new TaskRecord(null, null, null, null);
+
+    /** Returns the record of a method that {@code lab} has just written. */
+    static TaskRecord of(Given given, int step) {
+        return new TaskRecord(given, step, null, null);
+    }
 
     TaskRecord afterGreen(int step) {
-        return untestedStep != null && untestedStep == step ? new TaskRecord(given, null, savedIn) : this;
+        return untestedStep != null && untestedStep == step ? new TaskRecord(given, null, savedIn, passed) : this;
     }
 
     TaskRecord withSavedIn(String folderOrNull) {
-        return new TaskRecord(given, untestedStep, folderOrNull);
+        return new TaskRecord(given, untestedStep, folderOrNull, passed);
+    }
+
+    TaskRecord afterQuickTest(boolean hasPassed) {
+        return new TaskRecord(given, untestedStep, savedIn, hasPassed ? true : null);
     }
 }

@@ -22,8 +22,16 @@ import javax.tools.ToolProvider;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 
-/** Performs {@code lab start --tasks}: the learner gets our program at the end of a step and writes only its tasks. */
-public record TaskStart(OwnBrokerLab lab, int step, LearnerContext context) {
+/**
+ * Performs {@code lab start --tasks}: the learner gets our program at the end of a step and writes only its tasks.
+ *
+ * @param isAfterStep true to treat the step's own tasks like earlier ones, so that they get no stubs
+ */
+public record TaskStart(OwnBrokerLab lab, int step, LearnerContext context, boolean isAfterStep) {
+    public TaskStart(OwnBrokerLab lab, int step, LearnerContext context) {
+        this(lab, step, context, false);
+    }
+
     /** @param catchesUp true to replace the earlier answers that have never been green, and whatever doesn't compile */
     public void run(boolean catchesUp) throws IOException {
         var project = read(catchesUp);
@@ -39,6 +47,7 @@ public record TaskStart(OwnBrokerLab lab, int step, LearnerContext context) {
         text.sayWhatHappened();
         lab.noteLatestPieces(context.progress());
         record(project, result.kept(), copy);
+        context.progress().codeGiven(new Stop(Integer.parseInt(lab.lab()), step));
         text.sayWhatToWrite();
     }
 
@@ -108,16 +117,17 @@ public record TaskStart(OwnBrokerLab lab, int step, LearnerContext context) {
 
     private List<Piece> toKeep(Stream<Piece> tasks, ReaderProject project, boolean catchesUp) {
         return tasks.filter(project::hasWorkIn)
-            .filter(task -> !catchesUp || isCurrent(task) || project.state(task) == TaskState.READERS && wasGreen(task)).toList();
+            .filter(task -> !catchesUp || isCurrent(task) || project.state(task) == TaskState.READERS
+                && context.progress().isProven(task)).toList();
     }
 
     private void record(ReaderProject before, List<Piece> kept, Optional<Path> copy) {
         context.progress().changeTasks(lab.pieces().tasks(), (task, old) -> {
             if (kept.contains(task)) {
-                return before.state(task) == TaskState.OPEN ? new TaskRecord(Given.STUB, task.step(), null)
+                return before.state(task) == TaskState.OPEN ? TaskRecord.of(Given.STUB, task.step())
                     : old.withSavedIn(null);
             } else if (order(task) <= 0) {
-                return new TaskRecord(isCurrent(task) ? Given.STUB : Given.ANSWER, task.step(), null);
+                return TaskRecord.of(isCurrent(task) ? Given.STUB : Given.ANSWER, task.step());
             } else if (before.hasWorkIn(task) && copy.isPresent()) {
                 return old.withSavedIn(copy.get().getFileName().toString());
             }
@@ -130,18 +140,12 @@ public record TaskStart(OwnBrokerLab lab, int step, LearnerContext context) {
         return lab.pieces().tasks().stream().filter(task -> order(task) <= 0);
     }
 
-    /** Returns true if the task's step has been green since {@code lab} last wrote the method. */
-    boolean wasGreen(Piece task) {
-        return context.progress().lab(String.valueOf(task.lab())).wasEverGreen(task.step())
-            && context.progress().task(task).untestedStep() == null;
-    }
-
     Optional<Path> savedCopy(Piece task) {
         return Optional.ofNullable(context.progress().task(task).savedIn()).map(lab.aside()::resolve);
     }
 
     boolean isCurrent(Piece piece) {
-        return order(piece) == 0;
+        return order(piece) == 0 && !isAfterStep;
     }
 
     int order(Piece piece) {

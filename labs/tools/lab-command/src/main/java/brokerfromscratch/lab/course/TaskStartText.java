@@ -5,6 +5,7 @@ import brokerfromscratch.lab.answers.Place;
 import brokerfromscratch.lab.answers.ReaderProject;
 import brokerfromscratch.lab.answers.TaskState;
 import brokerfromscratch.lab.check.RulesRun;
+import brokerfromscratch.lab.check.Verdict;
 import brokerfromscratch.lab.pieces.ChangedPieces;
 import brokerfromscratch.lab.pieces.Piece;
 import java.io.IOException;
@@ -18,10 +19,6 @@ import java.util.List;
  */
 record TaskStartText(TaskStart start, ReaderProject before, Result result) {
     private static final int SHOWN_CHARACTERS = 70;
-
-    static String nameOf(Piece task) {
-        return task.file().replace(".java", "." + task.task().method());
-    }
 
     String refusal() {
         var error = result.error().orElseThrow();
@@ -38,13 +35,18 @@ record TaskStartText(TaskStart start, ReaderProject before, Result result) {
 
     void sayWhatHappened() throws IOException {
         say("Your project has our code up to the end of this step, apart from your tasks.");
-        for (var task : start.lab().pieces().tasks()) {
+        var unchanged = start.tasks().filter(task -> isAtTaskPace() && isUnchanged(task)).toList();
+        var yours = unchanged.stream().filter(result.kept()::contains).count();
+        if (!unchanged.isEmpty()) {
+            say("  kept    your answers: %d%s", yours, yours == unchanged.size() ? "" : ", ours: " + (unchanged.size() - yours));
+        }
+        for (var task : start.lab().pieces().tasks().stream().filter(each -> !unchanged.contains(each)).toList()) {
             if (result.kept().contains(task)) {
-                say("  %-7s %s%s", before.state(task) == TaskState.OPEN ? "begun" : "yours", nameOf(task), remarkOnKept(task));
+                say("  %-7s %s%s", before.state(task) == TaskState.OPEN ? "begun" : "yours", Verdict.titleOf(task), remarkOnKept(task));
             } else if (start.order(task) > 0 && before.hasWorkIn(task)) {
-                say("  saved   %s: it comes back with step %d.%d", nameOf(task), task.lab(), task.step());
-            } else if (start.order(task) < 0 || start.isCurrent(task) && !remarkOnReplaced(task).isEmpty()) {
-                say("  %-7s %s%s", start.isCurrent(task) ? "stub" : "ours", nameOf(task), remarkOnReplaced(task));
+                say("  saved   %s: it comes back with step %d.%d", Verdict.titleOf(task), task.lab(), task.step());
+            } else if (start.order(task) <= 0 && (!start.isCurrent(task) || !remarkOnReplaced(task).isEmpty())) {
+                say("  %-7s %s%s", start.isCurrent(task) ? "stub" : "ours", Verdict.titleOf(task), remarkOnReplaced(task));
             }
         }
         result.renamed().forEach(each -> say("Your %s in %s is called %s now, because our code needs that name.", each.from(),
@@ -64,6 +66,16 @@ record TaskStartText(TaskStart start, ReaderProject before, Result result) {
         }
     }
 
+    private boolean isAtTaskPace() {
+        return start.context().progress().hasPace(Pace.TASKS);
+    }
+
+    /** Returns true for an earlier task about which there is nothing new to say. */
+    private boolean isUnchanged(Piece task) {
+        return !start.isCurrent(task) && (result.kept().contains(task) ? remarkOnKept(task).isEmpty()
+            : before.state(task) == TaskState.OURS && remarkOnReplaced(task).isEmpty());
+    }
+
     private String remarkOnKept(Piece task) {
         if (before.state(task) == TaskState.OPEN) {
             return ", which still throws \"Your turn\"";
@@ -79,7 +91,7 @@ record TaskStartText(TaskStart start, ReaderProject before, Result result) {
     }
 
     private boolean isUnproven(Piece task) {
-        return !start.isCurrent(task) && (before.state(task) == TaskState.OPEN || !start.wasGreen(task));
+        return !start.isCurrent(task) && (before.state(task) == TaskState.OPEN || !start.context().progress().isProven(task));
     }
 
     private static String shown(Place place) {
@@ -91,12 +103,21 @@ record TaskStartText(TaskStart start, ReaderProject before, Result result) {
     void sayWhatToWrite() {
         var lab = start.lab();
         var tasks = start.tasks().filter(start::isCurrent).toList();
-        say("%nLab %s, step %d: %s", lab.lab(), start.step(), lab.file().step(start.step()).title());
+        var step = lab.file().step(start.step());
+        say("%nLab %s, step %d: %s%s", lab.lab(), step.number(), step.title(),
+            isAtTaskPace() && !tasks.isEmpty() ? " (" + step.taskMinutes() + " minutes)" : "");
+        if (isAtTaskPace()) {
+            say("  read    %s, %s", LearnerContext.type("book", lab.lab()), whereToRead());
+        }
         for (var task : tasks) {
             var line = result.files().get(task.path()).lines().toList().indexOf(task.task().stub().get(0)) + 1;
-            say("  write   %s (piece %d in the chapter)", nameOf(task), task.number());
+            say("  write   %s (piece %d in the chapter)", Verdict.titleOf(task), task.number());
             say("  open    %s%s", start.context().repository().show(lab.sources().resolve(task.file())),
                 line > 0 ? ":" + line : "");
+        }
+        if (isAtTaskPace()) {
+            sayHowToGoOn(tasks);
+            return;
         }
         if (tasks.isEmpty()) {
             say("  This step has no task.");
@@ -105,6 +126,26 @@ record TaskStartText(TaskStart start, ReaderProject before, Result result) {
         }
         say("  then    %s", LearnerContext.type("check", lab.lab(), start.step()));
         say("  book    %s    explains the code and each \"Your turn\"", LearnerContext.type("book", lab.lab()));
+    }
+
+    /** The reading includes the steps without a task that were passed over. */
+    private String whereToRead() {
+        var lab = Integer.parseInt(start.lab().lab());
+        return start.tasks().filter(task -> task.lab() == lab && !start.isCurrent(task)).map(Piece::step).reduce(Math::max)
+            .map(last -> last < start.step() ? "from step " + (last + 1) : "to its end").orElse("from the beginning");
+    }
+
+    private void sayHowToGoOn(List<Piece> tasks) {
+        var lab = start.lab();
+        if (!tasks.isEmpty()) {
+            if (start.tasks().allMatch(tasks::contains)) {
+                say("  IDE     open the folder labs as your project, not the one above it");
+            }
+            say("  test    %s, or %s whenever you save", LearnerContext.type("check", lab.lab(), start.step(), RulesRun.OPTION),
+                LearnerContext.type("watch"));
+        }
+        say("  then    %s", start.step() < lab.file().steps().size() ? LearnerContext.type("start")
+            : LearnerContext.type("check", lab.lab()) + ", in which Kafka's own clients try your broker");
     }
 
     private void say(String format, Object... values) {

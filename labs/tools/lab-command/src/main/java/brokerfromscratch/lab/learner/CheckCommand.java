@@ -21,6 +21,7 @@ import brokerfromscratch.lab.course.LabProgress;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.course.TaskRoute;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.slips.Occasion;
 import brokerfromscratch.lab.steps.LabFile;
@@ -97,6 +98,11 @@ public final class CheckCommand implements Callable<Integer> {
                 engine.keepSpare();                 // it starts while this process reads the lab
             }
             var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository));
+            var route = TaskRoute.through(lab, LearnerContext.at(repository, terminal)).filter(any -> isOfProject());
+            route.filter(any -> step == null).flatMap(each -> each.lastCheckableStep(lab)).ifPresent(last -> {
+                terminal.say("Your project has the code up to step %d, so this checks only that step.", last);
+                step = last;
+            });
             var whole = jobFor(lab).withSeed(seed);
             ResultsFile.delete(whole.work());
             var job = narrowed(whole, Progress.of(repository).lab(lab.lab()));
@@ -111,6 +117,7 @@ public final class CheckCommand implements Callable<Integer> {
             if (sources == null) {
                 ProgressUpdate.in(Progress.of(repository), report, terminal);
             }
+            route.filter(any -> step != null && isGreen(report)).flatMap(TaskRoute::advice).ifPresent(terminal::say);
             return isGreen(report) ? 0 : ResultsFile.isFor(report) ? 1 : NotJudged.EXIT_CODE;
         }
     }
@@ -152,8 +159,17 @@ public final class CheckCommand implements Callable<Integer> {
                 sayDifferences(lab, report.compiles() ? Occasion.Kind.FAILED_RULE : Occasion.Kind.COMPILE_ERROR,
                     String.join("\n", report.lines()), terminal);
             }
+            if (isOfProject()) {
+                Progress.of(repository).quickTested(report);
+                TaskRoute.through(lab, LearnerContext.at(repository, terminal)).filter(any -> report.exitCode() == 0)
+                    .flatMap(TaskRoute::advice).ifPresent(terminal::say);
+            }
             return report.exitCode();
         }
+    }
+
+    private boolean isOfProject() {
+        return sources == null && command == null;
     }
 
     private void sayDifferences(CourseLab lab, Occasion.Kind kind, String failure, Terminal terminal) {

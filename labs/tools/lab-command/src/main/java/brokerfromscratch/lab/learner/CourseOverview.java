@@ -9,6 +9,7 @@ import brokerfromscratch.lab.course.Night;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.course.RouteEnd;
+import brokerfromscratch.lab.course.TaskRoute;
 import brokerfromscratch.lab.steps.LabFile;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,7 +29,8 @@ public final class CourseOverview {
         terminal.say("You build %s. Each lab is one evening.",
             isForApplications ? "applications with Kafka's own libraries" : "a broker for Kafka's own clients");
         var isFromScratch = context.course().route(context.progress()).filter(Route::isFromScratch).isPresent();
-        terminal.say(isFromScratch ? "You write all of it, guided line by line, or with a design of your own."
+        var pace = context.progress().pace().map(each -> "You build it %s: %s.".formatted(each.title(), each.meaning()));
+        terminal.say(isFromScratch ? pace.orElse("You write all of it, guided line by line, or with a design of your own.")
             : "You can begin anywhere, because our code replaces each lab that you leave out.");
         terminal.say("");
         context.course().route(context.progress()).ifPresentOrElse(route -> show(route, context),
@@ -38,6 +40,10 @@ public final class CourseOverview {
         terminal.say("");
         if (context.progress().isNew() && !isFromScratch) {
             other("--route scratch", "or write every line of a small broker, guided", context);
+        }
+        if (isFromScratch) {
+            other(pace.isEmpty() ? "--pace tasks" : "--pace",
+                pace.isEmpty() ? "or write only its rules, in half the time" : "write more or less of it yourself", context);
         }
         other("--route", "the other routes, and how to choose one", context);
         other("--all", "the whole course, with each lab and its minutes", context);
@@ -73,7 +79,7 @@ public final class CourseOverview {
             .say("%s %s %-18s a chapter with exercises: %s", isChapterNext ? "->" : "  ", chapter.lab(), chapter.name(),
                 LearnerContext.type("book", chapter.lab())));
         context.terminal().say("%s %s %-18s %3d min   %s", isNext && !isChapterNext ? "->" : "  ", lab.lab(), lab.name(),
-            lab.file().minutes(), state(lab.file(), context.progress().lab(lab.lab())));
+            minutes(lab, context), state(lab, context));
     }
 
     private static String begun(Route route, LearnerContext context) {
@@ -123,11 +129,21 @@ public final class CourseOverview {
         }
         var file = lab.file();
         var progress = context.progress().lab(lab.lab());
-        context.terminal().say("%s %s %-17s %3d min   %s", here ? "->" : "  ", lab.lab(), lab.name(), file.minutes(),
-            state(file, progress));
+        context.terminal().say("%s %s %-17s %3d min   %s", here ? "->" : "  ", lab.lab(), lab.name(), minutes(lab, context),
+            state(lab, context));
         if (!progress.isFinished()) {
             context.terminal().say("%s", Paragraph.indented("      ", Objects.requireNonNullElse(file.learn(), lab.learn())));
         }
+    }
+
+    private static int minutes(CourseLab lab, LearnerContext context) {
+        return TaskRoute.through(lab, context).isPresent() ? lab.file().taskMinutes() : lab.file().minutes();
+    }
+
+    private static String state(CourseLab lab, LearnerContext context) {
+        var progress = context.progress().lab(lab.lab());
+        return TaskRoute.through(lab, context).filter(route -> !progress.isFinished()).map(route -> route.tally(lab))
+            .orElseGet(() -> state(lab.file(), progress));
     }
 
     private static String state(LabFile lab, LabProgress progress) {

@@ -4,6 +4,7 @@ import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Paragraph;
+import brokerfromscratch.lab.course.TaskRoute;
 import brokerfromscratch.lab.steps.LabFile;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -26,9 +27,10 @@ public final class HintCommand extends LearnerCommand {
 
     @Override
     int at(LearnerContext context) {
-        var lab = context.labForStep("hint", typed, typedStep).file();
+        var chosen = context.labForStep("hint", typed, typedStep);
+        var lab = chosen.file();
         var step = context.step(lab, typedStep);
-        var hints = step.hints();
+        var hints = context.hints(chosen, step);
         if (hints.isEmpty()) {
             throw new LabException("step %d of lab %s has no hints. Its solution: %s"
                 .formatted(step.number(), lab.folder(), LearnerContext.type("solution", lab.lab(), step.number())));
@@ -42,8 +44,10 @@ public final class HintCommand extends LearnerCommand {
         }
         context.progress().hintsShown(lab.lab(), step.number(), upTo);
         context.terminal().say("");
-        context.terminal().say("%s", whatIsLeft(lab, step, upTo));
-        if (context.lab(lab.lab()) instanceof OwnBrokerLab) {
+        context.terminal().say("%s", whatIsLeft(lab, step, hints.size() - upTo));
+        if (TaskRoute.through(chosen, context).isPresent()) {
+            context.terminal().say("To go on with our answer: %s", LearnerContext.type("start --ours"));
+        } else if (chosen instanceof OwnBrokerLab) {
             context.terminal().say("The guided way builds this step line by line: %s", LearnerContext.type("book", lab.lab()));
         }
         return 0;
@@ -71,8 +75,7 @@ public final class HintCommand extends LearnerCommand {
         return Paragraph.asWritten("  ", text).lines().toList();
     }
 
-    private static String whatIsLeft(LabFile lab, LabFile.Step step, int shown) {
-        var left = step.hints().size() - shown;
+    private static String whatIsLeft(LabFile lab, LabFile.Step step, int left) {
         return left == 0
             ? "There are no more hints for this step. Still stuck? " + LearnerContext.type("solution", lab.lab(), step.number())
             : "%d more: %s".formatted(left, LearnerContext.type("hint", lab.lab(), step.number()));

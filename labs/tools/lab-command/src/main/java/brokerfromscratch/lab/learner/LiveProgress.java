@@ -30,5 +30,8 @@ class LiveProgress implements JobListener {
     @Override
     public void isStillGreen(String earlierLab) {
         terminal.say("%s is still green.", earlierLab);
+        if (progress != null) {
+            ProgressUpdate.earlierLabPassed(earlierLab.replace("Lab ", ""), progress, terminal);
+        }
     }
 }

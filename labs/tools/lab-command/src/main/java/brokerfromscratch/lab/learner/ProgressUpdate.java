@@ -1,6 +1,7 @@
 package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.Terminal;
+import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.ExamRun;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.course.LearnerContext;
@@ -8,6 +9,7 @@ import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.course.RouteEnd;
+import java.util.stream.Collectors;
 
 /** Saves the results of checks in the learner's progress. */
 final class ProgressUpdate {
@@ -21,12 +23,23 @@ final class ProgressUpdate {
         });
     }
 
+    /** A lab whose checks have all passed is done, even if they ran as part of a later one. */
+    static void earlierLabPassed(String lab, Progress progress, Terminal terminal) {
+        progress.passedAgain(LearnerContext.of(progress, terminal).lab(lab).file());
+    }
+
     /** If the code does not compile, nothing changes. */
     static void in(Progress progress, LabReport report, Terminal terminal) {
         if (report.problem() != null) {
             return;
         }
         var finished = progress.checked(report);
+        report.ofMoment().stream().filter(CheckResult::isOfEarlierLab)
+            .collect(Collectors.groupingBy(CheckResult::earlierLab)).forEach((lab, checks) -> {
+                if (checks.stream().allMatch(CheckResult::passed)) {
+                    earlierLabPassed(lab, progress, terminal);
+                }
+            });
         var moment = report.ofMoment();
         if (report.judge().isDecided(moment)) {
             finished |= progress.momentChecked(report.lab(), report.isMomentGreen());

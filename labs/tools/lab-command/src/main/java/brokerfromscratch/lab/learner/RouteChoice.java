@@ -3,6 +3,7 @@ package brokerfromscratch.lab.learner;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Pace;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.Route;
 import java.util.stream.Collectors;
@@ -22,6 +23,31 @@ public record RouteChoice(LearnerContext context) {
         }
         context.progress().routeChosen(typed);
         CourseOverview.showBriefly(context);
+    }
+
+    /** Performs {@code lab --pace}. With an empty word, it lists the paces. */
+    public void choosePace(String typed) {
+        if (typed.isEmpty()) {
+            listPaces();
+        } else {
+            choose(Pace.named(typed));
+            CourseOverview.showBriefly(context);
+        }
+    }
+
+    /** The paces belong to the route from scratch, so this chooses that route, too. */
+    void choose(Pace pace) {
+        context.course().routes().stream().filter(Route::isFromScratch)
+            .forEach(route -> context.progress().routeChosen(route.name()));
+        context.progress().paceChosen(pace);
+    }
+
+    private void listPaces() {
+        context.terminal().say("You can build the small broker at three paces, and change at any time:");
+        for (var pace : Pace.values()) {
+            context.terminal().say("%s %-21s%s: %s", context.progress().hasPace(pace) ? "->" : "  ",
+                LearnerContext.type("--pace", pace.word()), pace.title(), pace.meaning());
+        }
     }
 
     private void list() {

@@ -1,9 +1,12 @@
 package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
+import brokerfromscratch.lab.course.Pace;
 import brokerfromscratch.lab.course.StubRequest;
+import brokerfromscratch.lab.course.TaskRoute;
 import brokerfromscratch.lab.course.TaskStart;
 import java.io.IOException;
 import picocli.CommandLine.Command;
@@ -14,8 +17,8 @@ import picocli.CommandLine.Parameters;
     "Starts a lab: shows its goal, the file and the line to open, and the next command.",
     "Without NN, it continues where you stopped. The other commands use this lab if you do not name one.",
     "With a step, it opens the lab there: the steps before it get the finished code, unless yours is green.",
-    "In labs 31 to 38, only --ours, --tasks and --stub change your files.",
-    "Example: ./lab start 02, ./lab start 02 --step 3, or ./lab start 33 3 --tasks"})
+    "In labs 31 to 38, it brings your next task if you go task by task. Otherwise, only --ours, --tasks and --stub change files.",
+    "Example: ./lab start 02, ./lab start 02 --step 3, ./lab start --tasks, or ./lab start 33 3 --tasks"})
 public final class StartCommand extends LearnerCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
         description = "The lab: 2, 02, segments or 02-segments.")
@@ -33,7 +36,7 @@ public final class StartCommand extends LearnerCommand {
 
     @Option(names = "--tasks", description = "Labs 31 to 38: save a copy of your sources, and take our program as it is after "
         + "the step, with a stub for each of its tasks. Your answers stay. With --ours, ours replace those that have never been "
-        + "green.")
+        + "green. Without a step, it also chooses the pace task by task.")
     private boolean tasks;
 
     @Option(names = "--stub", paramLabel = "TASK", description = "Labs 31 to 38: save a copy of your sources, and put a stub in "
@@ -52,17 +55,38 @@ public final class StartCommand extends LearnerCommand {
             new StubRequest(context.course().ownBrokerLabs().get(0), context).run(stub);
             return 0;
         }
-        var lab = context.existingLab(typed == null ? whereYouWere(context) : typed);
         var chosen = step == null ? stepOption : step;
-        if (!tasks) {
-            lab.start(chosen, ours, context);
-        } else if (lab instanceof OwnBrokerLab own && chosen != null) {
-            new TaskStart(own, own.file().step(chosen).number(), context).run(ours);
-        } else {
-            throw new WrongUse("--tasks needs one of the labs 31 to 38 and a step, as in "
-                + LearnerContext.type("start 33 3 --tasks"));
+        if (tasks && (typed != null || chosen != null) && !(lab(context) instanceof OwnBrokerLab)) {
+            throw new WrongUse("--tasks is for the labs 31 to 38, as in " + LearnerContext.type("start 33 3 --tasks"));
         }
+        if (tasks && chosen == null) {
+            new RouteChoice(context).choose(Pace.TASKS);
+        }
+        start(chosen, context);
         return 0;
+    }
+
+    private void start(Integer stepOrNull, LearnerContext context) throws IOException {
+        if (typed == null && stepOrNull == null) {
+            var route = tasks ? TaskRoute.through(context.course().ownBrokerLabs().get(0), context) : TaskRoute.current(context);
+            if (route.isPresent()) {
+                route.get().goOn(ours);
+                return;
+            }
+        }
+        var lab = lab(context);
+        var route = TaskRoute.through(lab, context);
+        if (route.isPresent()) {
+            route.get().open((OwnBrokerLab) lab, stepOrNull, ours);
+        } else if (tasks) {
+            new TaskStart((OwnBrokerLab) lab, lab.file().step(stepOrNull).number(), context).run(ours);
+        } else {
+            lab.start(stepOrNull, ours, context);
+        }
+    }
+
+    private CourseLab lab(LearnerContext context) {
+        return context.existingLab(typed == null ? whereYouWere(context) : typed);
     }
 
     /** The current lab, unless it is finished. */

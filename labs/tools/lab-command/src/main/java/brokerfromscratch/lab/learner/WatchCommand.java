@@ -1,5 +1,7 @@
 package brokerfromscratch.lab.learner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
@@ -9,6 +11,7 @@ import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.ResultsFile;
+import brokerfromscratch.lab.check.RulesReport;
 import brokerfromscratch.lab.check.Watch;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
@@ -16,13 +19,19 @@ import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.course.TaskRoute;
 import brokerfromscratch.lab.screen.FullScreen;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,6 +40,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "watch", description = {
     "Checks a lab now, and again whenever you save one of its files. Ctrl-C stops it.",
     "One screen shows the next requirement. Its keys give hints, the step's text, the chapter, the report and the moment.",
+    "In labs 31 to 38, the quick tests of your step run first. If you go task by task, the key n brings the next task.",
     "Without a terminal, it prints each report instead. Example: ./lab watch 02"})
 public final class WatchCommand implements Callable<Integer> {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
@@ -43,36 +53,70 @@ public final class WatchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         var context = LearnerContext.ofThisCommand();
-        var first = context.lab(typed);
-        for (var lab = Optional.of(first); lab.isPresent();) {
+        var route = typed == null ? TaskRoute.current(context) : TaskRoute.through(context.lab(typed), context);
+        var opening = command == null && route.isPresent() ? bringTask(route.get(), context) : List.<String>of();
+        var lab = Optional.of(context.lab(typed));
+        for (var isNew = false; lab.isPresent(); isNew = true) {
             try (var engine = CheckEngine.open(context.repository())) {
                 Runtime.getRuntime().addShutdownHook(new Thread(engine::abandon, "ending"));
                 engine.keepSpare();
-                lab = watch(lab.get(), lab.get() != first, engine, context);
+                lab = watch(lab.get(), isNew, opening, engine, context);
+            }
+            if (lab.isPresent() && command == null && TaskRoute.through(lab.get(), context).isPresent()) {
+                typed = null;
+                opening = bringTask(TaskRoute.through(lab.get(), context).get(), context);
+                lab = Optional.of(context.lab(null));
             }
         }
         return 0;
     }
 
-    /** Returns the lab that the learner wants next. */
-    private Optional<CourseLab> watch(CourseLab lab, boolean isNew, CheckEngine engine, LearnerContext context)
-            throws IOException, InterruptedException {
-        if (isNew) {
-            command = lab instanceof OwnBrokerLab ? command : null;
+    /** Does what {@code lab start} does, if the learner is ready for the next task. Returns what that has printed. */
+    private List<String> bringTask(TaskRoute route, LearnerContext context) throws IOException {
+        var printed = new ByteArrayOutputStream();
+        var silent = LearnerContext.at(context.repository(), Terminal.into(new PrintStream(printed, true, UTF_8)));
+        var isElsewhere = typed != null && route.stepIn(context.lab(typed).lab()).isEmpty();
+        if (isElsewhere || route.canGoOn()) {
+            var quiet = TaskRoute.through(context.course().ownBrokerLabs().get(0), silent).orElseThrow();
+            if (isElsewhere) {
+                quiet.open((OwnBrokerLab) context.lab(typed), null, false);
+            } else {
+                quiet.goOn(false);
+                typed = null;
+            }
+        }
+        var lines = printed.toString(UTF_8).lines().toList();
+        lines.forEach(line -> context.terminal().say("%s", line));
+        return lines;
+    }
+
+    /** Returns the lab that the learner wants next. Task by task, that can be the same one. */
+    private Optional<CourseLab> watch(CourseLab lab, boolean isNew, List<String> opening, CheckEngine engine,
+            LearnerContext context) throws IOException, InterruptedException {
+        command = lab instanceof OwnBrokerLab || !isNew ? command : null;
+        var route = TaskRoute.through(lab, context).filter(any -> command == null);
+        if (isNew && route.isEmpty()) {
             lab.start(null, false, context);
         }
-        Supplier<CheckJob> jobs = () -> lab.check(command, false, false);
+        Supplier<CheckJob> jobs = () -> route.flatMap(each -> each.lastCheckableStep(lab))
+            .map(step -> lab.check().withOnly(Set.of(CheckJob.step(step))).withMoment(CheckJob.When.NEVER))
+            .orElseGet(() -> lab.check(command, false, false));
         var state = new WatchState(context, lab, jobs.get());       // before the screen, because it may download or fail
         var terminal = context.terminal();
         var screen = terminal.isInteractive() ? FullScreen.open(terminal.encoding()) : Optional.<FullScreen>empty();
-        if (screen.isEmpty()) {
-            print(lab, jobs, engine, context.repository(), terminal);
-        }
-        try (var open = screen.orElseThrow()) {
-            if (isNew) {
-                state.chapter(false);
+        try (var quickTests = new QuickTests(lab, command, context)) {
+            Runtime.getRuntime().addShutdownHook(new Thread(quickTests::close, "ending"));
+            if (screen.isEmpty()) {
+                return print(lab, jobs, quickTests, engine, context);
             }
-            new WatchSession(engine, lab, state).run(open, jobs);
+            try (var open = screen.get()) {
+                if (route.isPresent() && !opening.isEmpty()) {
+                    state.show("Your project has changed", opening);
+                } else if (isNew) {
+                    state.chapter(false);
+                }
+                new WatchSession(engine, lab, state, quickTests).run(open, jobs);
+            }
         }
         if (state.nextLab().isEmpty() && context.progress().current().equals(Optional.of(lab.lab()))) {
             terminal.say("%s", Paragraph.indented("", new NextStep(context).inOneLine()));
@@ -80,16 +124,30 @@ public final class WatchCommand implements Callable<Integer> {
         return state.nextLab();
     }
 
-    /** Prints each report, until the process is ended. */
-    private void print(CourseLab lab, Supplier<CheckJob> jobs, CheckEngine engine, Repository repository, Terminal terminal)
-            throws InterruptedException {
-        var watch = new Watch(engine, jobs, new LiveProgress(Progress.of(repository), terminal),
-            result -> show(result, lab, repository, terminal));
+    /** Prints each report. It returns only if {@code lab start} has taken the project on to another lab. */
+    private Optional<CourseLab> print(CourseLab lab, Supplier<CheckJob> jobs, QuickTests quickTests, CheckEngine engine,
+            LearnerContext context) throws InterruptedException {
+        var terminal = context.terminal();
+        var route = TaskRoute.through(lab, context).filter(each -> command == null && each.stepIn(lab.lab()).isPresent());
+        BooleanSupplier isLeft = () -> route.filter(each -> each.stepIn(lab.lab()).isEmpty()).isPresent();
+        var watch = new Watch(engine, jobs, new LiveProgress(context.progress(), terminal) {
+            @Override
+            public boolean wantsChecks() {
+                var report = isLeft.getAsBoolean() ? Optional.<RulesReport>empty() : quickTests.run();
+                report.ifPresent(quick -> {
+                    terminal.say("%n%s  The quick tests", now());
+                    quick.lines().forEach(line -> terminal.say("%s", line));
+                    route.filter(TaskRoute::canGoOn).flatMap(TaskRoute::advice).ifPresent(terminal::say);
+                });
+                return !isLeft.getAsBoolean() && report.filter(quickTests::saysAll).isEmpty();
+            }
+        }, result -> show(result, lab, context.repository(), terminal));
         terminal.say("Checking %s whenever you save. In a second terminal: %s hint %s. Ctrl-C stops this.", lab.folder(),
             OperatingSystem.labCommand(), lab.lab());
-        while (true) {
+        while (!isLeft.getAsBoolean()) {
             next(watch, terminal);
         }
+        return Optional.of(context.lab(null));
     }
 
     private static void next(Watch watch, Terminal terminal) throws InterruptedException {

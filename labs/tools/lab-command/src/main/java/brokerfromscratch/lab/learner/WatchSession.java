@@ -25,8 +25,10 @@ final class WatchSession implements JobListener {
     private final CheckEngine engine;
     private final WatchState state;
     private final CourseLab lab;
+    private final QuickTests quickTests;
 
-    WatchSession(CheckEngine engine, CourseLab lab, WatchState state) {
+    WatchSession(CheckEngine engine, CourseLab lab, WatchState state, QuickTests quickTests) {
+        this.quickTests = quickTests;
         this.engine = engine;
         this.lab = lab;
         this.state = state;
@@ -89,6 +91,14 @@ final class WatchSession implements JobListener {
         }
         var differences = lab.differences(lab.sourceRoot(), result.report());
         events.add(() -> state.checked(result, differences));
+    }
+
+    @Override
+    public boolean wantsChecks() {
+        var report = quickTests.run();
+        var isAll = report.filter(quickTests::saysAll).isPresent();
+        events.add(() -> state.quickTested(report.orElse(null), isAll));
+        return !isAll;
     }
 
     @Override

@@ -6,11 +6,13 @@ import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.ReportText;
+import brokerfromscratch.lab.check.RulesReport;
 import brokerfromscratch.lab.check.Watch;
 import brokerfromscratch.lab.course.Chapter;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.NextStep;
+import brokerfromscratch.lab.course.TaskRoute;
 import brokerfromscratch.lab.screen.FullScreen;
 import brokerfromscratch.lab.screen.Line;
 import brokerfromscratch.lab.screen.Page;
@@ -42,6 +44,8 @@ final class WatchState {
     private final List<String> ofMoment = new ArrayList<>();
     private Standing standing;
     private List<String> differences = List.of();       // from the guided way, after a failure
+    private RulesReport quick;              // null if the step has no quick test that can run
+    private boolean isCheckStale;           // the quick tests have run since the last check ended
     private String status = "";
     private String answer;                  // takes the place of the status until the next key or result; null for none
     private Page page;                      // null while the main screen is shown
@@ -62,7 +66,28 @@ final class WatchState {
 
     List<Line> lines(Window window) {
         var shown = answer == null ? status : answer;
-        return page != null ? page.lines(window, shown) : WatchScreen.lines(standing, differences, afterwards(), shown, window);
+        if (page != null) {
+            return page.lines(window, shown);
+        }
+        return showsTasks() ? WatchScreen.ofTasks(standing, quick, afterTasks(), shown, window)
+            : WatchScreen.lines(standing, differences, afterwards(), shown, window);
+    }
+
+    /** The quick tests come first. A failing one gives way as soon as its step is green, because it blocks nothing. */
+    private boolean showsTasks() {
+        if (quick == null || isCheckStale) {
+            return quick != null;
+        }
+        var isStepGreen = standing.report().isGreen(quick.verdicts().get(0).task().step());
+        return quick.exitCode() == 0 ? isStepGreen && canGoOn() && !standing.isDone() : !isStepGreen;
+    }
+
+    private boolean canGoOn() {
+        return TaskRoute.through(lab, context).filter(TaskRoute::canGoOn).isPresent();
+    }
+
+    private String afterTasks() {
+        return canGoOn() ? "Press n to go on." : "";
     }
 
     boolean isOver() {
@@ -85,6 +110,20 @@ final class WatchState {
         page = new Page("Nothing was judged", List.of(why), 0);
     }
 
+    void show(String title, List<String> text) {
+        page = new Page(title, text, 0);
+    }
+
+    void quickTested(RulesReport reportOrNull, boolean isAll) {
+        var isWin = reportOrNull != null && reportOrNull.exitCode() == 0 && quick != null && quick.exitCode() != 0;
+        page = isWin ? null : page;
+        quick = reportOrNull;
+        isCheckStale = true;
+        if (quick != null) {
+            tell(isAll ? "Tested at %s. Save a file to test again.".formatted(WatchCommand.now()) : "Kafka's clients are next ...");
+        }
+    }
+
     void stepIsGreen(int step, LabReport soFar) {
         ProgressUpdate.in(context.progress(), soFar, SILENT);
         status = "Step %d is green. Checking ...".formatted(step);
@@ -93,6 +132,7 @@ final class WatchState {
     /** A win closes the page that is open. After other results, the learner can read on. */
     void checked(Watch.Result result, List<String> fromBook) {
         differences = fromBook;
+        isCheckStale = false;
         var wasDone = standing.isDone();
         standing = new Standing(result.report(), lab.home(), isBeforeMoment ? standing.before() : standing.holding());
         isBeforeMoment = !result.isComplete();
@@ -117,7 +157,8 @@ final class WatchState {
         } else if (standing.isDone()) {
             return "the lab is done";
         }
-        return standing.step().map(step -> "step " + step.number() + " is open").orElse("the moment is open");
+        return standing.step().filter(step -> !canGoOn()).map(step -> "step " + step.number() + " is open")
+            .orElse(canGoOn() ? "press n to go on" : "the moment is open");
     }
 
     void momentPrints(String line) {
@@ -165,24 +206,31 @@ final class WatchState {
         };
     }
 
+    /** Task by task, the step is that of the task, even if an earlier one was never checked. */
+    private Optional<LabFile.Step> step() {
+        var isAtTask = showsTasks() && TaskRoute.through(lab, context).isPresent();
+        return isAtTask ? Optional.of(context.step(lab.file(), null)) : standing.step();
+    }
+
     /** Shows the next hint below those that were shown before. */
     private void hint() {
-        var step = standing.step().filter(open -> !open.hints().isEmpty()).orElse(null);
-        if (step == null) {
+        var step = step().orElse(null);
+        var hints = step == null ? List.<LabFile.Hint>of() : context.hints(lab, step);
+        if (hints.isEmpty()) {
             answer = "There is no hint for this. The chapter may help: press c.";
             return;
         }
-        var shown = Math.min(step.hints().size(), context.progress().lab(lab.lab()).hintsShown(step.number()) + 1);
+        var shown = Math.min(hints.size(), context.progress().lab(lab.lab()).hintsShown(step.number()) + 1);
         context.progress().hintsShown(lab.lab(), step.number(), shown);
         var text = new ArrayList<String>();
         var newest = 0;
-        for (var hint : step.hints().subList(0, shown)) {
+        for (var hint : hints.subList(0, shown)) {
             newest = text.size();
-            text.add(HintCommand.heading(hint, step.hints().indexOf(hint) + 1));
+            text.add(HintCommand.heading(hint, hints.indexOf(hint) + 1));
             text.addAll(HintCommand.paragraphs(hint));
             text.add("");
         }
-        text.add(shown < step.hints().size() ? "Press h for the next one."
+        text.add(shown < hints.size() ? "Press h for the next one."
             : "There are no more hints. Still stuck? " + LearnerContext.type("solution", lab.lab(), step.number()));
         page = new Page("Step %d: %s".formatted(step.number(), step.title()), text, newest);
     }
@@ -190,15 +238,18 @@ final class WatchState {
     /** Opens the chapter at the step, or where the reading for that step begins. After the last one, that is the moment. */
     void chapter(boolean atStep) {
         var chapter = Chapter.of(lab);
-        var step = standing.step().filter(open -> atStep || !standing.isDone()).map(LabFile.Step::number).orElse(0);
+        var step = step().filter(open -> atStep || !standing.isDone()).map(LabFile.Step::number).orElse(0);
         var section = chapter.sectionOf(step, step == 0 ? "" : standing.next().map(CheckResult::broken).orElse(""));
         page = new Page("The chapter. With pictures: " + LearnerContext.type("book", lab.lab()), chapter.lines(),
             atStep ? section : chapter.readingFor(section));
     }
 
     private void report(Window window) {
-        var lines = new ArrayList<>(ReportText.inWidth(standing.report(), lab.home(), window.symbols(), window.width() - 1));
-        lines.addAll(differences);
+        var lines = new ArrayList<>(quick == null ? List.<String>of() : quick.lines());
+        if (quick == null || !isCheckStale) {
+            lines.addAll(ReportText.inWidth(standing.report(), lab.home(), window.symbols(), window.width() - 1));
+            lines.addAll(differences);
+        }
         page = new Page(REPORT + ". To copy from it: " + LearnerContext.type("check", lab.lab()), lines, 0);
     }
 
@@ -216,6 +267,13 @@ final class WatchState {
     }
 
     private void next() {
+        var route = TaskRoute.through(lab, context).filter(any -> !context.progress().lab(lab.lab()).isFinished());
+        if (route.isPresent()) {
+            isOver = canGoOn();
+            nextLab = isOver ? lab.lab() : null;
+            answer = "Not yet. To take our answer instead: " + LearnerContext.type("start --ours");
+            return;
+        }
         var isFinished = context.progress().lab(lab.lab()).isFinished();
         nextLab = context.course().next(lab.lab(), context.progress()).filter(next -> isFinished).orElse(null);
         isOver = nextLab != null;

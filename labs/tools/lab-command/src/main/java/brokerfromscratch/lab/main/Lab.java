@@ -110,6 +110,10 @@ final class Lab implements Callable<Integer> {
     @Option(names = "--route", paramLabel = "NAME", arity = "0..1", description = "List the routes, or choose one.")
     private String route;
 
+    @Option(names = "--pace", paramLabel = "PACE", arity = "0..1",
+        description = "List the paces of the route scratch, or choose one: tasks, lines or design.")
+    private String pace;
+
     /** Programs read some of the output, so numbers must have the same digits in each locale. */
     public static void main(String[] arguments) {
         Locale.setDefault(Locale.ROOT);
@@ -170,7 +174,12 @@ final class Lab implements Callable<Integer> {
     /** {@code lab} alone: one screen, or the whole course. */
     @Override
     public Integer call() {
-        if (route != null) {
+        if (pace != null && route != null && !route.equals("scratch")) {
+            throw new WrongUse("only the route scratch has paces");
+        } else if (pace != null) {
+            new RouteChoice(LearnerContext.ofThisCommand()).choosePace(pace);
+            return 0;
+        } else if (route != null) {
             new RouteChoice(LearnerContext.ofThisCommand()).choose(route);
             return 0;
         }

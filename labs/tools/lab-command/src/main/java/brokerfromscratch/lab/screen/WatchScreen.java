@@ -6,6 +6,7 @@ import brokerfromscratch.lab.check.OutsideRun;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.RequirementMark;
 import brokerfromscratch.lab.check.RequirementMark.State;
+import brokerfromscratch.lab.check.RulesReport;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.screen.Line.Tone;
 import brokerfromscratch.lab.steps.LabFile;
@@ -39,6 +40,28 @@ public final class WatchScreen {
         var screen = new WatchScreen(standing, differences, window);
         screen.fill(afterwards);
         return window.frame(screen.title(), screen.body, status, KEYS);
+    }
+
+    /**
+     * Returns the screen for the quick tests of a step's tasks.
+     *
+     * @param afterwards what to do next; it stands first, so that a long story can't push it out
+     */
+    public static List<Line> ofTasks(Standing standing, RulesReport quick, String afterwards, String status, Window window) {
+        var screen = new WatchScreen(standing, List.of(), window);
+        var step = standing.report().lab().step(quick.verdicts().get(0).task().step());
+        screen.add(Tone.PLAIN, "Step %d: %s\n".formatted(step.number(), step.title()));
+        if (!afterwards.isEmpty()) {
+            screen.add(Tone.STRONG, afterwards + "\n");
+        }
+        var lines = quick.lines().stream().flatMap(line -> Line.of(line.startsWith("ok ") ? Tone.GOOD
+            : line.startsWith("FAILED ") ? Tone.BAD : Tone.PLAIN, line, window.width()).stream()).toList();
+        var room = Math.max(1, window.room(KEYS) - screen.body.size());
+        screen.body.addAll(lines.size() <= room ? lines : lines.subList(0, room - 1));
+        if (lines.size() > room) {
+            screen.add(Tone.FAINT, "Press r for the rest.");
+        }
+        return window.frame(screen.title(), screen.body, status, KEYS.replace("n next lab", "n next"));
     }
 
     private Line title() {
