@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.lang.model.element.Modifier;
 
 /** Divides a file's tokens among its members, marks the local variables, and evens out matters of taste. */
 final class MemberScanner extends TreePathScanner<Void, String> {
@@ -76,7 +77,7 @@ final class MemberScanner extends TreePathScanner<Void, String> {
             } else if (member instanceof BlockTree) {
                 add(name + ".{}", member);
             } else if (member instanceof VariableTree field && type.getKind() != Tree.Kind.ENUM
-                    && (type.getKind() != Tree.Kind.RECORD || field.getInitializer() != null)) {
+                    && (type.getKind() != Tree.Kind.RECORD || field.getModifiers().getFlags().contains(Modifier.STATIC))) {
                 add(name + "." + field.getName(), member);      // constants and components stay in the header: order matters
             }
         }

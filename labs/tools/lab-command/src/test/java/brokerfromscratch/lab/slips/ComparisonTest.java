@@ -226,6 +226,7 @@ class ComparisonTest {
             private boolean hasMajority(long count) { return count >= needed; }
             synchronized boolean hasMajority() {""");
         edit("Election", "if (Files.exists(file))", "var half = voters / 2; needed = half + 1; if (Files.exists(file))");
+        edit("ReadRequests", "State state) {", "State state) { static int fetches;");
 
         assertThat(afterFailureOf(36, 3)).contains(MATCHES, "look at your answer in hasMajority");
     }
