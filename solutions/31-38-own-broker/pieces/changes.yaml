@@ -13,3 +13,5 @@
 
 10:
   31: [settings]
+
+  33: [write-ahead, commit-entry, intact-entries, require-next]

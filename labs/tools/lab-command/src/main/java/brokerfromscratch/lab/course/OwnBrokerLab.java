@@ -96,7 +96,7 @@ public final class OwnBrokerLab extends CourseLab {
         if (!context.progress().hasPace(Pace.DESIGN)) {
             context.terminal().say("  guided  open \"The guided way\" there: it builds this step line by line");
         }
-        if (context.progress().pace().isEmpty()) {
+        if (context.progress().pace().isEmpty() && isEmpty()) {
             context.terminal().say("  faster  %s   you write only the rules", LearnerContext.type("start --tasks"));
         }
         offerOurs(step.number(), context.terminal());

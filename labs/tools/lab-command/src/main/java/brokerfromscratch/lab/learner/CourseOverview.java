@@ -41,7 +41,8 @@ public final class CourseOverview {
         if (context.progress().isNew() && !isFromScratch) {
             other("--route scratch", "or write every line of a small broker, guided", context);
         }
-        if (isFromScratch) {
+        var isOpen = context.course().afterRoute(context.progress()).isPresent();
+        if (isFromScratch && isOpen && (pace.isPresent() || context.progress().isNew())) {
             other(pace.isEmpty() ? "--pace tasks" : "--pace",
                 pace.isEmpty() ? "or write only its rules, in half the time" : "write more or less of it yourself", context);
         }

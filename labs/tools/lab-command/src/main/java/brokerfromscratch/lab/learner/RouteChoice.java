@@ -58,6 +58,7 @@ public record RouteChoice(LearnerContext context) {
         }
         entry(Course.NO_ROUTE, chosen, "Each lab, in the order of the book.");
         context.terminal().say("A lab that is done counts on each route.");
+        context.terminal().say("The route scratch has three paces: %s", LearnerContext.type("--pace"));
     }
 
     private void entry(String name, String chosen, String text) {

@@ -27,7 +27,7 @@ routes:
   title: the route from scratch
   labs: ["31", "32", "33", "34", "35", "36", "37", "38"]
   end: check 38 --exam
-  shows: the examination kills, pauses and cuts off the nodes of a small broker that you have built from an empty file
+  shows: the examination kills, pauses and cuts off the nodes of your small broker
   then:
     - {command: book own-broker-on-kubernetes, purpose: a real deployment}
     - {command: start 02, purpose: "Kafka's design in labs 02, 13 and 15"}

@@ -151,7 +151,7 @@ class OwnBrokerTest {
         var course = course(root);
 
         assertThatThrownBy(() -> course.say(new StartCommand(), "33", "9", "--ours")).hasMessageContaining("no step 9");
-        assertThatThrownBy(() -> course.say(new StartCommand(), "33", "--tasks")).hasMessageContaining("and a step");
+        assertThatThrownBy(() -> course.say(new StartCommand(), "98", "--tasks")).hasMessageContaining("labs 31 to 38");
         assertThatThrownBy(() -> course.say(new SolutionCommand(), "33", "--take")).hasMessageContaining("and a step");
         assertThatThrownBy(() -> course.say(new SolutionCommand(), "31", "1", "--take", "Frames", "Raft"))
             .hasMessageContaining("no Raft.java");
@@ -164,11 +164,11 @@ class OwnBrokerTest {
         var course = course(root);
         course.say(new SolutionCommand(), "33", "2", "--take");
         course.write(MAIN, "// my comment\n" + project().get("ownbroker/Main.java"));
-        course.write(MAIN.replace("Main", "Journal"), project().get("ownbroker/Journal.java").replace("!=", "=="));
+        course.write(MAIN.replace("Main", "Journal"), project().get("ownbroker/Journal.java").replace("() > end", "() < end"));
 
         assertThat(course.say(new SolutionCommand(), "33", "2")).doesNotContain("Main.java", "Sequences")
             .contains("==== Entry.java", "==== Journal.java", "ours-after-33-2")
-            .containsPattern("Journal.java:\\d+, piece \\d+\\s+yours .* == crcOf.*\\s+ours .* != crcOf");
+            .containsPattern("Journal.java:\\d+, piece \\d+\\s+yours .* < end.*\\s+ours .* > end");
         assertThat(sourcesIn(root.resolve("labs/31-38-own-broker/target/ours-after-33-2"))).isEqualTo(OURS.programAfter(33, 2));
         assertThat(course.say(new SolutionCommand(), "31", "2")).contains("Settings.java (a new file)", "- import java.net.URI;");
     }
