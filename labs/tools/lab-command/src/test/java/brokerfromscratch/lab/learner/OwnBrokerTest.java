@@ -12,6 +12,7 @@ import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.marks.MarkedLayer;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.pieces.ChangedPieces;
 import brokerfromscratch.lab.pieces.Pieces;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -83,7 +84,7 @@ class OwnBrokerTest {
 
         assertThat(course.say(new StartCommand(), "31", "2", "--tasks")).containsPattern("Settings.java:\\d+");
         assertThat(project()).isEqualTo(OURS.withStubs().programAfter(31, 2));
-        assertThat(course.progress().lab("31").wasOursTaken()).isTrue();
+        assertThat(course.progress().lab("31").wasOursTaken()).isFalse();
 
         assertThat(course.say(new StartCommand(), "32", "1", "--tasks")).contains("A copy", "ours    Settings.self", "no task");
         assertThat(project()).isEqualTo(OURS.programAfter(32, 1));
@@ -108,10 +109,12 @@ class OwnBrokerTest {
     void keepsAnswers() throws Exception {
         var course = course(root);
         course.say(new StartCommand(), "31", "3", "--tasks");
-        course.write(MAIN.replace("Main", "Rules"), "class Rules {}");
+        course.write(MAIN.replace("Main", "Rules"),
+            "package ownbroker; class Rules { static <T> T of(Object any) { return null; } }");
         course.write(MAIN.replace("Main", "Topics"), "\uFEFF" + project().get("ownbroker/Topics.java")
             .replace("Set<String> existing", "Set<String> taken").replaceFirst("import ", "import java.util.BitSet;\nimport ")
-            .replaceFirst("throw .*Your turn.*", "return mine(\"}\"); } BitSet legal; Errors mine(String s) { Rules.of(legal);")
+            .replaceFirst("throw .*Your turn.*",
+                "return mine(\"}\"); } static BitSet legal; static Errors mine(String s) { return Rules.of(legal);")
             .replace("\n", "\r\n"));
 
         course.say(new StartCommand(), "31", "3", "--tasks");
@@ -188,6 +191,27 @@ class OwnBrokerTest {
     }
 
     @Test
+    @DisplayName("counts as begun under an earlier release, unless it was started empty or has received all our code")
+    void release() throws Exception {
+        var latest = ChangedPieces.read(COURSE.resolve("solutions/31-38-own-broker")).latest();
+        var fresh = course(root.resolve("fresh"));
+        fresh.say(new StartCommand(), "31");
+        assertThat(fresh.progress().piecesRelease()).isEqualTo(latest);
+
+        var course = course(root);
+        course.write(MAIN, "class Main { int mine; }");
+        course.say(new StartCommand(), "31");
+        course.say(new SolutionCommand(), "31", "1", "--take", "Frames");
+        assertThat(course.progress().piecesRelease()).isZero();
+
+        course.say(new SolutionCommand(), "31", "1", "--take");
+        assertThat(course.progress().piecesRelease()).isEqualTo(latest);
+
+        course.write(".lab/progress.json", "{ \"piecesRelease\" : 10, \"labs\" : { } }");
+        assertThat(course.progress().piecesRelease()).isEqualTo(10);
+    }
+
+    @Test
     @DisplayName("loses the green steps of a lab only by a reset of that lab or an earlier one, which says so")
     void reset() throws Exception {
         var course = course(root);
@@ -239,7 +263,7 @@ class OwnBrokerTest {
         assertThat(fresh.progress().lab("33").isFinished()).isTrue();
     }
 
-    private static SmallCourse course(Path root) throws IOException {
+    static SmallCourse course(Path root) throws IOException {
         var course = new SmallCourse(root);
         course.write(MAIN, OwnBrokerSource.EMPTY.files().get("ownbroker/Main.java"));
         for (var folder : List.of("solutions/31-38-own-broker/src/main", "solutions/31-38-own-broker/pieces",
