@@ -3,6 +3,7 @@ name: own-topics
 title: A socket, and topics
 packageName: ownbroker
 minutes: 180
+taskMinutes: 55
 learn: "open a socket, and answer the first requests of a Kafka client"
 moment: "An unmodified Admin creates two topics on your broker, and lists them."
 
@@ -11,6 +12,7 @@ steps:
     title: Answer ApiVersions
     kind: core
     minutes: 60
+    taskMinutes: 3
     file: Server.java, Frames.java, Request.java, Versions.java
     hints:
       - level: question
@@ -35,6 +37,7 @@ steps:
     title: Say who you are
     kind: core
     minutes: 50
+    taskMinutes: 14
     file: Settings.java, MetadataRequests.java
     hints:
       - level: question
@@ -55,6 +58,7 @@ steps:
     title: Create topics
     kind: core
     minutes: 45
+    taskMinutes: 25
     file: Topics.java, Broker.java
     hints:
       - level: question

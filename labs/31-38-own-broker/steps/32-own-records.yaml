@@ -3,6 +3,7 @@ name: own-records
 title: Records in, records out
 packageName: ownbroker
 minutes: 170
+taskMinutes: 85
 learn: "store batches in partitions, and give them to consumers"
 moment: "An unmodified producer and consumer exchange 3000 readings through your broker."
 
@@ -10,7 +11,8 @@ steps:
   - number: 1
     title: Take records
     kind: core
-    minutes: 55
+    minutes: 60
+    taskMinutes: 25
     file: Topics.java, Partition.java
     hints:
       - level: question
@@ -34,6 +36,7 @@ steps:
     title: Give them back
     kind: core
     minutes: 55
+    taskMinutes: 25
     file: ReadRequests.java, Partition.java
     hints:
       - level: question
@@ -56,6 +59,7 @@ steps:
     title: Keep the limits
     kind: core
     minutes: 35
+    taskMinutes: 20
     file: ReadRequests.java, Partition.java
     hints:
       - level: question

@@ -3,6 +3,7 @@ name: own-offsets
 title: A group of one
 packageName: ownbroker
 minutes: 150
+taskMinutes: 85
 learn: "keep the offsets of a group, and let one consumer join it"
 moment: "An unmodified consumer commits, your broker is killed, and the next consumer continues there."
 
@@ -11,6 +12,7 @@ steps:
     title: Remember offsets
     kind: core
     minutes: 50
+    taskMinutes: 20
     file: Offsets.java, State.java
     hints:
       - level: question
@@ -31,6 +33,7 @@ steps:
     title: Let one consumer join
     kind: core
     minutes: 55
+    taskMinutes: 30
     file: Group.java, Member.java
     hints:
       - level: question
@@ -52,6 +55,7 @@ steps:
     title: Keep it, and let it go
     kind: core
     minutes: 20
+    taskMinutes: 10
     file: GroupRequests.java, Group.java
     hints:
       - level: question

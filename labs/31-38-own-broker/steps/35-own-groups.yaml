@@ -3,6 +3,7 @@ name: own-groups
 title: Consumers that share
 packageName: ownbroker
 minutes: 200
+taskMinutes: 105
 learn: "rebalance a group, notice members that die, and run Kafka Streams"
 moment: "The word count of lab 12 runs on your broker."
 
@@ -11,6 +12,7 @@ steps:
     title: Rebalance
     kind: core
     minutes: 80
+    taskMinutes: 35
     file: Group.java
     hints:
       - level: question
@@ -38,6 +40,7 @@ steps:
     title: Notice the dead
     kind: core
     minutes: 50
+    taskMinutes: 30
     file: Group.java, State.java
     hints:
       - level: question
@@ -57,6 +60,7 @@ steps:
     title: Refuse the late
     kind: core
     minutes: 45
+    taskMinutes: 25
     file: GroupRequests.java, Group.java
     hints:
       - level: question

@@ -249,26 +249,9 @@
     file: Broker.java
     from: "case CREATE_TOPICS"
 
-  - name: validate
-    file: Topics.java
-    from: "Errors validate("
-    runs: true
-    task: true
-    alternative: |
-      if (existing.stream().anyMatch(name::equals)) {
-          return Errors.TOPIC_ALREADY_EXISTS;
-      }
-      var isLegal = name.chars()
-          .allMatch(c -> c < 128 && Character.isLetterOrDigit(c) || "._-".indexOf(c) >= 0);
-      if (!isLegal || name.isEmpty() || name.length() > 249) {
-          return Errors.INVALID_TOPIC_EXCEPTION;
-      }
-      return count > 0 && count <= MAX_PARTITIONS ? Errors.NONE : Errors.INVALID_PARTITIONS;
-
   - name: lock
     file: Broker.java
     from: "synchronized (topics)"
-    runs: true
     replaces: |
       response = handle(request);
 
@@ -283,3 +266,18 @@
   - name: handle-configs
     file: Broker.java
     from: "case DESCRIBE_CONFIGS"
+
+  - name: validate
+    file: Topics.java
+    from: "Errors validate("
+    task: true
+    alternative: |
+      if (existing.stream().anyMatch(name::equals)) {
+          return Errors.TOPIC_ALREADY_EXISTS;
+      }
+      var isLegal = name.chars()
+          .allMatch(c -> c < 128 && Character.isLetterOrDigit(c) || "._-".indexOf(c) >= 0);
+      if (!isLegal || name.isEmpty() || name.length() > 249) {
+          return Errors.INVALID_TOPIC_EXCEPTION;
+      }
+      return count > 0 && count <= MAX_PARTITIONS ? Errors.NONE : Errors.INVALID_PARTITIONS;

@@ -41,7 +41,6 @@
   - name: create-partitions
     file: Topics.java
     from: "byName.put("
-    runs: true
     replaces: |
       byName.put(topic.name(), count);
 
@@ -56,7 +55,6 @@
   - name: handle-produce
     file: Broker.java
     from: "case PRODUCE"
-    runs: true
 
   - name: no-acks
     file: Broker.java
@@ -76,6 +74,17 @@
     from: ".setMinVersion("
     replaces: |
       .setMinVersion(api.oldestVersion())
+
+  - name: store-batch
+    file: Partition.java
+    from: "long storeBatch("
+    task: true
+    alternative: |
+      var first = endOffset();
+      var last = first + batch.lastOffset() - batch.baseOffset();
+      byLastOffset.put(last, records);
+      batch.setLastOffset(last);
+      return first;
 
 2:
   - name: list-offsets
@@ -179,18 +188,6 @@
     file: ReadRequests.java
     from: "int MAX_FETCH_BYTES"
 
-  - name: may-send
-    file: Partition.java
-    from: "boolean maySend("
-    runs: true
-    task: true
-    alternative: |
-      long room = (long) maxBytes - usedBytes;
-      if (atLeastOne && usedBytes < 1) {
-          room = Long.MAX_VALUE;
-      }
-      return room >= nextBytes;
-
   - name: stop
     file: Main.java
     from: "private static void stop("
@@ -198,3 +195,14 @@
   - name: stop-on-failure
     file: Main.java
     from: "setDefaultUncaughtExceptionHandler"
+
+  - name: may-send
+    file: Partition.java
+    from: "boolean maySend("
+    task: true
+    alternative: |
+      long room = (long) maxBytes - usedBytes;
+      if (atLeastOne && usedBytes < 1) {
+          room = Long.MAX_VALUE;
+      }
+      return room >= nextBytes;

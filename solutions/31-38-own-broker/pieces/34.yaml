@@ -49,16 +49,6 @@
     file: Broker.java
     from: "case OFFSET_FETCH"
 
-  - name: fetch-one
-    file: Offsets.java
-    from: "OffsetFetchResponsePartition fetchOne("
-    runs: true
-    task: true
-    alternative: |
-      var last = committed.getOrDefault(key, new OffsetCommitRequestPartition().setCommittedOffset(-1));
-      return new OffsetFetchResponsePartition().setPartitionIndex(key.partition())
-          .setCommittedOffset(last.committedOffset()).setMetadata(last.committedMetadata());
-
   - name: forget
     file: Offsets.java
     from: "void forgetDeletedTopics("
@@ -68,6 +58,15 @@
     from: "case DELETE_TOPICS"
     replaces: |
       case DELETE_TOPICS -> topics.delete(request);
+
+  - name: fetch-one
+    file: Offsets.java
+    from: "OffsetFetchResponsePartition fetchOne("
+    task: true
+    alternative: |
+      var last = committed.getOrDefault(key, new OffsetCommitRequestPartition().setCommittedOffset(-1));
+      return new OffsetFetchResponsePartition().setPartitionIndex(key.partition())
+          .setCommittedOffset(last.committedOffset()).setMetadata(last.committedMetadata());
 
 2:
   - name: member

@@ -184,20 +184,6 @@
     replaces: |
       case OFFSET_COMMIT -> cluster.commit(request);
 
-  - name: right-to-commit
-    file: Group.java
-    from: "void requireRightToCommit("
-    runs: true
-    task: true
-    alternative: |
-      if (members.containsKey(memberId)) {
-          if (memberGeneration != generation) {
-              throw Errors.ILLEGAL_GENERATION.exception();
-          }
-      } else if (!(isEmpty() && memberGeneration == -1)) {
-          throw Errors.UNKNOWN_MEMBER_ID.exception();
-      }
-
   - name: describe
     file: Group.java
     from: "DescribedGroup describe("
@@ -220,3 +206,17 @@
     file: Broker.java
     from: "case LIST_GROUPS"
     to: "case DESCRIBE_GROUPS"
+
+  - name: right-to-commit
+    file: Group.java
+    from: "void requireRightToCommit("
+    task: true
+    alternative: |
+      if (members.containsKey(memberId)) {
+          if (memberGeneration != generation) {
+              throw Errors.ILLEGAL_GENERATION.exception();
+          }
+          members.get(memberId).renewSession();
+      } else if (!(isEmpty() && memberGeneration == -1)) {
+          throw Errors.UNKNOWN_MEMBER_ID.exception();
+      }

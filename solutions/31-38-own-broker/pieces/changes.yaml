@@ -12,4 +12,7 @@
   38: [asked-at, support-since-asking, note-asking, committed-at-start, note-committed-at-start, catch-up-first]
 
 10:
-  31: [settings]
+  31: [settings, validate]
+  32: [append, store-batch, may-send]
+  34: [fetch-one]
+  35: [right-to-commit]

@@ -116,6 +116,7 @@ class ReadingTest {
     void copying() {
         var piece = Pieces.read(Path.of(System.getProperty("book.root"), PieceBlocks.MODULE)).named(31, "listen");
         var buttons = browser.open(CHAPTER_31, "#piece-listen .copy");
+        browser.run("document.querySelector('.guided').open = true");
         browser.run("window.copied = []; navigator.clipboard.writeText = async text => copied.push(text)");
 
         buttons.forEach(button -> button.sendKeys(Keys.ENTER));

@@ -31,6 +31,11 @@ final class Partition {
         }
         sequences.requireNext(batch);
         sequences.remember(batch);
+        return storeBatch(batch, records);
+    }
+
+    /** Makes this batch the partition's newest, and returns the offset for its producer. */
+    private long storeBatch(MutableRecordBatch batch, MemoryRecords records) {
         // This changes only the base offset, which the CRC does not cover.
         batch.setLastOffset(endOffset() + batch.countOrNull() - 1);
         byLastOffset.put(batch.lastOffset(), records);
