@@ -74,7 +74,9 @@ class OffsetsCheck {
             .map(each -> topic.name() + "-" + each.partitionIndex() + " at " + each.committedOffset())).sorted().toList();
         var expected = List.of("alarms-0 at 0", "readings-0 at 7", "readings-1 at 5");
         var isRefused = answer.error() != Errors.NONE && !(answer.error().exception() instanceof RetriableException);
+        var lacksIndex = listed.equals(List.of("alarms-0 at 0", "readings-0 at 5", "readings-0 at 7"));
         caller.expect("all offsets of monitor", answer.error() == Errors.NONE ? listed : answer.error(),
-            isRefused || listed.equals(expected), expected + ", or INVALID_REQUEST", why);
+            isRefused || listed.equals(expected), expected + ", or INVALID_REQUEST",
+            lacksIndex ? "Each result must name its partition. Without setPartitionIndex, they all say partition 0." : why);
     }
 }
