@@ -1,7 +1,5 @@
 seen: "Metadata has the address from listeners"
-step: 2
-file: Settings.java
+task: settings-self
 replace: "file.containsKey(\"advertised.listeners\") ? \"advertised.listeners\" : \"listeners\""
 with: "\"listeners\""
-caughtBy: MetadataCheck.itself
-message: "advertised.listeners"
+message: "can't reach"

@@ -1,7 +1,5 @@
 seen: "A topic with 0 partitions is accepted"
-step: 3
-file: Topics.java
+task: validate
 replace: "count < 1"
 with: "count < 0"
-caughtBy: CreateCheck.refused
-message: "at least one partition"
+message: "never hold a record"

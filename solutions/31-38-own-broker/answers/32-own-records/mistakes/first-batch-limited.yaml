@@ -1,7 +1,5 @@
 seen: "The limit holds for the first batch, too"
-step: 3
-file: Partition.java
+task: may-send
 replace: " || mayExceedLimit"
 with: ""
-caughtBy: LimitsCheck.limits
-message: "asks for it for ever"
+message: "same offset forever"

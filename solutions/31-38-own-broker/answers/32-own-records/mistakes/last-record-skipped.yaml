@@ -1,7 +1,5 @@
 seen: "A Fetch at a batch's last offset skips that batch"
-step: 2
-file: Partition.java
+task: batches-from
 replace: "tailMap(offset)"
 with: "tailMap(offset, false)"
-caughtBy: FetchCheck.batches
-message: "begins with the batch that contains the offset"
+message: "contains its offset"

@@ -1,7 +1,5 @@
 seen: "A group that has never committed gets offset 0"
-step: 1
-file: Offsets.java
-replace: "NONE = -1"
-with: "NONE = 0"
-caughtBy: OffsetsCheck.committed
+task: fetch-one
+replace: "(NONE)"
+with: "(0)"
 message: "auto.offset.reset"

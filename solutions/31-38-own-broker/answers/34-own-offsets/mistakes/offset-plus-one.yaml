@@ -1,7 +1,5 @@
 seen: "OffsetFetch adds 1 to the committed offset"
-step: 1
-file: Offsets.java
+task: fetch-one
 replace: "(offset.committedOffset())"
 with: "(offset.committedOffset() + 1)"
-caughtBy: OffsetsCheck.committed
-message: "the offset of monitor in readings-0"
+message: "read next"

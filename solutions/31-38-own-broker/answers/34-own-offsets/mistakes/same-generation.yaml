@@ -1,7 +1,5 @@
 seen: "A JoinGroup does not raise the generation"
-step: 2
-file: Group.java
+task: begin-generation
 replace: "generation++;"
 with: ""
-caughtBy: JoinCheck.alone
-message: "the generation"
+message: "old plan from the new one"

@@ -1,7 +1,5 @@
 seen: "A JoinGroup also counts for the next rebalance"
-step: 1
-file: Group.java
+task: rebalance
 replace: "members.values().forEach(each -> each.hasRejoined = false);"
 with: ""
-caughtBy: RebalanceCheck.twoRounds
-message: "must wait until"
+message: "may still be reading"

@@ -1,7 +1,5 @@
 seen: "A silent member stays in its group"
-step: 2
-file: Group.java
+task: expire
 replace: "(isSilent || isLate)"
 with: "isLate"
-caughtBy: SilenceCheck.expires
-message: "silent for its session timeout"
+message: "Nobody reads"

@@ -1,7 +1,5 @@
 seen: "A member expires while its JoinGroup is held"
-step: 2
-file: Group.java
+task: expire
 replace: "!member.isWaiting && "
 with: ""
-caughtBy: SilenceCheck.duringRebalance
-message: "while you hold its JoinGroup"
+message: "can't send heartbeats"

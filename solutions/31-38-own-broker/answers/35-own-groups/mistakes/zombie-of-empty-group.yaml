@@ -1,7 +1,5 @@
 seen: "A group without members accepts any commit"
-step: 3
-file: Group.java
+task: right-to-commit
 replace: "memberGeneration >= 0 || !members.isEmpty()"
 with: "!members.isEmpty()"
-caughtBy: FencingCheck.withoutMembers
-message: "accepts only generation -1"
+message: "Anna's last commit"

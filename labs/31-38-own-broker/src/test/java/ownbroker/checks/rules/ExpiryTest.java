@@ -1,0 +1,82 @@
+package ownbroker.checks.rules;
+
+import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("35")
+@Tag("35-expire")
+@DisplayName("Lab 35, step 2: Group.expireMembers")
+class ExpiryTest extends GroupScenario {
+    @Test
+    @Order(1)
+    @DisplayName("silent members are removed, and the others rebalance")
+    void silent() {
+        begin("Anna", "Ben", "Cleo");
+        tickAfter(20, "Cleo");
+        expectMembers("[Anna, Ben, Cleo]", "No session has ended yet.");
+        tickAfter(30, "Cleo");
+        expectMembers("[Cleo]", "Nobody reads the partitions of a member that has crashed.");
+        expect("the response to Cleo's heartbeat", Errors.REBALANCE_IN_PROGRESS, heartbeat("Cleo"),
+            "The partitions of a removed member need a new owner.");
+    }
+
+    @Test
+    @Order(2)
+    @DisplayName("healthy members stay for as long as they like")
+    void healthy() {
+        begin("Anna", "Ben");
+        tickAfter(3_600, "Anna", "Ben");
+        expectMembers("[Anna, Ben]", "A member can't be late while nobody is waiting for it.");
+        expect("the response to Anna's heartbeat", Errors.NONE, heartbeat("Anna"), "Nothing has changed, so she can read on.");
+    }
+
+    @Test
+    @Order(3)
+    @DisplayName("a member that doesn't join again is removed, but not one that waits for it")
+    void late() {
+        begin("Anna", "Ben");
+        tickAfter(3_600, "Anna", "Ben");
+        join("Cleo");
+        tickAfter(60, "Anna");
+        require(names().contains("Cleo"), "Cleo was removed", "She can't send heartbeats while you hold her JoinGroup.");
+        expectMembers("[Anna, Cleo]", "Ben's session is over, but Anna still has time to join again.");
+        tickAfter(250, "Anna");
+        expectMembers("[Cleo]", "Anna's program hangs, so Cleo would wait forever. Cleo herself has come in time.");
+        expect("the generation", 2, generation(), "Cleo has nobody left to wait for.");
+    }
+
+    @Test
+    @Order(4)
+    @DisplayName("a leader that never sends its plan is removed")
+    void noPlan() {
+        begin("Anna");
+        join("Ben");
+        join("Anna");
+        tell("Ben sends SyncGroup and waits for Anna's plan.");
+        hold("Ben", true);
+        tickAfter(200, "Anna");
+        expectMembers("[Anna, Ben]", "Anna still has time, and Ben can't send heartbeats while he waits.");
+        tickAfter(110, "Anna");
+        expectMembers("[Ben]", "A member can keep the others waiting at the second meeting, too.");
+    }
+
+    private void begin(String... names) {
+        stableGroup("expireMembers", names);
+        tell("The session timeout is %d s, and the rebalance timeout is %d s.", SESSION_SECONDS, REBALANCE_SECONDS);
+    }
+
+    private void tickAfter(int seconds, String... alive) {
+        tell("%d s pass, with heartbeats from %s.", seconds, String.join(" and ", alive));
+        passSeconds(seconds);
+        Stream.of(alive).forEach(this::heartbeat);
+        andRespond(() -> group().call("expireMembers"));
+    }
+
+    private void expectMembers(String expected, String why) {
+        expect("the members", expected, names(), why);
+    }
+}
