@@ -12,6 +12,8 @@
   38: [asked-at, support-since-asking, note-asking, committed-at-start, note-committed-at-start, catch-up-first]
 
 10:
-  31: [settings]
-
+  31: [settings, validate]
+  32: [append, store-batch, may-send]
   33: [write-ahead, commit-entry, intact-entries, require-next]
+  34: [fetch-one]
+  35: [right-to-commit]
