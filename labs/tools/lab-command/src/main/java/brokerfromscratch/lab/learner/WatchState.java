@@ -271,7 +271,8 @@ final class WatchState {
         if (route.isPresent()) {
             isOver = canGoOn();
             nextLab = isOver ? lab.lab() : null;
-            answer = "Not yet. To take our answer instead: " + LearnerContext.type("start --ours");
+            answer = quick == null || quick.exitCode() == 0 ? "The lab's checks have to pass first."
+                : "Not yet. To take our answer instead: " + LearnerContext.type("start --ours");
             return;
         }
         var isFinished = context.progress().lab(lab.lab()).isFinished();
