@@ -4,6 +4,8 @@ import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.answers.Given;
+import brokerfromscratch.lab.answers.ReaderProject;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.LabReport;
@@ -12,6 +14,8 @@ import brokerfromscratch.lab.check.Problem;
 import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
+import brokerfromscratch.lab.marks.SourceLimits;
+import brokerfromscratch.lab.pieces.ChangedPieces;
 import brokerfromscratch.lab.pieces.Pieces;
 import brokerfromscratch.lab.slips.GuidedWay;
 import brokerfromscratch.lab.slips.Occasion;
@@ -20,6 +24,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -50,6 +55,17 @@ public final class OwnBrokerLab extends CourseLab {
         return pieces;
     }
 
+    /**
+     * Reads a learner's broker, to tell who has written each task.
+     *
+     * @param sources a folder such as {@code src/main/java}
+     * @param given   from {@link Progress#tasksGiven}; empty if there is no record
+     */
+    public ReaderProject readProject(Path sources, Map<String, Given> given) throws IOException {
+        SourceLimits.require(sources);
+        return new ReaderProject(pieces(), OwnBrokerSource.read(sources).files(), given);
+    }
+
     /** Returns our broker as it is before this lab. */
     public OwnBrokerSource oursBefore() {
         return oursAfter(0);
@@ -71,12 +87,19 @@ public final class OwnBrokerLab extends CourseLab {
             : context.step(file(), null);
         if (withOurs) {
             new OwnBrokerStep(this, step.number(), context).takeBefore();
+        } else if (isEmpty()) {
+            noteLatestPieces(context.progress());
         }
         var opening = new LabStart(this, context);
         opening.begin();
         opening.tell(() -> step, any -> repository().show(isEmpty() ? sources().resolve("Main.java") : sources()));
         context.terminal().say("  guided  open \"The guided way\" there: it builds this step line by line");
         offerOurs(step.number(), context.terminal());
+    }
+
+    /** Saves that the project has no code from an earlier release, so that all pieces are compared. */
+    void noteLatestPieces(Progress progress) throws IOException {
+        progress.piecesAreOf(ChangedPieces.read(solution()).latest());
     }
 
     /** Says how to begin without the steps before, if the learner has not done them. */
@@ -146,11 +169,14 @@ public final class OwnBrokerLab extends CourseLab {
             return List.of();
         }
         try {
+            SourceLimits.require(sources);
             guidedWay = guidedWay == null ? new GuidedWay(pieces()) : guidedWay;
-            var lines = guidedWay.compare(sources, new Occasion(kind, Integer.parseInt(lab()), step, failure));
+            var release = sources.equals(sourceRoot()) ? Progress.of(repository()).piecesRelease() : 0;
+            var lines = guidedWay.compare(sources, new Occasion(kind, Integer.parseInt(lab()), step, failure),
+                ChangedPieces.read(solution()).after(release));
             return lines.isEmpty() ? lines : Stream.concat(Stream.of(""), lines.stream()).toList();
         } catch (IOException | UncheckedIOException | LabException e) {
-            return List.of();                       // an editor is replacing a file, or ours are missing: the verdict stands
+            return List.of();                       // a file is being replaced, is too large, or is missing: the verdict stands
         }
     }
 
