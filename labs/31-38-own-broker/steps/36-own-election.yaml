@@ -3,6 +3,7 @@ name: own-election
 title: Three processes, one leader
 packageName: ownbroker
 minutes: 210
+taskMinutes: 90
 learn: "let three processes find each other, and elect one leader"
 moment: "An unmodified Admin sees a leader, and another one after it is killed."
 
@@ -11,6 +12,7 @@ steps:
     title: Let the nodes meet
     kind: core
     minutes: 75
+    taskMinutes: 10
     file: Peer.java, Message.java
     hints:
       - level: question
@@ -33,6 +35,7 @@ steps:
     title: Elect a leader
     kind: core
     minutes: 75
+    taskMinutes: 40
     file: Election.java, Raft.java
     hints:
       - level: question
@@ -53,6 +56,7 @@ steps:
     title: Replace it
     kind: core
     minutes: 40
+    taskMinutes: 20
     file: Election.java
     hints:
       - level: question

@@ -2,7 +2,8 @@ lab: "37"
 name: own-replication
 title: A majority has it
 packageName: ownbroker
-minutes: 205
+minutes: 210
+taskMinutes: 120
 learn: "copy the journal to the followers, and acknowledge what a majority has"
 moment: "A producer writes while the followers are killed in turn, and nothing is lost."
 
@@ -10,7 +11,8 @@ steps:
   - number: 1
     title: Copy the journal
     kind: core
-    minutes: 115
+    minutes: 125
+    taskMinutes: 75
     file: Replication.java, Excerpt.java
     hints:
       - level: question
@@ -24,7 +26,7 @@ steps:
       - level: code
         text: |
           follower:  if (start > size || termAt(start - 1) != message.termBefore) return NO, with its size;
-                     append those entries that it does not have;  commitUpTo(min(message.committed, start + entries.size()));  return YES;
+                     append those entries that it does not have;  force;  commitUpTo(min(message.committed, start + entries.size()));  return YES;
           leader:    NO:   next[follower] = min(start - 1, the follower's size);
                      YES:  next[follower] = matching[follower] = start + entries.size();  commitUpTo(the larger matching of the two followers);
           a change:  append;  notifyAll();  wait until its index is applied;  return the response of that
@@ -33,6 +35,7 @@ steps:
     title: Send clients to the leader
     kind: core
     minutes: 30
+    taskMinutes: 10
     file: Redirect.java, Broker.java
     hints:
       - level: question
@@ -51,6 +54,7 @@ steps:
     title: Wait for a majority
     kind: core
     minutes: 30
+    taskMinutes: 10
     file: Raft.java, Replication.java
     hints:
       - level: question

@@ -2,7 +2,8 @@ lab: "38"
 name: own-failures
 title: Nothing is lost
 packageName: ownbroker
-minutes: 185
+minutes: 190
+taskMinutes: 115
 learn: "keep every acknowledged record when leaders die, pause and return"
 moment: "Leaders are killed and paused while clients write and read, and nothing is lost or doubled."
 
@@ -10,7 +11,8 @@ steps:
   - number: 1
     title: Take over
     kind: core
-    minutes: 45
+    minutes: 40
+    taskMinutes: 20
     file: Replication.java, Raft.java
     hints:
       - level: question
@@ -29,7 +31,8 @@ steps:
   - number: 2
     title: Deal with a stale node
     kind: core
-    minutes: 55
+    minutes: 90
+    taskMinutes: 65
     file: Replication.java
     hints:
       - level: question
@@ -49,6 +52,7 @@ steps:
     title: Survive a pause
     kind: core
     minutes: 45
+    taskMinutes: 15
     file: Replication.java, Election.java
     hints:
       - level: question

@@ -150,9 +150,9 @@
     from: "Election(Settings"
     to: "int leaderId()"
 
-  - name: election-tick
+  - name: set-vote
     file: Election.java
-    from: "void tick("
+    from: "void setVote("
     to: "void become("
 
   - name: raft-has-election
@@ -162,11 +162,6 @@
   - name: raft-makes-election
     file: Raft.java
     from: "this.election ="
-
-  - name: start-ticks
-    file: Raft.java
-    from: "state.everyTick("
-    runs: true
 
   - name: cluster-term
     file: Cluster.java
@@ -206,19 +201,6 @@
   - name: follow
     file: Election.java
     from: "void follow("
-
-  - name: vote
-    file: Election.java
-    from: "boolean voteFor("
-    runs: true
-    task: true
-    alternative: |
-      if (votedFor != Cluster.NOBODY && votedFor != candidate) {
-          return false;
-      }
-      setVote(term, candidate);
-      restartTimer();
-      return true;
 
   - name: message-kinds
     file: Message.java
@@ -265,7 +247,6 @@
     file: Raft.java
     from: "boolean onVote("
     to: "boolean onAppend("
-    runs: true
 
   - name: majority
     file: Election.java
@@ -276,6 +257,40 @@
     file: Raft.java
     from: "if (sent.term() != term())"
     to: "if (sent.kind() == Kind.VOTE"
+
+  - name: election-tick
+    file: Election.java
+    from: "void tick("
+
+  - name: start-ticks
+    file: Raft.java
+    from: "state.everyTick("
+
+  - name: check-timer
+    file: Election.java
+    from: "void checkTimer("
+    task: true
+    alternative: |
+      if (role == Role.LEADER || State.nowMs() < deadlineMs) {
+          return;
+      }
+      restartTimer();
+      observe(term + 1);
+      setVote(term, self);
+      become(Role.CANDIDATE, Cluster.NOBODY);
+
+  - name: vote
+    file: Election.java
+    from: "boolean voteFor("
+    runs: true
+    task: true
+    alternative: |
+      if (votedFor != Cluster.NOBODY && votedFor != candidate) {
+          return false;
+      }
+      setVote(term, candidate);
+      restartTimer();
+      return true;
 
 3:
   - name: vote-file
@@ -308,20 +323,6 @@
     file: Election.java
     from: "if (role == Role.LEADER && !hasMajority())"
 
-  - name: recent-majority
-    file: Election.java
-    from: "boolean hasMajority("
-    replaces: |
-      private boolean hasMajority() {
-          return 1 + supportedAtMs.size() > voters / 2;
-      }
-    runs: true
-    task: true
-    alternative: |
-      supportedAtMs.values().removeIf(atMs -> atMs + SUPPORT_LASTS_MS <= State.nowMs());
-      var silent = voters - 1 - supportedAtMs.size();
-      return 2 * silent < voters;
-
   - name: absent-after
     file: Raft.java
     from: "long ABSENT_AFTER_MS"
@@ -343,3 +344,18 @@
       public List<Node> nodes() {
           return List.copyOf(knownNodes.values());
       }
+
+  - name: recent-majority
+    file: Election.java
+    from: "boolean hasMajority("
+    replaces: |
+      private boolean hasMajority() {
+          // For now, this is right only for three nodes.
+          return !supportedAtMs.isEmpty();
+      }
+    runs: true
+    task: true
+    alternative: |
+      supportedAtMs.values().removeIf(atMs -> atMs + SUPPORT_LASTS_MS <= State.nowMs());
+      var silent = voters - 1 - supportedAtMs.size();
+      return 2 * silent < voters;

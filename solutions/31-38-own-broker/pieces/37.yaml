@@ -89,6 +89,17 @@
     replaces: |
       case LEADER -> message(Kind.APPEND);
 
+  - name: has-news
+    file: Raft.java
+    from: "boolean hasNewsFor("
+
+  - name: send-early
+    file: Raft.java
+    from: "while (State.nowMs() < deadlineMs"
+    lines: 1
+    replaces: |
+      while (State.nowMs() < deadlineMs) {
+
   - name: commit-up-to
     file: Replication.java
     from: "void commitUpTo("
@@ -101,15 +112,40 @@
     file: Raft.java
     from: "var isAccepted = replication"
     to: "return isAccepted"
-    runs: true
     replaces: |
       election.follow(message.sender().id());
       return true;
 
+  - name: raft-passes-answers
+    file: Raft.java
+    from: "if (answer.kind() == Kind.YES)"
+
+  - name: fits
+    file: Replication.java
+    from: "boolean fits("
+    task: true
+    alternative: |
+      if (excerpt.start() == 0) {
+          return true;
+      }
+      var before = excerpt.start() - 1;
+      return before < size() && journal.read(before).term() == excerpt.termBefore();
+
+  - name: store
+    file: Replication.java
+    from: "void store("
+    task: true
+    alternative: |
+      var missing = excerpt.entries().stream().skip(size() - excerpt.start()).toList();
+      for (var entry : missing) {
+          journal.append(entry);
+          journal.force();
+      }
+      commitUpTo(excerpt.committed() < excerpt.end() ? excerpt.committed() : excerpt.end());
+
   - name: on-refused
     file: Replication.java
     from: "void onRefused("
-    runs: true
     task: true
     alternative: |
       matching.remove(follower);
@@ -137,22 +173,6 @@
       if (sizes.size() > voters / 2 && journal.termAt(sizes.get(voters / 2) - 1) == term) {
           commitUpTo(sizes.get(voters / 2));
       }
-
-  - name: raft-passes-answers
-    file: Raft.java
-    from: "if (answer.kind() == Kind.YES)"
-    runs: true
-
-  - name: has-news
-    file: Raft.java
-    from: "boolean hasNewsFor("
-
-  - name: send-early
-    file: Raft.java
-    from: "while (State.nowMs() < deadlineMs"
-    lines: 1
-    replaces: |
-      while (State.nowMs() < deadlineMs) {
 
 2:
   - name: cluster-is-leader

@@ -32,22 +32,39 @@
     file: Raft.java
     from: "if (replication.isNewerThan("
 
-  - name: is-newer
-    file: Replication.java
-    from: "boolean isNewerThan("
-    runs: true
-    task: true
-    alternative: |
-      var byAge = java.util.Comparator.comparingInt(Excerpt::termBefore).thenComparingInt(Excerpt::end);
-      return byAge.compare(journalEnd(), otherEnd) > 0;
-
   - name: truncate
     file: Journal.java
     from: "void truncate("
 
   - name: replace-entries
     file: Replication.java
-    from: "if (index < size() && journal.termAt(index)"
+    from: "makeRoomFor(excerpt);"
+
+  - name: is-newer
+    file: Replication.java
+    from: "boolean isNewerThan("
+    task: true
+    alternative: |
+      var byAge = java.util.Comparator.comparingInt(Excerpt::termBefore).thenComparingInt(Excerpt::end);
+      return byAge.compare(journalEnd(), otherEnd) > 0;
+
+  - name: make-room
+    file: Replication.java
+    from: "void makeRoomFor("
+    runs: true
+    task: true
+    alternative: |
+      var index = excerpt.start();
+      for (var entry : excerpt.entries()) {
+          if (index == size()) {
+              return;
+          }
+          if (journal.read(index).term() != entry.term()) {
+              journal.truncate(index);
+              return;
+          }
+          index++;
+      }
 
 3:
   - name: forget-waiting

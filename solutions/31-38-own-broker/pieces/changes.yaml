@@ -13,3 +13,6 @@
 
 10:
   31: [settings]
+  36: [set-vote, majority, election-tick, start-ticks, check-timer, vote, recent-majority]
+  37: [has-news, send-early, accept, raft-passes-answers, fits, store]
+  38: [replace-entries, is-newer, make-room]

@@ -1,7 +1,5 @@
 seen: "A follower keeps entries that its leader does not have"
-step: 2
-file: Replication.java
+task: make-room
 replace: "journal.truncate(index);"
 with: ""
-caughtBy: StaleNodeCheck.diverged
-message: "removes its own"
+message: "a different entry at index 2"

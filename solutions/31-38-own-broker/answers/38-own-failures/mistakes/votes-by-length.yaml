@@ -1,7 +1,5 @@
 seen: "The longer journal gets the vote, whatever its last term"
-step: 2
-file: Replication.java
+task: is-newer
 replace: "return lastTerm > otherEnd.termBefore();"
 with: ""
-caughtBy: StaleNodeCheck.longer
-message: "The longer journal has won"
+message: "the longer journal lacks it"

@@ -67,6 +67,11 @@ final class Election {
             become(Role.FOLLOWER, Cluster.NOBODY);
             restartTimer();
         }
+        checkTimer();
+    }
+
+    /** Begins an election if one is needed now. */
+    private void checkTimer() {
         if (role != Role.LEADER && State.nowMs() > deadlineMs) {
             setVote(term + 1, self);
             become(Role.CANDIDATE, Cluster.NOBODY);

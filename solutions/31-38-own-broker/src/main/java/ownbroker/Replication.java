@@ -99,24 +99,38 @@ final class Replication {
     boolean accept(Excerpt excerpt) {
         // If we were the leader, other requests may get the indexes for which our clients wait.
         waiting.clear();
-        var start = excerpt.start();
-        if (start > size() || journal.termAt(start - 1) != excerpt.termBefore()) {
+        if (!fits(excerpt)) {
             return false;
         }
-        for (int index = start; index < excerpt.end(); index++) {
-            var entry = excerpt.entries().get(index - start);
-            if (index < size() && journal.termAt(index) != entry.term()) {
+        makeRoomFor(excerpt);
+        store(excerpt);
+        return true;
+    }
+
+    /** Returns true if our journal surely equals the leader's up to the excerpt's start. */
+    private boolean fits(Excerpt excerpt) {
+        var start = excerpt.start();
+        return start <= size() && journal.termAt(start - 1) == excerpt.termBefore();
+    }
+
+    /** Removes what stands in the way of an excerpt that fits. */
+    private void makeRoomFor(Excerpt excerpt) {
+        for (int index = excerpt.start(); index < Math.min(excerpt.end(), size()); index++) {
+            if (journal.termAt(index) != excerpt.entries().get(index - excerpt.start()).term()) {
                 journal.truncate(index);
             }
-            if (index == size()) {
-                journal.append(entry);
-            }
+        }
+    }
+
+    /** Does all that a follower must do with an excerpt that fits, before it says YES. */
+    private void store(Excerpt excerpt) {
+        for (int index = size(); index < excerpt.end(); index++) {
+            journal.append(excerpt.entries().get(index - excerpt.start()));
         }
         if (!excerpt.entries().isEmpty()) {
             journal.force();
         }
         commitUpTo(Math.min(excerpt.committed(), excerpt.end()));
-        return true;
     }
 
     /** Handles a follower's NO: chooses where the next excerpt for it starts. */

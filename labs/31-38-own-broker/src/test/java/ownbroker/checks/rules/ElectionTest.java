@@ -58,10 +58,10 @@ class ElectionTest extends Scenario {
     @DisplayName("only a higher term turns a candidate into a follower")
     void higherTerm() throws IOException {
         var election = voter(settings(1, 3));
-        timeOut(election);
-        tell("Its timer runs out, and it sees another message of term 5.");
+        campaign(election);
+        tell("It becomes a candidate in term 5, and sees another message of that term.");
         election.call("observe", 5);
-        expect("role()", "CANDIDATE", election.call("role"), "tick begins term 5, and observe ignores an equal term.");
+        expect("role()", "CANDIDATE", election.call("role"), "observe ignores an equal term.");
         tell("It sees a message of term 7.");
         election.call("observe", 7);
         expect("role and term", "FOLLOWER 7", election.call("role") + " " + election.call("term"), "A higher term always wins.");
@@ -80,8 +80,8 @@ class ElectionTest extends Scenario {
         tell("It sees a message of term 5.");
         election.call("observe", 5);
         ask(election, 3, true, "Each term has a new vote.");
-        tell("Its timer runs out, and it becomes a candidate.");
-        timeOut(election);
+        tell("It becomes a candidate in term 6.");
+        campaign(election);
         ask(election, 2, false, "A candidate has voted for itself.");
     }
 
@@ -104,9 +104,23 @@ class ElectionTest extends Scenario {
 
     @Test
     @Order(7)
+    @Tag("36-vote")
+    @DisplayName("a vote goes through setVote")
+    void throughSetVote() throws IOException {
+        var election = voter(settings(1, 3));
+        // Until step 3 adds the file, the only trace of setVote is that it empties this map.
+        election.<Long>byNode("supportedAtMs").put(3, 0L);
+        ask(election, 2, true, "Its vote was still free.");
+        require(election.byNode("supportedAtMs").isEmpty(), "setVote was not called.",
+            "From step 3 on, it saves the vote. Without it, node 1 could restart and vote again in term 4.");
+    }
+
+    @Test
+    @Order(8)
     @Tag("36-recent-majority")
     @DisplayName("a candidate wins with more than half of all nodes")
     void majority() throws IOException {
+        Yours.need("Election", "SUPPORT_LASTS_MS");
         for (int voters = 3; voters <= 5; voters++) {
             startOver();
             var election = candidate(voters);
@@ -121,16 +135,16 @@ class ElectionTest extends Scenario {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     @DisplayName("a vote counts only in its own term")
     void lateVote() throws IOException {
         Yours.need("Election", "hasWon");
         var first = raft(1);
         var second = raft(2);
         var election = first.part("election");
-        timeOut(election);
+        campaign(election);
         var sent = first.call("nextFor", 2);
-        timeOut(election);
+        campaign(election);
         first.call("onAnswer", sent, second.call("answer", sent));
         tell("Node 1 asks for a vote in term 1. When node 2's answer arrives, it is a candidate in term 2.");
         expect("role()", "CANDIDATE", election.call("role"), "onAnswer must ignore the answers of an earlier election.");
@@ -142,7 +156,7 @@ class ElectionTest extends Scenario {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     @DisplayName("a vote survives a restart")
     void restart() throws IOException {
         Yours.need("Election", "save");
@@ -155,10 +169,10 @@ class ElectionTest extends Scenario {
     }
 
     @Test
-    @Order(10)
+    @Order(11)
     @Tag("36-recent-majority")
-    @DisplayName("a leader stays exactly as long as a majority supports it")
-    void stepsDown() throws IOException {
+    @DisplayName("a leader has a majority exactly as long as enough nodes answer")
+    void supportExpires() throws IOException {
         Yours.need("Election", "SUPPORT_LASTS_MS");
         var election = candidate(5);
         List.of(2, 3, 4).forEach(node -> support(election, node));
@@ -166,17 +180,29 @@ class ElectionTest extends Scenario {
         tell("It leads.");
         pass(election, LONG_MS);
         List.of(2, 3).forEach(node -> support(election, node));
-        pass(election, 200);
-        election.call("tick");
-        expect("role()", "LEADER", election.call("role"), "Node 4 is silent, but nodes 1, 2 and 3 are still a majority.");
+        pass(election, 1_100);
+        expect("hasMajority()", true, election.call("hasMajority"), "Node 4 is silent, but nodes 1, 2 and 3 are still a majority.");
         pass(election, LONG_MS);
         support(election, 2);
+        expect("hasMajority()", false, election.call("hasMajority"), "Nodes 3, 4 and 5 are silent, and may have another leader.");
+    }
+
+    @Test
+    @Order(12)
+    @DisplayName("a leader without a majority steps down")
+    void stepsDown() throws IOException {
+        Yours.need("Election", "SUPPORT_LASTS_MS");
+        var election = candidate(3);
+        support(election, 2);
+        election.call("lead");
+        tell("It leads.");
+        pass(election, LONG_MS);
         election.call("tick");
-        expect("role()", "FOLLOWER", election.call("role"), "Nodes 3, 4 and 5 are silent, and may have another leader by now.");
+        expect("role()", "FOLLOWER", election.call("role"), "tick must ask hasMajority, and restart the timer when it steps down.");
     }
 
     private Yours voter(Yours settings) {
-        Yours.need("Election", "deadlineMs");
+        Yours.need("Election", "observe");
         var election = Yours.create("Election", settings);
         election.call("observe", 4);
         tell("Node 1 of 3 is a follower in term 4, and hasn't voted.");

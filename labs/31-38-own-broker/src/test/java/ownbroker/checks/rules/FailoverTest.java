@@ -26,18 +26,15 @@ class FailoverTest extends Scenario {
     @Tag("38-has-committed")
     @DisplayName("a node is ready when it has applied all that earlier leaders committed")
     void ready() throws IOException {
-        var node = follower("1 1");
-        expectReady(node, 3, false, "It has just started, and has applied nothing.");
-        send(node, 2, 1, 2, "");
-        expectReady(node, 3, false, "It has applied its whole journal, but an earlier leader may have committed more.");
-        send(node, 2, 1, 2, "2 3 3");
-        expectReady(node, 3, false, "It has stored entries of term 3, but hasn't even applied the one of term 2.");
-        send(node, 5, 3, 3, "");
-        expectReady(node, 3, false, "No entry of term 3 is committed yet.");
-        send(node, 5, 3, 4, "");
-        expectReady(node, 3, true, "An entry of term 3 is applied. A busy node always has later ones that aren't.");
-        tell("Term 4 begins.");
-        expectReady(node, 4, false, "The leader of term 3 may have committed the last entry, too.");
+        expectReady("", 0, 0, false, "It has just started, and hasn't heard from any leader.");
+        expectReady("1 1", 0, 3, false, "It has just started, and has applied nothing.");
+        expectReady("1 1", 2, 3, false, "It has applied its whole journal, but an earlier leader may have committed more.");
+        expectReady("1 1 2 3 3", 2, 3, false, "It has stored entries of term 3, but hasn't even applied the one of term 2.");
+        expectReady("1 1 2 3 3", 3, 3, false, "No entry of term 3 is committed yet.");
+        expectReady("1 1 2 3 3", 4, 3, true, "An entry of term 3 is applied. A busy node always has later ones that aren't.");
+        expectReady("1 1 2 3 3", 5, 3, true, "It has applied everything.");
+        expectReady("1", 1, 1, true, "The first leader's empty entry is committed, and there was no earlier leader.");
+        expectReady("1 1 2 3 3", 4, 4, false, "The leader of term 3 may have committed the last entry, too.");
     }
 
     @Test
@@ -48,7 +45,7 @@ class FailoverTest extends Scenario {
         compare("1 1 1", "1 1", true, "The voter's last entry may be committed.");
         compare("1 1 2", "1 1 1 1", true, "The entry of term 2 may be committed, and the longer journal lacks it.");
         compare("1 3", "1 2", true, "The entry of term 3 may be committed.");
-        compare("1 2 4", "1 3", true, "This is the second ending of figure 8: the voter's entries are committed.");
+        compare("1 2 4", "1 3", true, "The entry of term 4 may be committed, and with it the one of term 2.");
         compare("1", "", true, "The voter's entry may be committed.");
     }
 
@@ -65,6 +62,30 @@ class FailoverTest extends Scenario {
 
     @Test
     @Order(5)
+    @Tag("38-make-room")
+    @DisplayName("a follower gives up the entries that its leader doesn't have")
+    void removes() throws IOException {
+        expectRoom("1 1 1", 2, 1, "2", "1 1", "The leader has a different entry at index 2.");
+        expectRoom("1 1 1 1", 2, 1, "2", "1 1", "Its entry at index 3 continues a journal that the leader doesn't have.");
+        expectRoom("1 1 1 1", 1, 1, "1 2 2", "1 1", "The journals agree at the excerpt's first entry, but not at its second.");
+        expectRoom("1 3", 1, 1, "2 4", "1", "The leader's entry wins, even against one with a higher term.");
+        expectRoom("1 1", 0, 0, "2", "", "Even the first entry may never have been committed.");
+    }
+
+    @Test
+    @Order(6)
+    @Tag("38-make-room")
+    @DisplayName("a follower keeps every entry that its leader may have counted")
+    void keeps() throws IOException {
+        var why = "This message may be late. Since then, the leader may have counted all five entries, and acknowledged them.";
+        expectRoom("1 1 2 2 2", 1, 1, "1 2", "1 1 2 2 2", why);
+        expectRoom("1 1 2 2 2", 2, 1, "", "1 1 2 2 2", why);
+        expectRoom("1 1", 1, 1, "1 2 2", "1 1", "If it removed index 1 and crashed, a copy that the leader has counted would be gone.");
+        expectRoom("1 1", 2, 1, "2", "1 1", "The follower merely lacks one entry.");
+    }
+
+    @Test
+    @Order(7)
     @DisplayName("a follower replaces entries that its leader doesn't have")
     void truncates() throws IOException {
         Yours.need("Journal", "truncate");
@@ -76,7 +97,7 @@ class FailoverTest extends Scenario {
     }
 
     @Test
-    @Order(6)
+    @Order(8)
     @DisplayName("a client never gets the response to another leader's entry")
     void replacedEntry() throws IOException {
         Yours.need("Election", "noteAsking");
@@ -88,7 +109,7 @@ class FailoverTest extends Scenario {
     }
 
     @Test
-    @Order(7)
+    @Order(9)
     @DisplayName("an answer from before a pause doesn't keep a leader in office")
     void lateSupport() throws IOException {
         Yours.need("Election", "noteAsking");
@@ -103,8 +124,19 @@ class FailoverTest extends Scenario {
         expect("leaderId()", -1, election.call("leaderId"), "That support is old, so node 1 would serve stale reads.");
     }
 
-    private void expectReady(Yours node, int term, boolean expected, String why) {
+    private void expectReady(String terms, int committed, int term, boolean expected, String why) throws IOException {
+        startOver();
+        tell("It's term %d. A node has entries of the terms [%s], and has applied %d of them.", term, terms, committed);
+        var node = replication(terms, 3);
+        node.call("commitUpTo", committed);
         expect("hasCommittedIn(" + term + ")", expected, node.call("hasCommittedIn", term), why);
+    }
+
+    private void expectRoom(String terms, int start, int termBefore, String sent, String expected, String why) throws IOException {
+        startOver();
+        var follower = follower(terms);
+        follower.call("makeRoomFor", excerpt(start, termBefore, 0, sent));
+        expect("the journal", "[" + expected + "]", "[" + termsOf(follower) + "]", why);
     }
 
     private void compare(String ofVoter, String ofCandidate, boolean expected, String why) throws IOException {

@@ -128,7 +128,7 @@ class ReplicationTest extends Scenario {
     @Test
     @Order(10)
     @Tag("37-on-accepted")
-    @DisplayName("an old entry is committed only together with a new one (figure 8)")
+    @DisplayName("an entry that a later leader could still replace isn't committed")
     void figure8() throws IOException {
         var leader = leader("1 2 4", 3);
         tell("Node 3 is away, with [1 3].");
@@ -136,16 +136,16 @@ class ReplicationTest extends Scenario {
         expect("committed()", 0, leader.call("committed"),
             "The entry of term 2 is on a majority, but node 3 could still win node 2's vote and replace it.");
         confirm(leader, 2, 3);
-        expect("committed()", 3, leader.call("committed"), "A majority has an entry of term 4, which protects all before it.");
+        expect("committed()", 3, leader.call("committed"), "Now node 2's journal shows that it has followed the leader of term 4.");
     }
 
     private void search(String ofLeader, String ofFollower, int maxRefusals, String why) throws IOException {
         Yours.need("Replication", "onRefused");
         startOver();
         var leader = leader(ofLeader, 3);
-        var follower = follower(ofFollower);
+        var follower = follower(ofFollower).part("journal");
         var sent = leader.get("excerptFor", 2);
-        for (int refusals = 1; follower.call("accept", sent).equals(false); refusals++) {
+        for (int refusals = 1; isRefused(sent, follower); refusals++) {
             tell("It refuses an excerpt with start %s.", sent.call("start"));
             require(refusals <= maxRefusals, "That makes " + refusals + " refusals.", why);
             leader.call("onRefused", 2, sent, follower.call("size"));
@@ -155,6 +155,12 @@ class ReplicationTest extends Scenario {
             require(next > 0 || ofFollower.isEmpty(), "next is 0", "The leader would send its whole journal again.");
             sent = leader.get("excerptFor", 2);
         }
+    }
+
+    /** Stands in for the follower's tasks, which may still be open. */
+    private static boolean isRefused(Yours sent, Yours journal) {
+        int start = (int) sent.call("start");
+        return start > (int) journal.call("size") || !journal.call("termAt", start - 1).equals(sent.call("termBefore"));
     }
 
     private static String rangeOf(Yours excerpt) {

@@ -138,7 +138,7 @@ abstract class Scenario {
     Yours candidate(int voters) throws IOException {
         Yours.need("Election", "hasWon");
         var election = Yours.create("Election", settings(1, voters));
-        timeOut(election);
+        campaign(election);
         tell("Node 1 of %d becomes a candidate.", voters);
         return election;
     }
@@ -151,9 +151,10 @@ abstract class Scenario {
         election.call("noteSupport", node);
     }
 
-    static void timeOut(Yours election) {
-        election.write("deadlineMs", election.read("deadlineMs", Long.class) - LONG_MS);
-        election.call("tick");
+    /** Makes node 1 a candidate. It bypasses the timer, so that the other tasks' tests don't depend on that task. */
+    static void campaign(Yours election) {
+        election.call("setVote", (int) election.call("term") + 1, 1);
+        election.call("become", Yours.constant("Election$Role", "CANDIDATE"), -1);
     }
 
     /** Moves the times of an election's messages into the past, so that no test has to wait. */
@@ -189,8 +190,12 @@ abstract class Scenario {
 
     /** Gives a follower an excerpt, and returns its answer. */
     Object send(Yours follower, int start, int termBefore, int committed, String terms) {
+        return follower.call("accept", excerpt(start, termBefore, committed, terms));
+    }
+
+    Yours excerpt(int start, int termBefore, int committed, String terms) {
         tell("It gets an excerpt: start %d, termBefore %d, committed %d, entries [%s].", start, termBefore, committed, terms);
-        return follower.call("accept", Yours.create("Excerpt", start, termBefore, committed, entries(terms)));
+        return Yours.create("Excerpt", start, termBefore, committed, entries(terms));
     }
 
     /** Gives a leader the YES to an excerpt with the last of this many entries. */

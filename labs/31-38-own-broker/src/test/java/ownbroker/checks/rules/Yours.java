@@ -32,6 +32,11 @@ record Yours(Object object, Object lock) {
         }
     }
 
+    static Object constant(String enumName, String name) {
+        return Stream.of(type(enumName).getEnumConstants()).filter(each -> each.toString().equals(name)).findFirst()
+            .orElseThrow(() -> missing(enumName + "." + name));
+    }
+
     static boolean has(String className, String member) {
         var type = type(className);
         return Stream.<Member>concat(Stream.of(type.getDeclaredMethods()), Stream.of(type.getDeclaredFields()))

@@ -142,9 +142,9 @@ class ComparisonTest {
     @DisplayName("compares a given method until a task replaces it")
     void beforeTask() throws IOException {
         project = OURS.programAfter(36, 2);
-        edit("Election", "> voters / 2", ">= voters / 2");
+        edit("Election", "!supportedAtMs.isEmpty()", "supportedAtMs.size() > 1");
 
-        assertThat(afterFailureOf(36, 2)).contains(">= voters / 2").doesNotContain("answer in hasMajority");
+        assertThat(afterFailureOf(36, 2)).contains("supportedAtMs.size() > 1").doesNotContain("answer in hasMajority");
     }
 
     @Test
