@@ -47,6 +47,9 @@ public final class Watch {
     public void next() throws InterruptedException {
         var changed = seen == null ? begin() : awaitChange();
         job = jobs.get();
+        if (!steps.wantsChecks() || !look().equals(seen)) {
+            return;
+        }
         ResultsFile.delete(job.work());
         var report = check(changed);
         engine.keepWarmSpare(job);
@@ -130,6 +133,7 @@ public final class Watch {
     }
 
     private Snapshot look() {
-        return Snapshot.of(Stream.concat(Stream.of(job.sources(), job.checks()), job.judge().files().stream()).toList());
+        var folders = Stream.of(job.sources(), job.sources().resolveSibling("resources"), job.checks());
+        return Snapshot.of(Stream.concat(folders, job.judge().files().stream()).toList());
     }
 }
