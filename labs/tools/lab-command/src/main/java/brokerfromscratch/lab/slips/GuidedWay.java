@@ -59,10 +59,10 @@ public final class GuidedWay {
         var broken = files.stream().filter(file -> file.errorLine() != 0).findFirst();
         if (broken.isPresent()) {
             return SyntaxSlip.in(broken.get(), this).filter(slip -> new Position(this,
-                files.stream().map(file -> file == broken.get() ? slip.repaired() : file).toList()).followsBook())
+                files.stream().map(file -> file == broken.get() ? slip.repaired() : file).toList(), revised).followsBook())
                 .map(slip -> text.of(slip.finding())).orElse(List.of());
         }
-        var position = new Position(this, files);
+        var position = new Position(this, files, revised);
         return !position.followsBook() ? List.of()
             : text.of(new Diagnosis(this, position, new Comparison(this, files, position, revised), occasion));
     }

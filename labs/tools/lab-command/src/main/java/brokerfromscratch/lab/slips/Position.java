@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Matches a project's members with ours, and works out from them how far along the guided way the reader is. */
 final class Position {
@@ -13,13 +14,16 @@ final class Position {
     private static final int WEIGHT = 4;
 
     private final GuidedWay book;
+    private final Set<String> revised;
     private final Map<String, Code> own = new LinkedHashMap<>();            // the members that we don't have
     private final Map<String, Code> shared = new LinkedHashMap<>();         // by our name
     private final Map<String, Integer> closest = new HashMap<>();           // the index of our most similar version
     private int reached;
 
-    Position(GuidedWay book, List<Outline> files) {
+    /** @param revised the ids of the pieces that have changed since the project was begun */
+    Position(GuidedWay book, List<Outline> files, Set<String> revised) {
         this.book = book;
+        this.revised = revised;
         for (var file : files) {
             var type = ourNameOf(file, files);
             file.members().forEach((name, code) -> own.put(type == null ? name : inClass(type, name), code));
@@ -58,7 +62,14 @@ final class Position {
             .thenComparingInt(code -> -closestTo(member, code).index());
         own.keySet().stream().filter(name -> isOverload(name, member)).min(Comparator.comparing(own::get, closestFirst))
             .ifPresent(name -> shared.put(member, own.remove(name)));
-        closest.put(member, closestTo(member, yours(member)).index());
+        closest.put(member, evidenceOf(member));
+    }
+
+    /** A member that an earlier release printed differently may resemble any later version, so that proves nothing. */
+    private int evidenceOf(String member) {
+        var version = closestTo(member, yours(member));
+        return version.code().matches(yours(member)) ? version.index() : book.editorsOf(member, version.index()).stream()
+            .filter(piece -> revised.contains(piece.id())).findFirst().map(book.pieces()::indexOf).orElse(version.index());
     }
 
     /** Finds a member of the same class that differs in its name, and in little else. A method may be of the next piece. */

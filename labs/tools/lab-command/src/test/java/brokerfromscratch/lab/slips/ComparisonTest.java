@@ -257,6 +257,17 @@ class ComparisonTest {
     }
 
     @Test
+    @DisplayName("doesn't take an earlier release's longer method for a piece of a later step")
+    void earlierLongerMethod() throws IOException {
+        project = OURS.programAfter(36, 2);
+        edit("Election", "checkTimer();", "if (role != Role.LEADER && State.nowMs() > deadlineMs) { "
+            + "setVote(term + 1, self); become(Role.CANDIDATE, Cluster.NOBODY); restartTimer(); }");
+        revised = ChangedPieces.read(MODULE).after(9);
+
+        assertThat(afterFailureOf(36, 2)).contains("earlier release").doesNotContain("Role.FOLLOWER");
+    }
+
+    @Test
     @DisplayName("knows each piece in the list of changes, and applies only the later releases' entries")
     void listOfChanges() throws IOException {
         var changes = ChangedPieces.read(MODULE);
