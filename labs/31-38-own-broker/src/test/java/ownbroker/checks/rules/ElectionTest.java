@@ -181,7 +181,7 @@ class ElectionTest extends Scenario {
         pass(election, LONG_MS);
         List.of(2, 3).forEach(node -> support(election, node));
         pass(election, 1_100);
-        expect("hasMajority()", true, election.call("hasMajority"), "Node 4 is silent, but nodes 1, 2 and 3 are still a majority.");
+        expect("hasMajority()", true, election.call("hasMajority"), "Nodes 1, 2 and 3 are still a majority, without node 4.");
         pass(election, LONG_MS);
         support(election, 2);
         expect("hasMajority()", false, election.call("hasMajority"), "Nodes 3, 4 and 5 are silent, and may have another leader.");
@@ -198,7 +198,7 @@ class ElectionTest extends Scenario {
         tell("It leads.");
         pass(election, LONG_MS);
         election.call("tick");
-        expect("role()", "FOLLOWER", election.call("role"), "tick must ask hasMajority, and restart the timer when it steps down.");
+        expect("role()", "FOLLOWER", election.call("role"), "tick must ask hasMajority, and then restart the timer.");
     }
 
     private Yours voter(Yours settings) {

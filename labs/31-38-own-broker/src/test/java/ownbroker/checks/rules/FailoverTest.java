@@ -80,7 +80,7 @@ class FailoverTest extends Scenario {
         var why = "This message may be late. Since then, the leader may have counted all five entries, and acknowledged them.";
         expectRoom("1 1 2 2 2", 1, 1, "1 2", "1 1 2 2 2", why);
         expectRoom("1 1 2 2 2", 2, 1, "", "1 1 2 2 2", why);
-        expectRoom("1 1", 1, 1, "1 2 2", "1 1", "If it removed index 1 and crashed, a copy that the leader has counted would be gone.");
+        expectRoom("1 1", 1, 1, "1 2 2", "1 1", "If it removed index 1 and crashed, a counted copy would be gone.");
         expectRoom("1 1", 2, 1, "2", "1 1", "The follower merely lacks one entry.");
     }
 
@@ -132,11 +132,11 @@ class FailoverTest extends Scenario {
         expect("hasCommittedIn(" + term + ")", expected, node.call("hasCommittedIn", term), why);
     }
 
-    private void expectRoom(String terms, int start, int termBefore, String sent, String expected, String why) throws IOException {
+    private void expectRoom(String terms, int start, int termBefore, String sent, String left, String why) throws IOException {
         startOver();
         var follower = follower(terms);
         follower.call("makeRoomFor", excerpt(start, termBefore, 0, sent));
-        expect("the journal", "[" + expected + "]", "[" + termsOf(follower) + "]", why);
+        expect("the journal", "[" + left + "]", "[" + termsOf(follower) + "]", why);
     }
 
     private void compare(String ofVoter, String ofCandidate, boolean expected, String why) throws IOException {

@@ -136,7 +136,7 @@ class ReplicationTest extends Scenario {
         expect("committed()", 0, leader.call("committed"),
             "The entry of term 2 is on a majority, but node 3 could still win node 2's vote and replace it.");
         confirm(leader, 2, 3);
-        expect("committed()", 3, leader.call("committed"), "Now node 2's journal shows that it has followed the leader of term 4.");
+        expect("committed()", 3, leader.call("committed"), "Node 2's journal now shows that it has followed this leader.");
     }
 
     private void search(String ofLeader, String ofFollower, int maxRefusals, String why) throws IOException {
