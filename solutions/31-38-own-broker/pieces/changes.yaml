@@ -17,3 +17,6 @@
   33: [write-ahead, commit-entry, intact-entries, require-next]
   34: [fetch-one]
   35: [right-to-commit]
+  36: [set-vote, majority, election-tick, start-ticks, check-timer, vote, recent-majority]
+  37: [has-news, send-early, accept, raft-passes-answers, fits, store]
+  38: [replace-entries, is-newer, make-room]

@@ -142,9 +142,9 @@ class ComparisonTest {
     @DisplayName("compares a given method until a task replaces it")
     void beforeTask() throws IOException {
         project = OURS.programAfter(36, 2);
-        edit("Election", "> voters / 2", ">= voters / 2");
+        edit("Election", "!supportedAtMs.isEmpty()", "supportedAtMs.size() > 1");
 
-        assertThat(afterFailureOf(36, 2)).contains(">= voters / 2").doesNotContain("answer in hasMajority");
+        assertThat(afterFailureOf(36, 2)).contains("supportedAtMs.size() > 1").doesNotContain("answer in hasMajority");
     }
 
     @Test
@@ -254,6 +254,17 @@ class ComparisonTest {
 
         edit("Frames", "out.flush();", "");
         assertThat(afterFailureOf(33, 1)).contains("out.flush();");
+    }
+
+    @Test
+    @DisplayName("doesn't take an earlier release's longer method for a piece of a later step")
+    void earlierLongerMethod() throws IOException {
+        project = OURS.programAfter(36, 2);
+        edit("Election", "checkTimer();", "if (role != Role.LEADER && State.nowMs() > deadlineMs) { "
+            + "setVote(term + 1, self); become(Role.CANDIDATE, Cluster.NOBODY); restartTimer(); }");
+        revised = ChangedPieces.read(MODULE).after(9);
+
+        assertThat(afterFailureOf(36, 2)).contains("earlier release").doesNotContain("Role.FOLLOWER");
     }
 
     @Test
