@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
@@ -86,8 +87,8 @@ class OwnBrokerTest {
         assertThat(project()).isEqualTo(OURS.withStubs().programAfter(31, 2));
         assertThat(course.progress().lab("31").wasOursTaken()).isFalse();
 
-        assertThat(course.say(new StartCommand(), "32", "1", "--tasks")).contains("A copy", "ours    Settings.self", "no task");
-        assertThat(project()).isEqualTo(OURS.programAfter(32, 1));
+        assertThat(course.say(new StartCommand(), "34", "3", "--tasks")).contains("A copy", "ours    Settings.self", "no task");
+        assertThat(project()).isEqualTo(OURS.programAfter(34, 3));
     }
 
     @Test
@@ -124,7 +125,9 @@ class OwnBrokerTest {
             .contains("import java.util.BitSet;", "Set<String> taken", "mine(\"}\")", "Errors mine(", " produce(");
 
         course.say(new StartCommand(), "32", "1", "--tasks", "--ours");
-        assertThat(project()).isEqualTo(OURS.programAfter(32, 1));
+        var expected = new TreeMap<>(OURS.programAfter(32, 1));
+        expected.compute("ownbroker/Partition.java", (path, text) -> OURS.named(32, "store-batch").task().withStubIn(text));
+        assertThat(project()).isEqualTo(expected);
     }
 
     @Test
