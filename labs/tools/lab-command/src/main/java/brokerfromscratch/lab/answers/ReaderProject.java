@@ -1,14 +1,17 @@
 package brokerfromscratch.lab.answers;
 
+import brokerfromscratch.lab.pieces.JavaFile;
 import brokerfromscratch.lab.pieces.ParsedFile;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Pieces;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** A reader's small broker, and who has written each of its tasks. */
 public final class ReaderProject {
@@ -102,6 +105,26 @@ public final class ReaderProject {
         changed.put(task.path(), text.substring(0, body.firstCode().start()) + "{\n" + task.task().stub().get(0) + "\n    }"
             + text.substring(body.end()));
         return changed;
+    }
+
+    /** Returns the files with our method in place of each of these tasks, none of which may be absent. */
+    public Map<String, String> withOurAnswers(List<Piece> tasks) {
+        var changed = new TreeMap<>(files);
+        var fromEnd = tasks.stream().sorted(Comparator.comparing(task -> -methods.get(task.id()).end())).toList();
+        for (var task : fromEnd) {
+            var method = methods.get(task.id());
+            changed.compute(task.path(), (path, text) -> text.substring(0, method.firstCode().start())
+                + ourMethods.get(task.id()).text() + text.substring(method.end()));
+        }
+        tasks.forEach(task -> changed.compute(task.path(), (path, text) -> withImportsOf(task, text)));
+        return changed;
+    }
+
+    /** An IDE removes the imports that a stub doesn't use. */
+    private static String withImportsOf(Piece task, String text) {
+        var missing = new JavaFile(task.after().importable(), task.added()).imports().stream()
+            .filter(line -> !text.contains(line)).collect(Collectors.joining());
+        return text.replaceFirst("(?m)^\\s*package\\s[^;]*;", "$0" + missing);
     }
 
     /** Returns the line of the first syntax error in each file that has one, by path. */
