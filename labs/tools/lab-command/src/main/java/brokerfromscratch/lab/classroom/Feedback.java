@@ -104,6 +104,7 @@ final class Feedback {
         var remarks = Stream.concat(grade.failures().stream(), grade.notes().stream()).toList();
         return "<p><b>%s</b><small>%s</small></p>\n<table class=\"steps\">\n%s</table>\n<ul>\n%s</ul>\n".formatted(
             grade.scores().isEmpty() ? grade.result() : grade.inParts(),
-            html(grade.origin().file()), steps, each(remarks, remark -> "<li>" + html(remark) + "</li>\n"));
+            html(grade.origin().file()), steps, each(remarks, remark -> "<li>" + html(remark) + "</li>\n"))
+            + TaskTable.ofPerson(grade);
     }
 }

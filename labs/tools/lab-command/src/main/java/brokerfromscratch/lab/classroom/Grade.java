@@ -1,6 +1,9 @@
 package brokerfromscratch.lab.classroom;
 
+import brokerfromscratch.lab.course.TaskResult;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,14 +19,22 @@ import java.util.stream.Collectors;
  * @param stretch  the steps whose points are optional; null in the file of an older grade book
  * @param failures in words, the most important one first
  * @param notes    which its author may read, too
+ * @param tasks    of this lab and those before it; empty outside labs 31 to 38, and in an older grade book
  */
 record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores, List<Integer> stretch, List<String> failures,
-        List<String> notes, Copies copies) {
+        List<String> notes, Copies copies, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<TaskResult> tasks) {
     /** The key of the moment in {@link #scores}. */
     static final int MOMENT = 0;
 
     /** Follows the number in the note on our share of a project. Saved grade books contain these words, so don't change them. */
     static final String PERCENT_OURS = "% of the project's longer lines are ours.";
+
+    /** Precedes that number if the project has tasks that we haven't filled in. */
+    static final String AROUND_TASKS = "The course provides the code around the tasks, so ";
+
+    /** The better of two grades has more points, or else more solved tasks. */
+    static final Comparator<Grade> BY_MERIT = Comparator.comparingInt(Grade::rank)
+        .thenComparingInt(grade -> grade.taskScore().orElse(Score.ZERO).points());
 
     enum State {
         CORE_GREEN, INCOMPLETE, NOT_GRADED, RUN_AGAIN, MISSING;
@@ -86,12 +97,32 @@ record Grade(Origin origin, String lab, State state, Map<Integer, Score> scores,
         static final Copies NONE = new Copies(List.of(), Map.of());
     }
 
+    Grade {
+        tasks = tasks == null ? List.of() : tasks;
+    }
+
+    Grade(Origin origin, String lab, State state, Map<Integer, Score> scores, List<Integer> stretch, List<String> failures,
+            List<String> notes, Copies copies) {
+        this(origin, lab, state, scores, stretch, failures, notes, copies, List.of());
+    }
+
     static Grade without(Origin origin, String lab, State state, String why) {
         return new Grade(origin, lab, state, Map.of(), List.of(), List.of(why), List.of(), Copies.NONE);
     }
 
     Grade withStretch(List<Integer> steps) {
-        return new Grade(origin, lab, state, scores, steps, failures, notes, copies);
+        return new Grade(origin, lab, state, scores, steps, failures, notes, copies, tasks);
+    }
+
+    List<TaskResult> tasksOfLab() {
+        return tasks.stream().filter(task -> lab.startsWith(task.lab())).toList();
+    }
+
+    /** Returns how many of this lab's own tasks are solved. Empty if none was found, as in another design. */
+    Optional<Score> taskScore() {
+        var ofLab = tasksOfLab();
+        return TaskResult.count(ofLab, TaskResult.State.NOT_FOUND) == ofLab.size() ? Optional.empty()
+            : Optional.of(new Score("", (int) TaskResult.count(ofLab, TaskResult.State.SOLVED), ofLab.size()));
     }
 
     /** Returns a text that is the same for all people in one download. The next week's can have the same name. */

@@ -8,6 +8,7 @@ import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.WrongUse;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.TaskResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -196,14 +197,26 @@ public final class GradeCommand implements Callable<Integer> {
         }
         tellWho("pairs", "", term, row -> row.people().size() > 1 && grades.contains(row.grade()), terminal);
         tellWho("copies", "notes on ", term, row -> grades.contains(row.grade()) && !row.copies().isEmpty(), terminal);
-        term.rows().stream().filter(row -> grades.contains(row.grade()) && !row.grade().ourShare().isEmpty())
-            .forEach(row -> terminal.tell("our code", "%s, %s: %s", row.name(), row.grade().lab(), row.grade().ourShare()));
+        term.rows().stream().filter(row -> grades.contains(row.grade())).forEach(row -> tellWhoWrote(row, terminal));
         terminal.tell("page", "%s", repository.show(out.resolve(GradeTable.PAGE)));
         terminal.tell("CSV", "%s", repository.show(out.resolve(GradeTable.CSV)));
         terminal.tell("totals", "%s", repository.show(out.resolve(GradeTable.TOTALS)));
+        if (!TaskTable.rowsOf(term).isEmpty()) {
+            terminal.tell("by task", "%s", repository.show(out.resolve(TaskTable.CSV)));
+        }
         terminal.tell("feedback", "%s", repository.show(out.resolve(Feedback.FOLDER)));
         writeImports(grades, term, terminal);
         return counts.containsKey(Grade.State.RUN_AGAIN) ? NotJudged.EXIT_CODE : 0;
+    }
+
+    private static void tellWhoWrote(Term.Row row, Terminal terminal) {
+        var grade = row.grade();
+        if (grade.taskScore().isPresent()) {
+            terminal.tell("tasks", "%s, %s: %s", row.name(), grade.lab(), TaskResult.summary(grade.tasksOfLab()));
+        }
+        if (!grade.ourShare().isEmpty() && !grade.ourShare().startsWith(Grade.AROUND_TASKS)) {
+            terminal.tell("our code", "%s, %s: %s", row.name(), grade.lab(), grade.ourShare());
+        }
     }
 
     private void writeImports(List<Grade> grades, Term term, Terminal terminal) {

@@ -23,15 +23,25 @@ record GradeTable(Term term, Feedback feedback) {
         TextFiles.write(folder.resolve(CSV), csv());
         TextFiles.write(folder.resolve(TOTALS), totalsAsCsv());
         TextFiles.write(folder.resolve(PAGE), page());
+        var withTasks = TaskTable.rowsOf(term);
+        if (!withTasks.isEmpty()) {
+            TextFiles.write(folder.resolve(TaskTable.CSV), TaskTable.csv(withTasks));
+        }
     }
 
-    private String csv() {
+    /** Returns the columns that identify a row, in a map to which more can be added. */
+    static Map<String, Function<Term.Row, Object>> firstColumns() {
         var columns = new LinkedHashMap<String, Function<Term.Row, Object>>();
         columns.put("name", Term.Row::name);
         columns.put("file", row -> row.grade().origin().file());
         columns.put("handed in", row -> row.grade().origin().time());
         columns.put("lab", row -> row.grade().lab());
         columns.put("status", row -> row.grade().state().inWords());
+        return columns;
+    }
+
+    private String csv() {
+        var columns = firstColumns();
         columns.put("green steps", row -> row.grade().greenSteps());
         putPoints(columns, "points", row -> row.grade().total());
         steps(term.rows()).forEach(step ->
@@ -138,7 +148,7 @@ record GradeTable(Term term, Feedback feedback) {
             """.formatted(lab.isEmpty() ? "Without a lab" : "Lab " + html(lab),
             each(steps, step -> "<th>%s<small>%d green</small></th>".formatted(title(step),
                 rows.stream().flatMap(row -> row.grade().score(step).stream()).filter(Grade.Score::isGreen).count())),
-            each(rows, row -> row(row, steps)));
+            each(rows, row -> row(row, steps))) + TaskTable.ofClass(rows);
     }
 
     private static String row(Term.Row row, List<Integer> steps) {

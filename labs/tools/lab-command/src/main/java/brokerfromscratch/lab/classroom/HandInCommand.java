@@ -9,8 +9,11 @@ import brokerfromscratch.lab.check.ReportText;
 import brokerfromscratch.lab.check.ResultsFile;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Progress;
 import brokerfromscratch.lab.course.ReaderFiles;
+import brokerfromscratch.lab.course.TaskJudge;
+import brokerfromscratch.lab.course.TaskResult;
 import brokerfromscratch.lab.publish.Portfolio;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -69,9 +72,10 @@ public final class HandInCommand implements Callable<Integer> {
             throw new WrongUse("--out needs a folder, but " + out + " is a file");
         }
         var sheet = CoverSheet.of(name(terminal), job.lab(), Progress.of(repository).lab(lab.lab()));
-        var entries = new TreeMap<>(Map.of(CoverSheet.FILE, TextFiles.JSON.writeValueAsBytes(sheet)));
-        entries.putAll(lab.handIn());
+        var entries = new TreeMap<>(lab.handIn());
         results(lab, job, engine, terminal).ifPresent(results -> entries.put("results.json", results));
+        entries.put(CoverSheet.FILE, TextFiles.JSON.writeValueAsBytes(
+            lab instanceof OwnBrokerLab own ? withTasks(sheet, own, terminal) : sheet));
         sheet.given().forEach(step -> terminal.say("Step %d was filled in by `lab start --step`: its finished code earns no "
             + "points.", step));
         ReaderFiles.below(lab.sourceRoot().resolveSibling("resources")).forEach(resource ->
@@ -82,6 +86,21 @@ public final class HandInCommand implements Callable<Integer> {
         terminal.say("%nLab %s by %s. Give this file to your instructor:%n  %s", lab.folder(), sheet.name(),
             repository.show(file));
         return file;
+    }
+
+    private static CoverSheet withTasks(CoverSheet sheet, OwnBrokerLab lab, Terminal terminal) throws IOException {
+        var given = Progress.of(lab.repository()).tasksGiven();
+        var judge = new TaskJudge(lab, lab.sourceRoot(), given, lab.home().resolve("target/lab/hand-in"));
+        judge.test();
+        var tasks = judge.results();
+        if (TaskResult.count(tasks, TaskResult.State.NOT_FOUND) == tasks.size()) {
+            tasks.stream().findFirst().ifPresent(task -> terminal.say("%nNo task of the book was found: %s.", task.remark()));
+        } else {
+            terminal.say("%nYour tasks up to this lab: %s", TaskResult.summary(tasks));
+            tasks.forEach(task -> terminal.say("  %-15s  %s.%d  %s%s", task.state().inWords(), task.lab(), task.step(),
+                task.method(), task.remark().isEmpty() ? "" : ": " + task.remark()));
+        }
+        return sheet.withTasks(given, tasks);
     }
 
     private String name(Terminal terminal) {

@@ -4,7 +4,9 @@ import brokerfromscratch.lab.LabException;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.course.AnswerKey;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.StarterFiles;
+import brokerfromscratch.lab.course.TaskResult;
 import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.util.List;
@@ -47,13 +49,15 @@ record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra, List<O
         var isCoreGreen = core.stream().map(scores::get).allMatch(Grade.Score::isGreen);
         scores.put(Grade.MOMENT, score(Grade.MOMENT, outcome, isCoreGreen));
 
-        var state = state(outcome, isCoreGreen);
-        return new Grade(origin, lab.folder(), state, scores, stretchSteps(lab), failures(outcome, core), notes(submission),
-            copies(submission));
+        var tasks = lab instanceof OwnBrokerLab own ? runner.tasks(own, sources, submission.work().tasks())
+            : SubmissionRunner.Tasks.NONE;
+        return new Grade(origin, lab.folder(), state(outcome, tasks, isCoreGreen), scores, stretchSteps(lab),
+            failures(outcome, core), notes(submission, tasks.results()), copies(submission), tasks.results());
     }
 
-    private static Grade.State state(Outcome outcome, boolean isCoreGreen) {
-        if (outcome.isDoubtful()) {
+    /** Sources that stop the checks can also stop the quick tests, and another run would not help. */
+    private static Grade.State state(Outcome outcome, SubmissionRunner.Tasks tasks, boolean isCoreGreen) {
+        if (outcome.isDoubtful() || tasks.isDoubtful() && outcome.problem() == null) {
             return Grade.State.RUN_AGAIN;
         }
         return isCoreGreen ? Grade.State.CORE_GREEN : Grade.State.INCOMPLETE;
@@ -86,7 +90,7 @@ record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra, List<O
         return outcome.checks().stream().filter(which).map(Outcome.Check::failure).findFirst();
     }
 
-    private List<String> notes(Submission submission) {
+    private List<String> notes(Submission submission, List<TaskResult> tasks) {
         Predicate<Integer> given = submission.given()::contains;
         Predicate<Integer> finished = step -> key.hasFinishedCode(step, submission.written());
         var missing = String.join(", ", submission.work().missing());
@@ -94,9 +98,22 @@ record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra, List<O
             Stream.of("Missing or empty, and graded as not written: " + missing + ".").filter(any -> !missing.isEmpty()),
             note("No points for the finished code from `lab start --step`", given.and(finished)),
             note("Filled in by `lab start --step`, and changed since", given.and(finished.negate())),
-            note("Has our code, which the book's guided way prints", step -> key.isPrinted() && finished.test(step)),
-            key.percentOurs(submission.written()).map(percent -> percent + Grade.PERCENT_OURS).stream())
+            note("Has our code, which the book's guided way prints",
+                step -> key.isPrinted() && !leavesTaskToReader(tasksAround(step, tasks)) && finished.test(step)),
+            key.percentOurs(submission.written())
+                .map(percent -> (leavesTaskToReader(tasks) ? Grade.AROUND_TASKS : "") + percent + Grade.PERCENT_OURS).stream())
             .flatMap(notes -> notes).toList();
+    }
+
+    /** Returns the tasks of a step. A step without any only provides code for the lab's other tasks, so it gets those. */
+    private List<TaskResult> tasksAround(int step, List<TaskResult> tasks) {
+        var ofLab = tasks.stream().filter(task -> task.lab().equals(lab.lab())).toList();
+        var ofStep = ofLab.stream().filter(task -> task.step() == step).toList();
+        return ofStep.isEmpty() ? ofLab : ofStep;
+    }
+
+    private static boolean leavesTaskToReader(List<TaskResult> tasks) {
+        return tasks.stream().anyMatch(task -> task.state().isWrittenByReader() || task.state() == TaskResult.State.OPEN);
     }
 
     /** Collects signs of copied code. They cost no points, because code can be the same by chance; the instructor decides. */

@@ -1,5 +1,6 @@
 package brokerfromscratch.lab.classroom;
 
+import brokerfromscratch.lab.answers.Given;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.StarterFiles;
 import java.util.List;
@@ -21,9 +22,10 @@ record Submission(String file, Sender sender, CoverSheet sheet, CourseLab lab, W
      * @param written the sources that differ from the starters, by path below {@code src/main/java}
      * @param missing the names of the lab's files that were not sent
      * @param given   the steps that {@code lab start --step} has filled in with the finished code
+     * @param tasks   what {@code lab} gave for each task, as the sender claims; empty if there is no record
      */
-    record Work(Map<String, String> written, List<String> missing, List<Integer> given) {
-        static final Work NONE = new Work(Map.of(), List.of(), List.of());
+    record Work(Map<String, String> written, List<String> missing, List<Integer> given, Map<String, Given> tasks) {
+        static final Work NONE = new Work(Map.of(), List.of(), List.of(), Map.of());
     }
 
     static Submission rejected(String file, CoverSheet sheet, CourseLab lab, String why) {
@@ -49,9 +51,11 @@ record Submission(String file, Sender sender, CoverSheet sheet, CourseLab lab, W
         var replaced = written().keySet().stream().filter(path -> !both.get(path).equals(written().get(path)))
             .map(path -> SmallClone.twice(StarterFiles.simple(path), later.file)).toList();
         var missing = work.missing.stream().filter(later.work.missing::contains).toList();
+        var tasks = new TreeMap<>(work.tasks);
+        tasks.putAll(later.work.tasks);
         var otherName = sheet.name().isEmpty() || sheet.name().equals(later.sheet.name()) ? List.<String>of()
             : List.of("An earlier hand-in file has the name " + sheet.name() + ". Only the names in the last one count.");
-        return new Submission(file, sender, later.sheet, lab, new Work(both, missing, joined(given(), later.given())),
+        return new Submission(file, sender, later.sheet, lab, new Work(both, missing, joined(given(), later.given()), tasks),
             joined(notes, later.notes), null).withNotes(replaced).withNotes(otherName);
     }
 

@@ -73,6 +73,7 @@ final class SubmissionReader {
         var notes = new ArrayList<String>();
         var sheet = sheet(clone, notes);
         var progress = progress(clone, notes);
+        var tasks = sheet == CoverSheet.NONE ? progress.tasksGiven() : sheet.readTasksGiven(notes);
         var found = new ArrayList<Submission>();
         for (var project : labFolders()) {
             var lab = labOf(project, sheet, progress);
@@ -81,7 +82,7 @@ final class SubmissionReader {
             if (!written.isEmpty() || lab.lab().equals(sheet.lab())) {
                 var edition = sheet.edition() > 0 ? sheet.edition() : edition(theirs, progress, lab);
                 var given = sheet == CoverSheet.NONE ? progress.lab(lab.lab()).givenSteps() : sheet.given();
-                var work = new Submission.Work(written, missing(theirs, lab), given);
+                var work = new Submission.Work(written, missing(theirs, lab), given, tasks);
                 found.add(edition != lab.file().edition() ? Submission.rejected(file, sheet, lab, otherEdition(edition, lab))
                     : new Submission(file, Sender.NONE, sheet, lab, work, notes, null));
             }

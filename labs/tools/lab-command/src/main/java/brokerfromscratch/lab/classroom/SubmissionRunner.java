@@ -4,6 +4,7 @@ import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.WrongUse;
+import brokerfromscratch.lab.answers.Given;
 import brokerfromscratch.lab.check.CheckEngine;
 import brokerfromscratch.lab.check.CheckJob;
 import brokerfromscratch.lab.check.CheckResult;
@@ -11,7 +12,11 @@ import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.Problem;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.course.CourseLab;
+import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.StarterFiles;
+import brokerfromscratch.lab.course.TaskJudge;
+import brokerfromscratch.lab.course.TaskResult;
+import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,6 +57,11 @@ final class SubmissionRunner {
         }
     }
 
+    /** @param isDoubtful true if the quick tests could not finish */
+    record Tasks(List<TaskResult> results, boolean isDoubtful) {
+        static final Tasks NONE = new Tasks(List.of(), false);
+    }
+
     SubmissionRunner(Engines engines, Path work, Path saved) {
         this.engines = engines;
         this.work = work;
@@ -85,8 +95,8 @@ final class SubmissionRunner {
         var checks = TextFiles.sourcesIn(ours.checks());
         checks.putAll(extra);
         var inputs = List.of(sources, checks, only, ours.lab().toString(), TextFiles.sourcesIn(ours.finished()));
-        var file = saved.resolve(UUID.nameUUIDFromBytes(TextFiles.JSON.writeValueAsBytes(inputs)) + ".json");
-        var before = read(file);
+        var file = fileFor(inputs);
+        var before = read(file, Outcome.class).filter(outcome -> outcome.checks() != null && !outcome.isDoubtful());
         if (before.isPresent()) {
             return before.get();
         }
@@ -102,16 +112,38 @@ final class SubmissionRunner {
         }
     }
 
-    private static Optional<Outcome> read(Path file) {
+    /** @param given what {@code lab} gave for each task */
+    Tasks tasks(OwnBrokerLab lab, Map<String, String> sources, Map<String, Given> given) throws IOException {
+        var ours = lab.check();
+        var file = fileFor(List.of(lab.lab(), sources, given, lab.pieces().tasks().stream().map(Piece::id).toList(),
+            TextFiles.sourcesIn(ours.checks()), TextFiles.sourcesIn(ours.finished())));
+        var before = read(file, Tasks.class).filter(tasks -> tasks.results() != null && !tasks.isDoubtful());
+        if (before.isPresent()) {
+            return before.get();
+        }
+        var folder = Files.createTempDirectory(work, "tasks");
         try {
-            return Optional.ofNullable(TextFiles.JSON.readValue(file.toFile(), Outcome.class))
-                .filter(outcome -> outcome.checks() != null && !outcome.isDoubtful());
+            var judge = new TaskJudge(lab, TextFiles.writeAll(folder.resolve("sent"), sources), given, folder);
+            var hasFinished = judge.test();
+            return save(new Tasks(judge.results(), !hasFinished), file);
+        } finally {
+            Folders.deleteIfPossible(folder);
+        }
+    }
+
+    private Path fileFor(List<?> inputs) throws IOException {
+        return saved.resolve(UUID.nameUUIDFromBytes(TextFiles.JSON.writeValueAsBytes(inputs)) + ".json");
+    }
+
+    private static <T> Optional<T> read(Path file, Class<T> type) {
+        try {
+            return Optional.ofNullable(TextFiles.JSON.readValue(file.toFile(), type));
         } catch (IOException missingOrDamaged) {
             return Optional.empty();
         }
     }
 
-    private Outcome save(Outcome outcome, Path file) throws IOException {
+    private <T> T save(T outcome, Path file) throws IOException {
         if (isStopped) {
             throw new NotJudged("the run was interrupted");
         }

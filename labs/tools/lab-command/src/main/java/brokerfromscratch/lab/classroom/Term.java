@@ -65,7 +65,7 @@ final class Term {
      * row. The others get their own rows, because they may be from a namesake.
      */
     private void addRows(List<Grade> ofOneName) {
-        var best = Collections.max(ofOneName, Comparator.comparingInt(Grade::rank));
+        var best = Collections.max(ofOneName, Grade.BY_MERIT);
         var shown = ofOneName.stream().filter(grade -> grade == best || !isSamePerson(grade, best)).toList();
         var isUncertain = shown.stream().map(grade -> grade.origin().hash()).distinct().count() > 1
             && !people.of(best.origin()).isKnown();
@@ -86,7 +86,8 @@ final class Term {
 
     private static Stream<String> alsoSent(Grade other, Grade best) {
         return other.origin().hash().equals(best.origin().hash()) ? Stream.empty()
-            : Stream.of("Also sent: %s (%s).".formatted(other.origin().file(), other.result()));
+            : Stream.of("Also sent: %s (%s%s).".formatted(other.origin().file(), other.result(),
+                other.taskScore().map(score -> "; " + score.inWords() + " tasks solved").orElse("")));
     }
 
     private Stream<String> ofOrigin(Grade.Origin origin) {
@@ -141,10 +142,10 @@ final class Term {
         return byPerson.getOrDefault(person, List.of());
     }
 
-    /** Returns the row of a person that counts in a lab: the one with the most points, and then the fewest people. */
+    /** Returns the row of a person that counts in a lab: the best one, and then that with the fewest people. */
     Optional<Row> counted(String person, String lab) {
         return rowsOf(person).stream().filter(row -> row.grade.lab().equals(lab))
-            .max(Comparator.comparingInt((Row row) -> row.grade.rank()).thenComparingInt(row -> -row.people.size()));
+            .max(Comparator.comparing(Row::grade, Grade.BY_MERIT).thenComparingInt(row -> -row.people.size()));
     }
 
     int points(String person) {

@@ -1,0 +1,107 @@
+package brokerfromscratch.lab.classroom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import brokerfromscratch.lab.answers.Given;
+import brokerfromscratch.lab.course.TaskResult;
+import brokerfromscratch.lab.course.TaskResult.State;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("The scores by task")
+class TaskTableTest {
+    @TempDir
+    private Path out;
+
+    @Test
+    @DisplayName("have the rows of grades.csv across runs, and keep a name from becoming a formula")
+    void rows() throws IOException {
+        new GradeBook(out, lab -> List.of()).use(RosterFile.read(Files.writeString(out.resolve("class.csv"), "Name\nA\nB\nC\n")));
+        run(grade("A & B", "week 1", State.SOLVED, State.OPEN));
+        run(grade("=D", "week 2", State.FILLED_IN_BY_US, State.NOT_TESTED));
+
+        assertThat(out.resolve("tasks.csv")).content().startsWith("\ufeffname,file,handed in,lab,status,solved,tasks,"
+            + "solved so far,tasks so far,33-original,33-is-enough,33-original state,33-is-enough state,remarks,notes\r\n")
+            .containsPattern("\"A & B\",.*,1,2,1,2,1,0,\"solved\",\"open\"").containsPattern("\"C\",.*\"missing\",,,,,,,,,")
+            .containsPattern("\"'=D\",.*,0,2,0,2,0,,\"filled in by us\",\"not tested\"");
+        assertThat(out.resolve("grades.html")).content().contains("Sequences.originalOf<small>1 solved", "filled in by us");
+        assertThat(out.resolve("feedback/feedback-B.html")).content().containsSubsequence("solved", "Sequences.originalOf")
+            .doesNotContain("filled in by us");
+    }
+
+    @Test
+    @DisplayName("decide between two hand-ins with the same points")
+    void tie() throws IOException {
+        run(grade("astudent_11_901_x.zip", "week 1", State.FAILING, State.OPEN));
+        var term = run(grade("astudent_11_902_x.zip", "week 2", State.SOLVED, State.OPEN));
+
+        assertThat(term.rows()).singleElement().satisfies(row -> {
+            assertThat(row.grade().taskScore().orElseThrow().points()).isEqualTo(1);
+            assertThat(row.notes()).contains("3 of 35; 0 of 2 tasks solved");
+        });
+    }
+
+    @Test
+    @DisplayName("are read from a grade book, in which older rows have none")
+    void sample() throws IOException {
+        var row = """
+            {"origin": {"folder": "/w", "file": "%s", "name": "%<s", "signed": "", "time": "", "hash": "h",
+                        "sender": {"platform": "NONE", "name": "", "id": "", "late": false}},
+             "lab": "33-a", "state": "INCOMPLETE", "scores": {"1": {"title": "One", "points": 3, "maxPoints": 5}},
+             "failures": [], "notes": [], "copies": {"notes": [], "fingerprints": {}}%s}""";
+        TextFiles.write(out.resolve("book/33-a.json"), "{\"schema\": 1, \"grades\": [%s, %s]}".formatted(row.formatted("Old", ""),
+            row.formatted("New", """
+                , "tasks": [{"id": "33-original", "step": 3, "method": "Sequences.originalOf", "state": "FAILING",
+                             "remark": "fails <this>"}]""")));
+        run();
+
+        assertThat(out.resolve("tasks.csv")).content().containsPattern("\"New\",.*,0,1,0,1,0,\"failing\"")
+            .containsPattern("\"Old\",.*\"incomplete\",,,,,,,");
+        assertThat(out.resolve("grades.html")).content().contains("fails &lt;this&gt;", "grade it again");
+    }
+
+    @Test
+    @DisplayName("use what is valid of a hand-in's record, and the hand-in keeps its name")
+    void record() throws IOException {
+        var notes = new ArrayList<String>();
+        assertThat(sheet("").readTasksGiven(notes)).isEmpty();
+        assertThat(sheet(", \"tasksGiven\": {\"33-original\": \"STUB\", \"33-is-enough\": \"ANSWER\"}").readTasksGiven(notes))
+            .isEqualTo(Map.of("33-original", Given.STUB, "33-is-enough", Given.ANSWER));
+        assertThat(notes).isEmpty();
+
+        assertThat(sheet(", \"tasksGiven\": [1], \"tasks\": 7").readTasksGiven(notes)).isEmpty();
+        assertThat(sheet(", \"tasksGiven\": {\"33-original\": \"STUB\", \"a\": null, \"b\": {}}").readTasksGiven(notes))
+            .containsOnlyKeys("33-original");
+        assertThat(notes).hasSize(2);
+    }
+
+    private static CoverSheet sheet(String more) throws IOException {
+        var sheet = TextFiles.JSON.readValue("{\"schema\": 1, \"name\": \"A\", \"lab\": \"33\"" + more + "}", CoverSheet.class);
+        assertThat(sheet.name()).isEqualTo("A");
+        return sheet;
+    }
+
+    private Term run(Grade... grades) throws IOException {
+        var term = new GradeBook(out, lab -> List.of()).save(List.of(grades));
+        var feedback = new Feedback(term);
+        new GradeTable(term, feedback).writeTo(out);
+        feedback.writeTo(out);
+        return term;
+    }
+
+    private static Grade grade(String file, String folder, State original, State isEnough) {
+        var sender = Sender.of(file);
+        var name = sender.map(Sender::name).orElse(file);
+        var origin = new Grade.Origin(folder, file, sender.orElse(Sender.NONE), name, sender.isEmpty() ? name : "", "", folder);
+        return new Grade(origin, "33-a", Grade.State.INCOMPLETE, Map.of(1, new Grade.Score("One", 3, 35)), List.of(), List.of(),
+            List.of(), Grade.Copies.NONE, List.of(new TaskResult("33-original", 3, "Sequences.originalOf", original, ""),
+                new TaskResult("33-is-enough", 4, "ReadRequests.isEnough", isEnough, "")));
+    }
+}
