@@ -17,11 +17,14 @@ import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.ReaderFiles;
 import brokerfromscratch.lab.course.Route;
+import brokerfromscratch.lab.course.TaskJudge;
+import brokerfromscratch.lab.course.TaskResult;
 import brokerfromscratch.lab.publish.Readme.Section;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -153,7 +156,8 @@ public final class Portfolio {
         var isGreen = report.isCoreGreen() && !report.isMomentRed();
         context.terminal().say("  %s%s", Readme.result(report).replaceAll("^\\W+", ""),
             isGreen ? "" : ". For details: " + LearnerContext.type("check", job.lab().lab()));
-        var origin = new SolutionUse(work, context.progress());
+        var origin = new SolutionUse(work, context.progress(),
+            work.lab() instanceof OwnBrokerLab own ? tasks(own, work, job.sources(), scratch.resolve("tasks")) : List.of());
         if (work.lab() instanceof LayerLab lab) {
             var picture = report.problem() != null ? Optional.<ScriptRecorder.Picture>empty()
                 : filming.of(lab, job.sources(), step -> report.isGreen(step) && origin.isLearners(step));
@@ -162,6 +166,20 @@ public final class Portfolio {
         var exam = job.lab().lab().equals(ExamRun.LAB) && report.isCoreGreen() ? ExamResult.of(job, scratch, context)
             : ExamResult.NOT_RUN;
         return new Section(work, report, origin, exam.picture(), Optional.of(exam));
+    }
+
+    /** The progress describes the clone's files, so it doesn't count for a file that differs in the published folder. */
+    private List<TaskResult> tasks(OwnBrokerLab lab, LabSnapshot work, Path sources, Path scratch) throws IOException {
+        var inClone = projects.containsKey(lab) ? work : LabSnapshot.read(lab, lab.sourceRoot());
+        var given = new TreeMap<>(context.progress().tasksGiven());
+        lab.pieces().tasks().stream()
+            .filter(task -> !Arrays.equals(work.sources().get(task.path()), inClone.sources().get(task.path())))
+            .forEach(task -> given.remove(task.id()));
+        var judge = new TaskJudge(lab, sources, given, scratch);
+        if (!judge.test()) {
+            throw new NotJudged("nothing was written: the tests of the tasks did not finish. Is the computer busy?");
+        }
+        return judge.results();
     }
 
     private void write(List<Section> sections, String name) throws IOException {

@@ -8,6 +8,7 @@ import brokerfromscratch.lab.check.CheckResult;
 import brokerfromscratch.lab.check.LabReport;
 import brokerfromscratch.lab.check.Status;
 import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.TaskResult;
 import brokerfromscratch.lab.publish.ScriptRecorder.Picture;
 import brokerfromscratch.lab.steps.LabFile;
 import java.time.LocalDate;
@@ -93,12 +94,13 @@ final class Readme {
     private void overview(List<Section> sections) {
         page.line("| Lab | Subject | Checks |\n|---|---|---|");
         for (var section : sections) {
-            var hasRemark = section.work().isOwnBroker() && !section.origin().ofProject(course).isEmpty()
-                || section.report().lab().steps().stream().anyMatch(step -> !section.origin().ofStep(step.number()).isEmpty());
+            var hasAuthors = section.work().isOwnBroker() && !section.origin().ofProject(course).isEmpty();
+            var hasRemark = section.report().lab().steps().stream()
+                .anyMatch(step -> !section.origin().ofStep(step.number()).isEmpty());
             page.line("| [%s](%s) | %s | %s%s |".formatted(escaped(heading(section)),
                 LabSnapshot.placeOf(section.work().lab()),
                 mine(section.report().lab().learn()), result(section.report()),
-                hasRemark ? "; see the remarks on the course's solution" : ""));
+                hasAuthors ? "; see below who wrote what" : hasRemark ? "; see the remarks on the course's solution" : ""));
         }
         page.line("");
     }
@@ -128,6 +130,7 @@ final class Readme {
             moment(section.report());
         }
         if (section.work().isOwnBroker()) {
+            tasks(section.origin().tasks());
             howToRun(lab.lab());
         }
     }
@@ -176,6 +179,28 @@ final class Readme {
             page.paragraph("**All together.** %s From the output of that run:", mine(report.lab().moment()));
             printed(lines);
         }
+    }
+
+    private void tasks(List<TaskResult> tasks) {
+        if (tasks.isEmpty()) {
+            return;
+        }
+        page.paragraph("### The tasks");
+        page.paragraph("A task is one method. It is solved if I wrote it and it passes its own tests, in which the course's "
+            + "answers stand in for other open or failing tasks.");
+        page.line("| Lab | Method | State |\n|---|---|---|");
+        tasks.forEach(task -> page.line("| %s | `%s` | %s |".formatted(task.lab(), task.method(), stateOf(task))));
+        page.line("");
+    }
+
+    private static String stateOf(TaskResult task) {
+        var remark = task.remark().isEmpty() ? "" : " (" + escaped(task.remark()) + ")";
+        return switch (task.state()) {
+            case SOLVED -> ALL_PASSED + "solved" + remark;
+            case FILLED_IN_BY_US -> "filled in by the course" + remark;
+            case FAILING -> task.state().inWords();
+            case OPEN, NOT_TESTED, NOT_FOUND -> task.state().inWords() + remark;
+        };
     }
 
     private void howToRun(String lab) {

@@ -3,6 +3,7 @@ package brokerfromscratch.lab.publish;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.course.TaskResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,11 +13,19 @@ final class SolutionUse {
     private final LabSnapshot work;
     private final Progress progress;
     private final Map<String, String> written;
+    private final List<TaskResult> tasks;
 
-    SolutionUse(LabSnapshot work, Progress progress) {
+    /** @param tasks empty outside Part VIII */
+    SolutionUse(LabSnapshot work, Progress progress, List<TaskResult> tasks) {
+        this.tasks = TaskResult.count(tasks, TaskResult.State.NOT_FOUND) == tasks.size() ? List.of() : tasks;
         this.work = work;
         this.progress = progress;
         this.written = work.written();
+    }
+
+    /** Returns the results of the tasks, or none for a design without them. */
+    List<TaskResult> tasks() {
+        return tasks;
     }
 
     /** False if the learner has not begun this step, or has left it as {@code lab start --step} has filled it in. */
@@ -39,11 +48,18 @@ final class SolutionUse {
     /** Returns sentences about Part VIII's project. Typing the book's guided way is one of two ways to build it. */
     List<String> ofProject(Course course) {
         var sentences = new ArrayList<String>();
-        work.lab().answerKey().percentOurs(written).ifPresent(percent -> sentences.add(percent
-            + "% of its longer lines are also in the course's broker, which the book builds with its reader, line by line."));
-        var taken = course.ownBrokerLabs().stream().map(CourseLab::lab).filter(lab -> progress.lab(lab).wasOursTaken()).toList();
+        var mine = tasks.stream().filter(task -> task.state().isWrittenByReader()).count();
+        if (mine > 0) {
+            sentences.add("The course leaves its main rules to the reader as tasks. I wrote %d of the %d that are listed below."
+                .formatted(mine, tasks.size()));
+        }
+        work.lab().answerKey().percentOurs(written).ifPresent(percent -> sentences.add(mine > 0
+            ? "The course provides the code around them, so " + percent + "% of the longer lines are also in its broker."
+            : percent + "% of its longer lines are also in the course's broker, which the book builds with its reader, line by "
+                + "line."));
+        var taken = course.ownBrokerLabs().stream().map(CourseLab::lab).filter(this::gotFinishedCode).toList();
         if (!taken.isEmpty()) {
-            sentences.add("In %s, I took finished files from the course.".formatted(Course.inWords(taken)));
+            sentences.add("In %s, I got finished code from the course.".formatted(Course.inWords(taken)));
         }
         var shown = course.ownBrokerLabs().stream().filter(lab -> lab.exists() && lab.file().steps().stream()
             .anyMatch(step -> progress.lab(lab.lab()).wasSolutionShown(step.number()))).map(lab -> "lab " + lab.lab()).toList();
@@ -51,5 +67,12 @@ final class SolutionUse {
             sentences.add("I have seen the course's solution of steps in %s.".formatted(String.join(", ", shown)));
         }
         return sentences;
+    }
+
+    /** Release 9 also saved the code around the tasks as taken, so that entry says nothing about a lab with unfilled tasks. */
+    private boolean gotFinishedCode(String lab) {
+        var states = tasks.stream().filter(task -> task.lab().equals(lab)).map(TaskResult::state).toList();
+        return progress.lab(lab).wasOursTaken() && states.stream().noneMatch(TaskResult.State::isWrittenByReader)
+            && (states.contains(TaskResult.State.FILLED_IN_BY_US) || !states.contains(TaskResult.State.OPEN));
     }
 }

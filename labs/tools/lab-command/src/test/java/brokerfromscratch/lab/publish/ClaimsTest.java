@@ -7,6 +7,7 @@ import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.Progress;
+import brokerfromscratch.lab.course.TaskResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,16 +55,21 @@ class ClaimsTest {
     }
 
     @Test
-    @DisplayName("says how much of a small broker is the book's, and whether files were taken instead of typed")
+    @DisplayName("says how much of a small broker is the book's, and mentions finished code only where no task was answered")
     void guided() throws IOException {
         var course = Course.of(new Repository(Path.of("../../..")));
         var lab = course.ownBrokerLabs().get(0);
         var work = LabSnapshot.read(lab, lab.oursAfter(1).writeTo(folder.resolve("typed")));
-        var use = new SolutionUse(work, Progress.of(new Repository(folder)));
+        var use = new SolutionUse(work, Progress.of(new Repository(folder)), List.of());
         assertThat(use.ofProject(course)).singleElement().asString().contains("100%", "the book builds");
 
         Folders.write(folder.resolve(".lab/progress.json"), "{\"labs\": {\"31\": {\"taken\": true}}}");
-        assertThat(use.ofProject(course)).contains("In lab 31, I took finished files from the course.");
+        assertThat(use.ofProject(course)).contains("In lab 31, I got finished code from the course.");
+
+        var solved = new TaskResult("31-validate", 3, "Topics.validate", TaskResult.State.SOLVED, "");
+        var withAnswer = new SolutionUse(work, Progress.of(new Repository(folder)), List.of(solved));
+        assertThat(String.join(" ", withAnswer.ofProject(course))).contains("I wrote 1 of the 1", "provides the code around them")
+            .doesNotContain("finished");
     }
 
     @Test
