@@ -5,12 +5,12 @@ import minibroker.metadata.MetadataRecordCodec;
 import minibroker.reassignment.ReassignmentRecord;
 
 /** The kinds of metadata records of all layers. Their numbers are on disk, so they never change. */
-final class MetadataRecords {
+public final class MetadataRecords {
     private MetadataRecords() {
     }
 
     /** Returns the codec for all of them. Later layers register theirs here. */
-    static MetadataRecordCodec codec() {
+    public static MetadataRecordCodec codec() {
         return Security.withRecords(new MetadataRecordCodec()).with(15, ProducerIdsRecord.class)
                 .with(30, ReassignmentRecord.class).with(31, ReassignmentRecord.Ended.class);
     }

@@ -37,6 +37,9 @@ import org.slf4j.LoggerFactory;
  * Any thread may call it.
  */
 public final class LinkedCluster implements Cluster, TestCluster {
+    /** The requests between brokers that {@link #observeElections} shows. */
+    public static final Set<ApiKeys> ELECTION = Set.of(ApiKeys.VOTE, ApiKeys.BEGIN_QUORUM_EPOCH);
+
     private static final Logger LOG = LoggerFactory.getLogger("minibroker.testing");
     private static final List<Listener> BETWEEN_BROKERS = List.of(Listener.QUORUM, Listener.BROKERS);
     private static final Duration ELECTION_POLL = Duration.ofMillis(25);
@@ -48,6 +51,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
     private final TopicNames topicNames = new TopicNames(this);
     private final List<Rule> rules = new CopyOnWriteArrayList<>();
     private final List<Observer> observers = new CopyOnWriteArrayList<>();
+    private final List<Observer> electionObservers = new CopyOnWriteArrayList<>();
     private final Set<Integer> paused = ConcurrentHashMap.newKeySet();
     private final Set<Integer> down = ConcurrentHashMap.newKeySet();
     private final Thread atExit = new Thread(this::end, "close a cluster");
@@ -64,7 +68,7 @@ public final class LinkedCluster implements Cluster, TestCluster {
                 .flatMap(id -> IntStream.of(0, BrokerCluster.port(port, id))).boxed().toList());
         if (isInThisJvm && plan.size() > 1) {
             BETWEEN_BROKERS.forEach(listener ->
-                plan.link(listener, id -> new PeerTap(sender -> cuts.isBetween(sender, id))));
+                plan.link(listener, id -> new PeerTap(id, sender -> cuts.isBetween(sender, id), electionObservers)));
         } else if (access.hasLogins()) {
             plan.link(Listener.BROKERS);
         }
@@ -425,6 +429,12 @@ public final class LinkedCluster implements Cluster, TestCluster {
     public Runnable observe(Observer observer) {
         observers.add(observer);
         return () -> observers.remove(observer);
+    }
+
+    /** Does the same for the requests that elect a controller. It sees them only between brokers in this JVM. */
+    public Runnable observeElections(Observer observer) {
+        electionObservers.add(observer);
+        return () -> electionObservers.remove(observer);
     }
 
     /** Returns this id if the cluster has such a broker. */

@@ -46,6 +46,7 @@ public final class TracePrinter implements Observer {
     private final Consumer<String> out;
     private final Set<Call> printed = Collections.newSetFromMap(new WeakHashMap<>());       // some never get a response
     private final Map<String, String> lastCommits = new HashMap<>();                        // in words, by client id
+    private final Map<String, String> lastOfElection = new HashMap<>();                     // in words, by ends and direction
     private Set<String> hidden = Set.of();
     private Call last;                                                                      // of the last line
 
@@ -72,18 +73,19 @@ public final class TracePrinter implements Observer {
 
     @Override
     public synchronized void response(Call call, AbstractResponse response) {
-        if (isWanted(call) && (printed.contains(call) || isNews(response))) {
+        var isNews = isOfElection(call) ? !isRepeated(call, '<', RequestWords.ofResponse(response)) : isNews(response);
+        if (isWanted(call) && (printed.contains(call) || isNews)) {
             printRequest(call);
             print(call, '<', RequestWords.ofResponse(response));
             if (call.header().apiKey() == ApiKeys.OFFSET_COMMIT) {
-                lastCommits.put(client(call), isNews(response) ? "" : RequestWords.ofRequest(call.request().data()));
+                lastCommits.put(client(call), isNews ? "" : RequestWords.ofRequest(call.request().data()));
             }
         }
     }
 
     @Override
     public synchronized void fault(Call call, String what) {
-        if (isWanted(call)) {
+        if (isWanted(call) && (printed.contains(call) || !isOfElection(call))) {
             printRequest(call);
             print(call, '!', what);
         }
@@ -97,7 +99,9 @@ public final class TracePrinter implements Observer {
 
     private boolean isRoutine(Call call) {
         var kind = call.header().apiKey();
-        if (always.contains(kind)) {
+        if (isOfElection(call)) {                         // a node without a majority asks again for as long as it runs
+            return isRepeated(call, '>', RequestWords.ofRequest(call.request().data()));
+        } else if (always.contains(kind)) {
             return false;
         } else if (kind == ApiKeys.OFFSET_COMMIT) {       // automatic commits repeat the same offsets
             return RequestWords.ofRequest(call.request().data()).equals(lastCommits.get(client(call)));
@@ -110,6 +114,15 @@ public final class TracePrinter implements Observer {
             return fetch.data().topics().isEmpty();       // it acknowledges nothing, and its session stays as it is
         }
         return ROUTINE.contains(kind);
+    }
+
+    private static boolean isOfElection(Call call) {
+        return LinkedCluster.ELECTION.contains(call.header().apiKey());
+    }
+
+    /** Returns true if the last such message between these two brokers had the same words. */
+    private boolean isRepeated(Call call, char direction, String words) {
+        return words.equals(lastOfElection.put(client(call) + direction + call.broker() + call.header().apiKey(), words));
     }
 
     private static boolean isNews(AbstractResponse response) {

@@ -8,8 +8,10 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.BeginQuorumEpochRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -23,6 +25,8 @@ import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.VoteRequestData;
+import org.apache.kafka.common.message.VoteResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -53,7 +57,14 @@ public final class RequestWords {
         if (request instanceof MetadataRequestData metadata) {
             return wantedTopics(metadata);
         } else if (request instanceof CreateTopicsRequestData create) {
-            return list(create.topics(), topic -> topic.name() + " with " + topic.numPartitions() + " partitions");
+            return list(create.topics(), topic -> topic.name() + " with " + topic.numPartitions()
+                + (topic.numPartitions() == 1 ? " partition" : " partitions"));
+        } else if (request instanceof DeleteTopicsRequestData delete) {                 // a version has one of the two
+            return String.join("; ", delete.topicNames()) + list(delete.topics(), topic -> name(topic.name(), topic.topicId()));
+        } else if (request instanceof VoteRequestData vote) {
+            return QuorumWords.candidacy(vote) + ", " + QuorumWords.logEnd(vote);
+        } else if (request instanceof BeginQuorumEpochRequestData begin) {
+            return "epoch " + QuorumWords.announcement(begin);
         } else if (request instanceof ProduceRequestData produce) {
             return "acks=" + produce.acks() + ", " + list(produce.topicData(), topic -> list(topic.partitionData(),
                 each -> name(topic.name(), topic.topicId(), each.index()) + ": "
@@ -109,6 +120,8 @@ public final class RequestWords {
         } else if (data instanceof DescribeQuorumResponseData quorum) {
             return list(quorum.topics(), topic -> list(topic.partitions(),
                 each -> (each.leaderId() < 0 ? "no leader" : "leader " + each.leaderId()) + " in term " + each.leaderEpoch()));
+        } else if (data instanceof VoteResponseData vote) {
+            return QuorumWords.answer(vote);
         }
         return CoordinatorWords.ofSuccess(data);
     }

@@ -88,13 +88,10 @@ final class MessageWords {
             return news.isEmpty() ? "as before" : news;
         }
         if (body instanceof VoteRequest vote) {
-            var asked = vote.data().topics().get(0).partitions().get(0);
-            return "for %d in epoch %d%s".formatted(asked.replicaId(), asked.replicaEpoch(),
-                asked.preVote() ? "? (pre-vote)" : "");
+            return QuorumWords.candidacy(vote.data());
         }
         if (body instanceof BeginQuorumEpochRequest begin) {
-            var told = begin.data().topics().get(0).partitions().get(0);
-            return "%d: %d leads".formatted(told.leaderEpoch(), told.leaderId());
+            return QuorumWords.announcement(begin.data());
         }
         return RequestWords.ofRequest(body.data());
     }
@@ -113,9 +110,7 @@ final class MessageWords {
             return RequestWords.ofResponse(body);
         }
         if (body instanceof VoteResponse vote && vote.data().errorCode() == 0) {
-            var answer = vote.data().topics().get(0).partitions().get(0);
-            return (answer.voteGranted() ? "yes" : "no") + ", epoch " + answer.leaderEpoch()
-                + (answer.leaderId() < 0 ? "" : ", " + answer.leaderId() + " leads");
+            return QuorumWords.answer(vote.data());
         }
         var errors = RequestWords.errors(body);
         return header.apiKey() + ": " + (errors.isEmpty() ? "done" : RequestWords.list(errors, Errors::name));
