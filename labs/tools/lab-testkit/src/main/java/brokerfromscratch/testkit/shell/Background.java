@@ -44,7 +44,7 @@ final class Background {
     }
 
     private void awaitGroup(String group) {
-        OwnBroker.prepareFor(ApiKeys.METADATA);
+        Needs.TOPICS.check();
         var own = members.stream().filter(member -> member.group().equals(group)).toList();
         if (own.size() > 1 && LaterFeature.SEVERAL_MEMBERS.isMissing() && !OwnBroker.offers(ApiKeys.DESCRIBE_GROUPS)) {
             events.add(LaterFeature.SEVERAL_MEMBERS.inWords());

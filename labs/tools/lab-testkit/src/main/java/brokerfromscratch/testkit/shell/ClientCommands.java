@@ -13,7 +13,6 @@ import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.internals.Topic;
-import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
  * The commands of JShell that start Kafka's own clients. They have Kafka's defaults, and strings as keys and values. Each setting
@@ -21,7 +20,6 @@ import org.apache.kafka.common.protocol.ApiKeys;
  */
 public final class ClientCommands {
     private static final String STRATEGY = "partition.assignment.strategy";
-    private static final int FIRST_STATIC_JOIN_VERSION = 5;
 
     private ClientCommands() {}
 
@@ -33,8 +31,7 @@ public final class ClientCommands {
 
     /** Returns a new producer after {@code initTransactions} and {@code beginTransaction}. */
     public static KafkaProducer<String, String> transaction(String transactionalId, String... settings) {
-        return Command.call(() -> {
-            OwnBroker.require(ApiKeys.END_TXN);
+        return Command.call(Needs.TRANSACTION, () -> {
             if (Settings.looksLikeOne(transactionalId)) {
                 Screen.say("\"%s\" is used as the transactional.id; settings come after the id", transactionalId);
             }
@@ -67,8 +64,7 @@ public final class ClientCommands {
 
     /** Returns a new consumer for a share group, which you poll yourself. */
     public static KafkaShareConsumer<String, String> shareConsumer(String... settings) {
-        Command.run(() -> OwnBroker.require(ApiKeys.SHARE_FETCH));
-        return Command.call(() -> ShellCommands.background()
+        return Command.call(Needs.SHARE_CONSUMER, () -> ShellCommands.background()
             .own(new KafkaShareConsumer<String, String>(Settings.ofConsumer(settings)), worker -> worker.close(Duration.ZERO)));
     }
 
@@ -87,7 +83,7 @@ public final class ClientCommands {
      * @param topics separated by commas
      */
     public static GroupConsumer member(String name, String group, String topics, String... settings) {
-        return Command.call(() -> startMember(name, group, topics, settings));
+        return Command.call(Needs.MEMBER, () -> startMember(name, group, topics, settings));
     }
 
     private static GroupConsumer startMember(String name, String group, String topics, String... settings) {
@@ -95,11 +91,11 @@ public final class ClientCommands {
         var subscription = List.of(topics.strip().split("\\s*,\\s*"));
         subscription.forEach(Topic::validate);
         var all = Settings.ofConsumer(settings);
-        var hasNewProtocol = "consumer".equalsIgnoreCase((String) all.get("group.protocol"));
-        OwnBroker.prepareFor(ApiKeys.FIND_COORDINATOR, hasNewProtocol ? ApiKeys.CONSUMER_GROUP_HEARTBEAT : ApiKeys.JOIN_GROUP,
-            ApiKeys.SYNC_GROUP, ApiKeys.OFFSET_FETCH);
-        if (all.containsKey("group.instance.id") && OwnBroker.highestVersion(ApiKeys.JOIN_GROUP) < FIRST_STATIC_JOIN_VERSION) {
-            OwnBroker.requireLarge("a static member needs JoinGroup in version " + FIRST_STATIC_JOIN_VERSION);
+        if ("consumer".equalsIgnoreCase((String) all.get("group.protocol"))) {
+            Needs.MEMBER_WITH_NEW_PROTOCOL.check();
+        }
+        if (all.containsKey("group.instance.id")) {
+            Needs.MEMBER_WITH_INSTANCE_ID.check();
         }
         all.putIfAbsent("client.id", name);
         all.putIfAbsent("group.id", group);

@@ -74,6 +74,9 @@ final class ClusterView {
         var notes = new ArrayList<>(faults());
         if (OwnBroker.isInUse() && ShellCommands.cluster().brokerIds().size() > 1) {
             notes.add("the small broker commits with a majority, so a node that it calls in sync may still be behind");
+            if (Journals.canBeShown()) {
+                notes.add("these offsets count only committed records; journal() shows the others, too");
+            }
         }
         return notes;
     }
@@ -89,7 +92,13 @@ final class ClusterView {
 
     static void requireMajority() {
         if (!hasMajority()) {
-            throw new IllegalStateException("no leader can be elected: " + Screen.list(faults()));
+            throw new Refusal("no leader can be elected: " + Screen.list(faults()));
+        }
+    }
+
+    static void requireAnyBroker() {
+        if (healthy().isEmpty()) {
+            throw new Refusal("no broker answers: " + Screen.list(faults()));
         }
     }
 
@@ -103,7 +112,7 @@ final class ClusterView {
         return Integer.parseInt(ShellCommands.address(brokerId).replaceFirst(".*:", ""));
     }
 
-    private static DirectRequests direct() {
+    static DirectRequests direct() {
         return ShellCommands.cluster() instanceof LinkedCluster linked ? linked.direct()
             : new DirectRequests(ShellCommands.cluster().brokerIds(), ClusterView::port, null);
     }
@@ -174,8 +183,11 @@ final class ClusterView {
     }
 
     static String noSuchTopic(String topic) {
-        if (OwnBroker.isInUse() && Topic.isInternal(topic)) {
-            return "there is no topic " + topic + ": the small broker has no internal topics";
+        if (OwnBroker.isInUse() && (Topic.isInternal(topic) || isMetadataLog(topic))) {
+            return "there is no topic " + topic + ": the small broker has no internal topics"
+                + (Journals.canBeShown() ? "; journal() shows what it stores" : "");
+        } else if (isMetadataLog(topic)) {
+            return topic + " is the controller's log, not a topic for clients; see log(\"" + topic + "\") and quorum()";
         } else if (topic.equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME)) {
             return "only Apache Kafka has " + topic + "; our broker keeps that state in " + Topic.GROUP_METADATA_TOPIC_NAME;
         } else if (Topic.isInternal(topic)) {
@@ -183,6 +195,16 @@ final class ClusterView {
         }
         var others = healthy().isEmpty() ? Set.of() : topics();
         return "there is no topic " + topic + (others.isEmpty() ? "" : ", only " + Screen.list(others));
+    }
+
+    static boolean isMetadataLog(String topic) {
+        return topic.equals(Topic.CLUSTER_METADATA_TOPIC_NAME);
+    }
+
+    static void rejectMetadataLog(String topic) {
+        if (isMetadataLog(topic)) {
+            throw new Refusal(noSuchTopic(topic));
+        }
     }
 
     /** Waits until each healthy broker knows this many partitions of a topic. */
@@ -193,6 +215,9 @@ final class ClusterView {
 
     /** Returns the leader of a partition if that is healthy. */
     static Optional<Integer> leader(TopicPartition partition) {
+        if (isMetadataLog(partition.topic())) {
+            return Quorum.leader().map(Quorum.View::node);
+        }
         return healthy().isEmpty() ? Optional.empty() : partitions(partition.topic()).stream()
             .filter(each -> each.partitionIndex() == partition.partition())
             .map(MetadataResponsePartition::leaderId).filter(healthy()::contains).findFirst();
@@ -200,6 +225,10 @@ final class ClusterView {
 
     /** Waits until the controller has replaced each leader of a topic that has a fault, or has found no successor. */
     static void awaitElections(String topic) {
+        if (isMetadataLog(topic)) {
+            Wait.upTo(Wait.LIMIT, () -> Wait.unless(!hasMajority() || Quorum.leader().isPresent(), "a new controller"));
+            return;
+        }
         Wait.upTo(Wait.LIMIT, () -> Wait.unless(!hasMajority() || partitions(topic).stream().allMatch(each ->
             healthy().contains(each.leaderId()) || each.leaderId() < 0 && Collections.disjoint(each.isrNodes(), healthy())),
             "a new leader of " + topic));
@@ -282,7 +311,7 @@ final class ClusterView {
             }
         }
         if (answers.isEmpty()) {
-            throw new IllegalStateException("no broker answers: " + Screen.list(failures));
+            throw new Refusal("no broker answers: " + Screen.list(failures));
         }
         return answers.stream().flatMap(List::stream).toList();
     }

@@ -47,6 +47,17 @@ final class Command<T> {
         execute(withoutResult(action), true);
     }
 
+    static <T, E extends Exception> T call(Needs needs, Question<T, E> question) throws E {
+        return call(() -> {
+            needs.check();
+            return question.answer();
+        });
+    }
+
+    static <E extends Exception> void run(Needs needs, Action<E> action) throws E {
+        call(needs, withoutResult(action));
+    }
+
     /** Runs an action that must not stay half done, such as the start of a broker. Ctrl-C takes effect after it. */
     static <E extends Exception> void runToEnd(Action<E> action) throws E {
         execute(withoutResult(action), false);

@@ -97,7 +97,7 @@ record DiskLog(List<Segment> segments) {
 
     /** Returns true if a replica's folder is left from a deleted topic, because its broker has not learned of that yet. */
     static boolean isOfDeletedTopic(int brokerId, TopicPartition partition) {
-        if (ClusterView.healthy().isEmpty()) {
+        if (ClusterView.healthy().isEmpty() || ClusterView.isMetadataLog(partition.topic())) {
             return false;
         }
         try {
@@ -108,13 +108,8 @@ record DiskLog(List<Segment> segments) {
         }
     }
 
-    private static Path dataOf(int brokerId) {
-        OwnBroker.requireLarge("it reads segment files. This broker's files are in cluster().dataOf(" + brokerId + ")");
-        return ShellCommands.cluster().dataOf(brokerId);
-    }
-
     private static Path folder(int brokerId, TopicPartition partition) {
-        return dataOf(brokerId).resolve(partition.toString());
+        return ShellCommands.cluster().dataOf(brokerId).resolve(partition.toString());
     }
 
     /** Returns the partitions of a topic with the brokers whose disks have them. This needs no running broker. */
@@ -122,7 +117,7 @@ record DiskLog(List<Segment> segments) {
         var folder = Pattern.compile(Pattern.quote(topic) + "-(\\d+)");
         var replicas = new TreeMap<TopicPartition, List<Integer>>(ClusterView.BY_NAME);
         for (var id : ShellCommands.cluster().brokerIds()) {
-            names(dataOf(id)).map(folder::matcher).filter(Matcher::matches)
+            names(ShellCommands.cluster().dataOf(id)).map(folder::matcher).filter(Matcher::matches)
                 .map(name -> new TopicPartition(topic, Integer.parseInt(name.group(1))))
                 .forEach(partition -> replicas.computeIfAbsent(partition, any -> new ArrayList<>()).add(id));
         }

@@ -11,16 +11,16 @@ public final class FaultCommands {
 
     /** Returns the broker that leads a partition. If that one is down, paused or cut off, this waits for the next. */
     public static int leader(String topic, int partition) {
-        return Command.call(() -> {
-            OwnBroker.prepareFor(ApiKeys.METADATA);
+        return Command.call(Needs.TOPICS, () -> {
+            ClusterView.rejectMetadataLog(topic);
             return Wait.during("a leader of " + topic + "-" + partition, () -> linked().leader(topic, partition));
         });
     }
 
     /** Lets this broker lead a partition, and returns when it does. If it has no replica, it takes the place of another. */
     public static void moveLeader(String topic, int partition, int brokerId) {
-        Command.run(() -> {
-            OwnBroker.require(ApiKeys.ALTER_PARTITION_REASSIGNMENTS);
+        Command.run(Needs.MOVE_LEADER, () -> {
+            ClusterView.rejectMetadataLog(topic);
             Wait.running("broker " + brokerId + " to be in sync, and lead",
                 () -> linked().moveLeader(topic, partition, brokerId));
             System.out.printf("broker %d leads %s-%d%n", brokerId, topic, partition);
@@ -29,16 +29,12 @@ public final class FaultCommands {
 
     /** Returns the broker that coordinates a group. If that one is down, paused or cut off, this waits for the next. */
     public static int coordinator(String group) {
-        return Command.call(() -> {
-            OwnBroker.prepareFor(ApiKeys.FIND_COORDINATOR);
-            return Wait.during("a coordinator of " + group, () -> linked().coordinator(group));
-        });
+        return Command.call(Needs.COORDINATOR, () -> Wait.during("a coordinator of " + group, () -> linked().coordinator(group)));
     }
 
     /** Waits until a group has committed all records. After 30 seconds, it throws an error with each partition's lag. */
     public static void awaitNoLag(String group) {
-        Command.run(() -> {
-            OwnBroker.require(ApiKeys.CONSUMER_GROUP_DESCRIBE);
+        Command.run(Needs.AWAIT_NO_LAG, () -> {
             Wait.running(group + " to commit all records", () -> linked().awaitNoLag(group));
             System.out.printf("%s has no lag%n", group);
         });
@@ -50,7 +46,7 @@ public final class FaultCommands {
             linked().stop(brokerId);
             System.out.printf("broker %d has stopped%s%n", brokerId,
                 OwnBroker.isInUse() ? "; the small broker has no clean stop, so it was killed" : "");
-            OwnBrokerCommands.remarkOnLossOf(brokerId);
+            Quorum.remarkOnLossOf(brokerId);
         });
     }
 
@@ -62,22 +58,28 @@ public final class FaultCommands {
                 ShellCommands.background().producer.forget();       // it would wait for this node until its delivery times out
             }
             System.out.printf("broker %d is paused%n", brokerId);
-            OwnBrokerCommands.remarkOnLossOf(brokerId);
+            Quorum.remarkOnLossOf(brokerId);
         });
     }
 
     /** Lets a paused broker continue. */
     public static void resume(int brokerId) {
         Command.runToEnd(() -> {
+            ShellCommands.requireBroker(brokerId);
+            var fault = linked().faultOf(brokerId).orElse("");
             linked().resume(brokerId);
-            System.out.printf("broker %d is not paused%n", brokerId);
+            Screen.say(switch (fault) {
+                case "paused" -> "broker %d runs again";
+                case "down" -> "broker %1$d is down, not paused; restart(%1$d) starts it";
+                default -> "broker %d wasn't paused, so nothing changes";
+            }, brokerId);
         });
     }
 
     /** Lets nothing pass between two brokers until {@link #heal}. Clients still reach both. */
     public static void cut(int oneBrokerId, int otherBrokerId) {
         Command.runToEnd(() -> {
-            requireLinks();
+            Needs.CUT.check();
             linked().cut(oneBrokerId, otherBrokerId);
             System.out.printf("nothing passes between brokers %d and %d%n", oneBrokerId, otherBrokerId);
         });
@@ -85,21 +87,16 @@ public final class FaultCommands {
 
     /** Cuts a broker off from both others, and waits until they lead its partitions. Clients still reach it. */
     public static void isolate(int brokerId) {
-        Command.run(() -> {
-            requireLinks();
+        Command.run(Needs.CUT, () -> {
             ShellCommands.requireBroker(brokerId);
             if (linked().brokerIds().size() == 1) {
-                throw new IllegalStateException("there is no other broker. Start three: cluster(3)");
+                throw new Refusal("there is no other broker. Start three: cluster(3)");
             }
             linked().brokerIds().stream().filter(other -> other != brokerId).forEach(other -> linked().cut(brokerId, other));
             Screen.say("broker %d is cut off from the other brokers, but not from clients", brokerId);
             ShellCommands.background().producer.forget();
             ClusterView.topics().forEach(ClusterView::awaitElections);
         });
-    }
-
-    private static void requireLinks() {
-        OwnBroker.requireLarge("these nodes reach each other directly. Try pause(id)");
     }
 
     /** Restores the links that {@link #cut} or {@link #isolate} has cut. */
@@ -139,6 +136,6 @@ public final class FaultCommands {
         if (ShellCommands.cluster() instanceof LinkedCluster linked) {
             return linked;
         }
-        throw new IllegalStateException("this command is not for a site. Start a cluster for it: cluster(1) or cluster(3)");
+        throw new Refusal("this command is not for a site. Start a cluster for it: cluster(1) or cluster(3)");
     }
 }

@@ -22,7 +22,6 @@ record GroupTable(Admin admin, String id) {
     private record Member(String clientId, Set<TopicPartition> partitions) {}
 
     static Rows<GroupRow> of(String id) throws Exception {
-        OwnBroker.prepareFor(ApiKeys.DESCRIBE_GROUPS);
         ClusterView.awaitMarkers();
         try (var clients = Clients.of(ClusterView.bootstrapServers())) {
             var table = new GroupTable(clients.admin(ShellCommands.OBSERVER), id);

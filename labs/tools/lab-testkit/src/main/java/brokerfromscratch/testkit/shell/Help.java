@@ -24,7 +24,7 @@ final class Help {
         print(parts().get(0));
     }
 
-    /** Prints a subject, or else the entries of a command, or else the subjects that mention a word. */
+    /** Prints a subject, or else the entries of a command, or else the subject that mentions a word, or a list of several. */
     static void about(String typed) {
         var word = typed.replaceFirst("\\(.*", "").strip().toLowerCase(Locale.ROOT);
         var subjects = subjects();
@@ -36,6 +36,10 @@ final class Help {
         } else {
             var mentions = subjects.keySet().stream()
                 .filter(name -> name.contains(word) || subjects.get(name).toLowerCase(Locale.ROOT).contains(word)).toList();
+            if (mentions.size() == 1) {
+                print("// From help(\"" + mentions.get(0) + "\"):\n" + subjects.get(mentions.get(0)));
+                return;
+            }
             Screen.say("\"%s\" is no subject or command. %s: %s", typed,
                 mentions.isEmpty() ? "The subjects are" : "These subjects mention it",
                 Screen.list(mentions.isEmpty() ? subjects.keySet() : mentions));

@@ -21,15 +21,13 @@ import org.apache.kafka.common.utils.Utils;
 
 /** The commands of JShell that read the brokers' disks. They also show what no consumer gets, and work while brokers are down. */
 public final class LogCommands {
-    private static final int LETTERS_SHOWN = 200;
-
     private record Line(long offset, int epoch, String words) {}
 
     private LogCommands() {}
 
     /** Prints each record and marker of a topic, with its leader epoch and the brokers that have it. */
     public static void log(String topic) {
-        Command.run(() -> printLog(topic));
+        Command.run(Needs.LOG, () -> printLog(topic));
     }
 
     private static void printLog(String topic) {
@@ -50,7 +48,8 @@ public final class LogCommands {
 
     /** Waits until retention and compaction have done what is due soon. Prints the log, and why the rest stays. */
     public static void awaitCleanup(String topic) {
-        Command.run(() -> {
+        Command.run(Needs.LOG, () -> {
+            ClusterView.rejectMetadataLog(topic);
             ClusterView.awaitElections(topic);
             ClusterView.awaitMarkers();
             replicasOrExplain(topic).forEach((partition, brokers) -> {
@@ -88,7 +87,8 @@ public final class LogCommands {
         var lines = new TreeMap<Line, List<Integer>>(
             Comparator.comparingLong(Line::offset).thenComparingInt(Line::epoch).thenComparing(Line::words));
         var logs = brokers.stream().collect(Collectors.toMap(id -> id, id -> DiskLog.read(id, partition)));
-        brokers.forEach(id -> lines(partition.topic(), logs.get(id))
+        var metadata = ClusterView.isMetadataLog(partition.topic()) ? new MetadataWords(logs.values()) : null;
+        brokers.forEach(id -> (metadata == null ? lines(partition.topic(), logs.get(id)) : lines(metadata, logs.get(id)))
             .forEach(line -> lines.computeIfAbsent(line, any -> new ArrayList<>()).add(id)));
         Screen.say("%s%s", heading(partition, brokers), lines.isEmpty() ? ": no records" : "");
         if (!lines.isEmpty()) {
@@ -102,6 +102,19 @@ public final class LogCommands {
             .forEach(id -> Screen.say("what broker %d has is left from a deleted topic of this name", id));
         ClusterView.offsets(partition).filter(offsets -> offsets.start() > 0)
             .ifPresent(offsets -> Screen.say("the log starts at offset %d; earlier records count as deleted", offsets.start()));
+        if (metadata != null) {
+            explainMetadata(lines.isEmpty() ? 0 : lines.firstKey().offset());
+        }
+    }
+
+    private static void explainMetadata(long firstOffset) {
+        if (firstOffset > 0) {
+            Screen.say("a snapshot has replaced the records before offset %d", firstOffset);
+        }
+        Screen.say("%s", Quorum.leader().filter(leader -> leader.committed().isPresent())
+            .map(leader -> "broker %d is the controller, and reports its records before offset %d as committed"
+                .formatted(leader.node(), leader.committed().getAsLong()))
+            .orElse("no running broker is the controller, so none can say what is committed"));
     }
 
     private static String heading(TopicPartition partition, List<Integer> brokers) {
@@ -109,6 +122,11 @@ public final class LogCommands {
         return partition + (brokers.size() > 1 ? " on the disks of brokers " : " on the disk of broker ")
             + Screen.list(brokers.stream().map(id -> id + ClusterView.faultOf(id)
                 .or(() -> leader.filter(id::equals).map(same -> "leader")).map(role -> " (" + role + ")").orElse("")).toList());
+    }
+
+    private static List<Line> lines(MetadataWords words, DiskLog log) {
+        return log.entries().stream()
+            .map(entry -> new Line(entry.record().offset(), entry.batch().partitionLeaderEpoch(), words.of(entry))).toList();
     }
 
     /** Reads from the end, because the next marker of its producer decides the fate of a transaction's record. */
@@ -137,8 +155,7 @@ public final class LogCommands {
         var record = entry.record();
         var words = RecordWords.of(topic, Utils.toNullableArray(record.key()), Utils.toNullableArray(record.value()));
         var headers = Stream.of(record.headers()).map(each -> each.key() + ": " + RecordWords.field(each.value())).toList();
-        return (words.length() > LETTERS_SHOWN ? words.substring(0, LETTERS_SHOWN) + "..." : words)
-            + (headers.isEmpty() ? "" : "  " + headers) + (entry.isTombstone() ? "  (tombstone)" : "");
+        return Screen.shortened(words) + (headers.isEmpty() ? "" : "  " + headers) + (entry.isTombstone() ? "  (tombstone)" : "");
     }
 
     // ---- segments(...) ----

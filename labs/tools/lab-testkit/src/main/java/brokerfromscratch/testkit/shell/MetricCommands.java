@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The command of JShell that reads the metrics of the session's cluster. */
@@ -24,12 +25,19 @@ public final class MetricCommands {
         @Override
         public String toString() {
             var width = keySet().stream().mapToInt(String::length).max().orElse(0);
-            return isEmpty() ? "no such metric" : entrySet().stream().map(row -> ("\n%-" + width + "s").formatted(row.getKey())
+            return isEmpty() ? "no such metric" : "\n" + " ".repeat(width) + headings() + entrySet().stream()
+                .map(row -> ("\n%-" + width + "s").formatted(row.getKey())
                     + row.getValue().stream().map(Table::cell).collect(Collectors.joining())).collect(Collectors.joining());
         }
 
+        /** The brokers of a cluster are numbered from 1. */
+        private String headings() {
+            return IntStream.rangeClosed(1, firstEntry().getValue().size()).mapToObj(id -> "  broker " + id)
+                .collect(Collectors.joining());
+        }
+
         private static String cell(Number value) {
-            return String.format(Locale.ROOT, value instanceof Double ? " %8.2f" : " %8s", value == null ? "-" : value);
+            return String.format(Locale.ROOT, value instanceof Double ? " %9.2f" : " %9s", value == null ? "-" : value);
         }
     }
 
@@ -38,11 +46,10 @@ public final class MetricCommands {
      * A meter shows its count, and a duration its median and its 99th percentile.
      */
     public static Table metrics(String... words) {
-        return Command.call(() -> table(words));
+        return Command.call(Needs.METRICS, () -> table(words));
     }
 
     private static Table table(String... words) {
-        OwnBroker.requireLarge("it reads the metrics of brokers in this JVM");
         var cluster = ShellCommands.cluster();
         var ids = cluster.brokerIds();
         var table = new Table();

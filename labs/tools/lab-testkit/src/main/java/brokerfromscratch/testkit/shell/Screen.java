@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 /** The output of the commands: lines that stay, and one status line that the next output erases. Thread-safe. */
 final class Screen {
     private static final int STATUS_WIDTH = 79;             // a line that wraps cannot be erased
+    private static final int LETTERS_SHOWN = 200;
     private static final Set<String> SAID = new HashSet<>();
     private static String status = "";
 
@@ -33,6 +34,11 @@ final class Screen {
             ShellCommands.out().flush();
             status = line;
         }
+    }
+
+    /** Returns the beginning of a long text, for a row of a table. */
+    static String shortened(String text) {
+        return text.length() > LETTERS_SHOWN ? text.substring(0, LETTERS_SHOWN) + "..." : text;
     }
 
     /** Returns "1 record" or "2 records". */

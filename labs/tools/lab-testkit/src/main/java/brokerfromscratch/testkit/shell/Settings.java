@@ -3,11 +3,15 @@ package brokerfromscratch.testkit.shell;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import minibroker.controller.IdOwnership;
+import minibroker.directories.DirectorySurvey;
+import minibroker.quorum.QuorumSettings;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -58,6 +62,24 @@ final class Settings {
         }
         all.putAll(typed);
         return all;
+    }
+
+    /** The broker reads these before all others, and doesn't report them. */
+    static boolean isAboutCoordination(String name) {
+        return name.startsWith("zookeeper.") || List.of("coordination", IdOwnership.REPLACEMENT, DirectorySurvey.LOST.name(),
+            QuorumSettings.FIRST_ELECTION_UNANIMOUS.name()).contains(name);
+    }
+
+    /** Fails if settings ask for ZooKeeper, unless they are complete and leave the brokers without a quorum of their own. */
+    static void rejectMissingZooKeeper(int brokers, Map<String, String> typed) {
+        var isChosen = "zookeeper".equals(typed.get("coordination"));
+        var isMeant = isChosen || typed.keySet().stream().anyMatch(name -> name.startsWith("zookeeper."));
+        var isComplete = isChosen && typed.containsKey("zookeeper.connect")
+            && (brokers == 1 || typed.containsKey(QuorumSettings.VOTERS.name()));
+        if (isMeant && !isComplete && !OwnBroker.isInUse()) {
+            throw new Refusal("the shell starts no ZooKeeper; its brokers elect their controller with Raft.",
+                "For brokers with ZooKeeper, use a terminal: ./lab run --brokers 3 --coordination zookeeper");
+        }
     }
 
     /** Prints a remark for broker settings that take effect late, or not at all. */

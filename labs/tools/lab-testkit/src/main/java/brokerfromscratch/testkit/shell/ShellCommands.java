@@ -20,7 +20,6 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.utils.Utils;
@@ -86,6 +85,7 @@ public final class ShellCommands {
             cluster(brokers, typed);
             if (!OwnBroker.isInUse() && !typed.containsKey("listeners")) {       // others may need a login
                 typed.keySet().removeAll(ClusterView.settings(ConfigResource.Type.BROKER, "1").get(0).keySet());
+                typed.keySet().removeIf(Settings::isAboutCoordination);
                 typed.keySet().forEach(name -> Screen.say("the broker does not list a setting %s; SETTINGS.md has all", name));
             }
         });
@@ -97,6 +97,7 @@ public final class ShellCommands {
             if (brokers != 1 && brokers != 3) {
                 throw new IllegalArgumentException("a cluster has one broker or three: cluster(1) or cluster(3)");
             }
+            Settings.rejectMissingZooKeeper(brokers, settings);
             close();
             use(Wait.during("the brokers to start", () -> OwnBroker.isInUse() ? OwnBroker.start(brokers, settings)
                 : LinkedCluster.inThisJvm(brokers, 0, Settings.ofBrokers(settings))));
@@ -128,7 +129,7 @@ public final class ShellCommands {
     /** Returns the cluster, for everything without a command of its own. */
     public static Cluster cluster() {
         if (cluster == null) {
-            throw Slips.shorten(new IllegalStateException("there is no cluster yet. Start one: cluster(1)"));
+            throw new Refusal("there is no cluster yet. Start one: cluster(1)");
         }
         return cluster;
     }
@@ -144,7 +145,7 @@ public final class ShellCommands {
             requireBroker(brokerId);
             cluster().kill(brokerId);
             out.printf("broker %d is gone%n", brokerId);
-            OwnBrokerCommands.remarkOnLossOf(brokerId);
+            Quorum.remarkOnLossOf(brokerId);
         });
     }
 
@@ -247,8 +248,7 @@ public final class ShellCommands {
 
     /** Sends one record with a producer of your own, and waits until it is acknowledged. */
     public static void produce(Producer<String, String> producer, String topic, String key, String value) {
-        Command.run(() -> {
-            OwnBroker.prepareFor(ApiKeys.PRODUCE);
+        Command.run(Needs.PRODUCE_WITH_OWN_PRODUCER, () -> {
             if (OwnBroker.isInUse() && ClusterView.hasMajority() && ClusterView.partitions(topic).isEmpty()) {
                 Screen.say("%s; no lab makes the broker create it, so your producer may wait for max.block.ms",
                     ClusterView.noSuchTopic(topic));
@@ -263,25 +263,24 @@ public final class ShellCommands {
     }
 
     private static void send(List<ProducerRecord<String, String>> records) {
-        OwnBroker.prepareFor(ApiKeys.PRODUCE, ApiKeys.INIT_PRODUCER_ID);
+        Needs.PRODUCE.check();
         background().producer.send(records);
         background.report();
     }
 
     /** Prints all records of a topic. */
     public static void consume(String topic) {
-        Command.run(() -> TopicReader.print(topic));
+        Command.run(Needs.CONSUME, () -> TopicReader.print(topic));
     }
 
     /** Prints all records that a consumer with these settings gets, such as {@code "isolation.level=read_committed"}. */
     public static void consume(String topic, String... settings) {
-        Command.run(() -> TopicReader.print(topic, settings));
+        Command.run(Needs.CONSUME, () -> TopicReader.print(topic, settings));
     }
 
     /** Returns all records of a topic, partition by partition. */
     public static List<ConsumerRecord<String, String>> records(String topic) {
-        return Command.call(() -> {
-            OwnBroker.prepareFor(ApiKeys.FETCH, ApiKeys.LIST_OFFSETS);
+        return Command.call(Needs.CONSUME, () -> {
             background().awaitTopologies();
             if (ClusterView.partitions(topic).isEmpty()) {
                 Screen.say("%s", ClusterView.noSuchTopic(topic));
@@ -292,11 +291,10 @@ public final class ShellCommands {
 
     /** Waits for the first {@code count} records of a topic with one partition, and prints them. Their values are Longs. */
     public static void counts(String topic, int count) {
-        Command.run(() -> printCounts(topic, count));
+        Command.run(Needs.CONSUME, () -> printCounts(topic, count));
     }
 
     private static void printCounts(String topic, int count) {
-        OwnBroker.prepareFor(ApiKeys.FETCH, ApiKeys.LIST_OFFSETS);
         var settings = Map.<String, Object>of("bootstrap.servers", cluster().bootstrapServers(), "auto.offset.reset", "earliest");
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new LongDeserializer())) {
             consumer.assign(List.of(new TopicPartition(topic, 0)));
@@ -312,12 +310,12 @@ public final class ShellCommands {
 
     /** Prints the files of each partition's leader, and for each log file the batches in it, as Kafka's own code reads them. */
     public static void segments(String topic) throws IOException {
-        Command.run(() -> LogCommands.printFiles(topic, Optional.empty()));
+        Command.run(Needs.LOG, () -> LogCommands.printFiles(topic, Optional.empty()));
     }
 
     /** Prints the files of one broker, even if it is down. */
     public static void segments(String topic, int brokerId) throws IOException {
-        Command.run(() -> {
+        Command.run(Needs.LOG, () -> {
             requireBroker(brokerId);
             LogCommands.printFiles(topic, Optional.of(brokerId));
         });
@@ -325,8 +323,9 @@ public final class ShellCommands {
 
     /** Returns the newest log file of a topic's first partition, on the first broker. */
     public static Path segment(String topic) throws IOException {
+        Needs.LOG.check();
         var ids = cluster().brokerIds();
-        if (ids.size() > 1 && !OwnBroker.isInUse()) {
+        if (ids.size() > 1) {
             Screen.say("this is the file of broker %d; segment(topic, %d) returns another", ids.get(0), ids.get(1));
         }
         return segment(topic, ids.get(0));
@@ -334,8 +333,8 @@ public final class ShellCommands {
 
     /** Returns the newest log file of a topic's first partition on one broker. */
     public static Path segment(String topic, int brokerId) {
-        return Command.call(() -> DiskLog.files(brokerId, new TopicPartition(topic, 0)).stream().filter(DiskLog::isLog)
-            .reduce((older, newer) -> newer)
+        return Command.call(Needs.LOG, () -> DiskLog.files(brokerId, new TopicPartition(topic, 0)).stream()
+            .filter(DiskLog::isLog).reduce((older, newer) -> newer)
             .orElseThrow(() -> new IllegalArgumentException("topic " + topic + " has no files on broker " + brokerId)));
     }
 

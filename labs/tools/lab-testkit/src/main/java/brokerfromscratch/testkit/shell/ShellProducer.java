@@ -35,12 +35,22 @@ final class ShellProducer {
         }
         new Delivery(producer, records).send(outcome -> {
             forget();
-            return "the shell has stopped trying; " + (OwnBroker.isInUse() ? "a broker may have stored the record all the same"
-                : "log(topic) shows whether a broker has stored the record");
+            return "the shell has stopped trying; " + whereToLook();
         });
     }
 
+    private static String whereToLook() {
+        if (OwnBroker.isInUse() && !Journals.canBeShown()) {
+            return "a broker may have stored the record all the same";
+        }
+        return (OwnBroker.isInUse() ? "journal()" : "log(topic)") + " shows whether a broker has stored the record";
+    }
+
     private static void createIfMissing(String topic) {
+        if (OwnBroker.isInUse() && ClusterView.healthy().size() == 1 && !ClusterView.hasMajority() && Quorum.leader().isEmpty()) {
+            throw new Refusal("no node leads, so nothing was sent: " + Screen.list(ClusterView.faults()) + ".",
+                "A leader without followers soon steps down. To write before it does, kill and produce in one line.");
+        }
         if (ClusterView.partitions(topic).isEmpty()) {
             if (Topic.isInternal(topic)) {
                 throw new IllegalArgumentException("only brokers write to " + topic);

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Commands for JShell to try two sites with MirrorMaker. The commands of {@link ShellCommands} use one of them at a time. */
 public final class SiteCommands {
@@ -25,7 +24,7 @@ public final class SiteCommands {
 
     /** Starts the sites east and west, and chooses east. The previous sites and their data are deleted. */
     public static void sites() throws IOException, InterruptedException {
-        OwnBroker.requireLarge("it starts two sites with MirrorMaker");
+        Needs.SITES.check();
         ShellCommands.close();
         closeSites();
         folder = Files.createTempDirectory("sites-");
@@ -37,8 +36,9 @@ public final class SiteCommands {
 
     /** Returns the sites, for everything without a command of its own. */
     public static TwoSites twoSites() {
+        Needs.SITES.check();
         if (sites == null) {
-            throw Slips.shorten(new IllegalStateException("there are no sites yet. Start them: sites()"));
+            throw new Refusal("there are no sites yet. Start them: sites()");
         }
         return sites;
     }
@@ -53,8 +53,8 @@ public final class SiteCommands {
 
     /** Waits until a topic of the chosen site has at least {@code count} records, and prints all its records. */
     public static void awaitRecords(String topic, int count) {
-        Command.run(() -> {
-            OwnBroker.prepareFor(ApiKeys.FETCH, ApiKeys.LIST_OFFSETS);
+        Command.run(Needs.CONSUME, () -> {
+            ClusterView.rejectMetadataLog(topic);
             var what = Screen.count(count, "record") + " in " + topic;
             if (!Wait.upTo(MIRROR_TIMEOUT, () -> Wait.unless(TopicReader.read(topic).size() >= count, what))) {
                 throw new IllegalStateException("there are not " + what);

@@ -50,12 +50,15 @@ public final class StateCommands {
 
     /** Returns a row for each replica of each partition of a topic. */
     public static Rows<ReplicaRow> replicas(String topic) throws Exception {
-        return Command.call(() -> replicaRows(topic));
+        return Command.call(Needs.REPLICAS, () -> replicaRows(topic));
     }
 
     private static Rows<ReplicaRow> replicaRows(String topic) throws Exception {
-        OwnBroker.prepareFor(ApiKeys.METADATA, ApiKeys.LIST_OFFSETS);
+        ClusterView.rejectMetadataLog(topic);
         ClusterView.awaitElections(topic);
+        if (ClusterView.partitions(topic).isEmpty()) {
+            throw new IllegalArgumentException("there is no topic " + topic);
+        }
         try (var clients = Clients.of(ClusterView.bootstrapServers())) {
             var admin = clients.admin(ShellCommands.OBSERVER);
             var described = admin.describeTopics(List.of(topic)).topicNameValues().get(topic);
@@ -75,22 +78,25 @@ public final class StateCommands {
                         leads ? highWatermarks.getOrDefault(name, UNKNOWN) : UNKNOWN));
                 }
             }
-            return new Rows<>("replicas of " + topic, rows, ClusterView.notesOnReplicas());
+            var notes = new ArrayList<>(ClusterView.notesOnReplicas());
+            if (rows.stream().anyMatch(row -> !row.leader())) {
+                notes.add("only a leader reports the high watermark; -1 means unknown");
+            }
+            return new Rows<>("replicas of " + topic, rows, notes);
         }
     }
 
     /** Returns a row for each partition that a group reads or has committed, and for each member that has none. */
     public static Rows<GroupRow> group(String id) throws Exception {
-        return Command.call(() -> GroupTable.of(id));
+        return Command.call(Needs.GROUP, () -> GroupTable.of(id));
     }
 
     /** Returns a row for each transactional id. */
     public static Rows<TransactionRow> transactions() throws Exception {
-        return Command.call(StateCommands::transactionRows);
+        return Command.call(Needs.TRANSACTIONS, StateCommands::transactionRows);
     }
 
     private static Rows<TransactionRow> transactionRows() throws Exception {
-        OwnBroker.require(ApiKeys.LIST_TRANSACTIONS);
         ClusterView.awaitMarkers();
         try (var clients = Clients.of(ClusterView.bootstrapServers())) {
             var admin = clients.admin(ShellCommands.OBSERVER);
@@ -114,7 +120,7 @@ public final class StateCommands {
             if (e.getCause() instanceof UnknownTopicOrPartitionException || e.getCause() instanceof GroupIdNotFoundException) {
                 throw new IllegalArgumentException("there is no " + what);
             }
-            throw new IllegalStateException("cannot get the " + what + " from " + source + ": " + Wait.reason(e.getCause()));
+            throw new Refusal("cannot get the " + what + " from " + source + ": " + Wait.reason(e.getCause()));
         }
     }
 

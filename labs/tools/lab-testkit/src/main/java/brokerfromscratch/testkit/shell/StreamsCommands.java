@@ -12,7 +12,6 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StoreQueryParameters;
@@ -49,23 +48,25 @@ public final class StreamsCommands {
 
     /** Runs a topology, and waits until it has processed its input. Without an {@code application.id}, it gets a new one. */
     public static KafkaStreams streams(Topology topology, String... settings) {
-        return Command.call(() -> start(topology, settings));
+        return Command.call(Needs.STREAMS, () -> start(topology, settings));
     }
 
     private static KafkaStreams start(Topology topology, String... settings) {
         if (StreamsConfig.EXACTLY_ONCE_V2.equals(Settings.parse(settings).get(StreamsConfig.PROCESSING_GUARANTEE_CONFIG))) {
-            OwnBroker.require(ApiKeys.END_TXN);
+            Needs.TRANSACTION.check();
         }
-        OwnBroker.prepareFor(ApiKeys.DESCRIBE_GROUPS, ApiKeys.JOIN_GROUP);
         var background = ShellCommands.background();
         var name = "app-" + (background.instances.size() + 1);
         var all = new HashMap<>(CHANGED_DEFAULTS);
         all.putAll(FaultCommands.linked().streamsSettings(name));
         all.put("state.dir", all.get("state.dir") + "-" + name);            // two instances cannot share one
         all.putAll(Settings.ofStreams(settings));
+        if (background.instances.stream().anyMatch(other -> other.applicationId().equals(all.get("application.id")))) {
+            Needs.STREAMS_WITH_SECOND_INSTANCE.check();
+        }
         Screen.sayOnce("unlike Kafka's defaults: stores in memory, no cache, frequent commits, strings"
             + (OwnBroker.isInUse() ? "" : "; see help(\"defaults\")"));
-        createInputs(topology);
+        createTopics(topology);
         var instance = background.own(new StreamsInstance(topology, new StreamsConfig(all), background.events),
             StreamsInstance::close);
         instance.streams().start();
@@ -74,15 +75,22 @@ public final class StreamsCommands {
         return instance.streams();
     }
 
-    /** Kafka Streams fails if an input is missing. It creates the topics between its own parts itself. */
-    private static void createInputs(Topology topology) {
-        var inputs = new TreeSet<String>();
-        nodes(topology, TopologyDescription.Source.class).map(TopologyDescription.Source::topicSet).filter(Objects::nonNull)
-            .forEach(inputs::addAll);
-        nodes(topology, TopologyDescription.Sink.class).map(TopologyDescription.Sink::topic).filter(Objects::nonNull)
-            .forEach(inputs::remove);
-        inputs.removeAll(ClusterView.topics());
-        inputs.forEach(topic -> TopicCommands.define(topic, OptionalInt.empty(), Map.of()));
+    /**
+     * Kafka Streams fails if an input is missing, and waits for a missing output, which only the large broker creates when asked.
+     * It creates the topics between its own parts itself.
+     */
+    private static void createTopics(Topology topology) {
+        var inputs = nodes(topology, TopologyDescription.Source.class).map(TopologyDescription.Source::topicSet)
+            .filter(Objects::nonNull).flatMap(Set::stream).toList();
+        var outputs = nodes(topology, TopologyDescription.Sink.class).map(TopologyDescription.Sink::topic)
+            .filter(Objects::nonNull).toList();
+        var needed = new TreeSet<>(inputs);
+        needed.removeAll(outputs);
+        if (OwnBroker.isInUse()) {
+            outputs.stream().filter(topic -> !inputs.contains(topic)).forEach(needed::add);
+        }
+        needed.removeAll(ClusterView.topics());
+        needed.forEach(topic -> TopicCommands.define(topic, OptionalInt.empty(), Map.of()));
     }
 
     private static <N> Stream<N> nodes(Topology topology, Class<N> kind) {

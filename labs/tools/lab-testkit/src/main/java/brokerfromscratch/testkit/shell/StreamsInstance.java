@@ -1,12 +1,17 @@
 package brokerfromscratch.testkit.shell;
 
+import brokerfromscratch.brokers.admin.DirectRequests;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.ThreadMetadata;
@@ -17,6 +22,7 @@ import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThr
 final class StreamsInstance {
     /** Progress shows only in commits. With a longer interval, you want to see what happens before them. */
     private static final long LONGEST_COMMIT_AWAITED_MS = 1_000;
+    private static final int OFFSET_FETCH_VERSION = 5;
 
     private final Topology topology;
     private final KafkaStreams streams;
@@ -86,7 +92,7 @@ final class StreamsInstance {
         reportedDrops = drops;
     }
 
-    private Optional<String> missing() {
+    private Optional<String> missing() throws IOException {
         return switch (streams.state()) {
             case CREATED, REBALANCING -> Optional.of(applicationId + " to get its tasks, and restore their stores");
             case RUNNING -> Wait.unless(commitIntervalMs > LONGEST_COMMIT_AWAITED_MS || hasNoLag(),
@@ -95,13 +101,27 @@ final class StreamsInstance {
         };
     }
 
-    private boolean hasNoLag() {
+    private boolean hasNoLag() throws IOException {
+        if (OwnBroker.isInUse()) {
+            return hasCommittedAllInput();
+        }
         try {
             FaultCommands.linked().awaitNoLag(applicationId, Duration.ZERO);
             return true;
         } catch (AssertionError lag) {
             return false;
         }
+    }
+
+    /** The small broker can't be asked all that awaitNoLag asks. It has no markers, so the offsets alone are enough. */
+    private boolean hasCommittedAllInput() throws IOException {
+        var request = new OffsetFetchRequestData().setGroupId(applicationId).setTopics(null);
+        var response = ClusterView.direct().ask(Quorum.awaitLeader(), OFFSET_FETCH_VERSION, request);
+        var committed = new HashMap<TopicPartition, Long>();
+        ((OffsetFetchResponseData) DirectRequests.withoutErrors(response)).topics().forEach(topic -> topic.partitions()
+            .forEach(each -> committed.put(new TopicPartition(topic.name(), each.partitionIndex()), each.committedOffset())));
+        return partitionsOfThreads().stream().flatMap(Set::stream).allMatch(partition ->
+            ClusterView.offsets(partition).filter(log -> log.end() <= committed.getOrDefault(partition, 0L)).isPresent());
     }
 
     void close() {

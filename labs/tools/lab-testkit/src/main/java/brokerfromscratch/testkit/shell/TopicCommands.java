@@ -37,11 +37,10 @@ public final class TopicCommands {
 
     /** Returns a row for each partition of each topic but Kafka's own, which are named below the table. */
     public static Rows<PartitionRow> topics() {
-        return Command.call(TopicCommands::partitionRows);
+        return Command.call(Needs.TOPICS, TopicCommands::partitionRows);
     }
 
     private static Rows<PartitionRow> partitionRows() {
-        OwnBroker.prepareFor(ApiKeys.METADATA);
         var rows = new ArrayList<PartitionRow>();
         for (var topic : ClusterView.topics()) {
             ClusterView.awaitElections(topic);
@@ -65,8 +64,7 @@ public final class TopicCommands {
 
     /** Prints the settings that apply to a topic. */
     public static void settings(String topic) {
-        Command.run(() -> {
-            OwnBroker.prepareFor(ApiKeys.DESCRIBE_CONFIGS);
+        Command.run(Needs.SETTINGS, () -> {
             if (ClusterView.partitions(topic).isEmpty()) {
                 Screen.say("%s", ClusterView.noSuchTopic(topic));
             } else if (valuesOf(topic).isEmpty()) {
@@ -83,14 +81,15 @@ public final class TopicCommands {
 
     /** Creates a topic, or changes the one that exists. Without a number of partitions, a new one gets the default. */
     static void define(String name, OptionalInt partitions, Map<String, String> typed) {
-        OwnBroker.prepareFor(ApiKeys.METADATA, ApiKeys.CREATE_TOPICS);
+        Needs.TOPIC.check();
+        ClusterView.rejectMetadataLog(name);
         var before = ClusterView.partitions(name).size();
         if (typed.containsKey(REPLICAS) || before > 0 && typed.containsKey(FACTOR)) {
-            OwnBroker.requireLarge("the small one keeps every partition on every node");
+            Needs.TOPIC_WITH_REPLICAS.check();
         }
         var count = partitions.orElseGet(() -> before > 0 ? before : defaultPartitions());
         if (!ClusterView.hasMajority()) {
-            throw new IllegalStateException("topics cannot change without a controller: " + Screen.list(ClusterView.faults()));
+            throw new Refusal("topics cannot change without a controller: " + Screen.list(ClusterView.faults()));
         } else if (before > 0 && (typed.containsKey(FACTOR) || typed.containsKey(REPLICAS))) {
             throw new IllegalArgumentException(name + " exists; admin().alterPartitionReassignments changes its replicas");
         }
@@ -102,7 +101,7 @@ public final class TopicCommands {
                 change(admin, name, before, count, typed);
             }
         }
-        OwnBroker.prepareFor(ApiKeys.METADATA);             // fails if three nodes don't share topics yet
+        Needs.TOPICS.check();                               // fails if three nodes don't share topics yet
         ClusterView.awaitPartitions(name, count);
         Wait.upTo(Wait.LIMIT, () -> Wait.unless(OwnBroker.isInUse() || Set.copyOf(ClusterView.settings(TOPIC, name)).size() == 1,
             "all brokers to learn that"));
@@ -149,13 +148,13 @@ public final class TopicCommands {
 
     private static void change(Admin admin, String name, int before, int count, Map<String, String> settings) {
         if (count != before) {
-            OwnBroker.require(ApiKeys.CREATE_PARTITIONS);
+            Needs.TOPIC_WITH_MORE_PARTITIONS.check();
             Wait.answer(admin.createPartitions(Map.of(name, NewPartitions.increaseTo(count))).all());
         }
         if (settings.isEmpty()) {
             return;
         }
-        OwnBroker.require(ApiKeys.INCREMENTAL_ALTER_CONFIGS);
+        Needs.TOPIC_WITH_OTHER_SETTINGS.check();
         var changes = settings.entrySet().stream()
             .map(each -> new AlterConfigOp(new ConfigEntry(each.getKey(), each.getValue()), AlterConfigOp.OpType.SET)).toList();
         Wait.answer(admin.incrementalAlterConfigs(Map.of(new ConfigResource(TOPIC, name), changes)).all());

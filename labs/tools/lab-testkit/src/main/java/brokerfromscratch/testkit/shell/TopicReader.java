@@ -14,7 +14,6 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Reads all of a topic with a consumer that has no group, for {@code consume} and {@code records}. */
@@ -33,7 +32,6 @@ final class TopicReader {
         known.add(PRINT_TIMESTAMP);
         var settings = Settings.ofClient("consumer", known,
             Map.of("key.deserializer", ByteArrayDeserializer.class, "value.deserializer", ByteArrayDeserializer.class), typed);
-        OwnBroker.prepareFor(ApiKeys.FETCH, ApiKeys.LIST_OFFSETS);
         ShellCommands.background().awaitTopologies();
         var partitions = ClusterView.namesOfPartitions(topic);
         if (partitions.isEmpty()) {

@@ -1,9 +1,12 @@
 package brokerfromscratch.testkit.shell;
 
+import brokerfromscratch.testkit.faults.LinkedCluster;
 import brokerfromscratch.testkit.faults.TracePrinter;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -23,7 +26,8 @@ public final class TraceCommands {
      * Prints the requests of all clients and their responses from now on, in place of an earlier trace. It ends with the cluster.
      *
      * @param words none for all requests but the routine ones; names of requests, such as {@code Produce}, for only those;
-     *     {@code heartbeats} to add those; {@code all} to leave out nothing; or {@code off}
+     *     {@code heartbeats} to add those; {@code all} to leave out nothing; or {@code off}. Of the requests between brokers,
+     *     it sees those that elect the controller, and shows them for {@code Vote}, {@code BeginQuorumEpoch} and {@code all}
      */
     public static void trace(String... words) {
         Command.run(() -> replaceTrace(words));
@@ -50,8 +54,29 @@ public final class TraceCommands {
         always.remove(ApiKeys.SHARE_FETCH);
         always.addAll(added);
         stop.run();
-        stop = cluster.observe(new TracePrinter(cluster, named.isEmpty() ? EnumSet.allOf(ApiKeys.class) : named, always,
-            line -> Screen.say("%s", line)).hiding(HIDDEN));
+        var printer = new TracePrinter(cluster, named.isEmpty() ? EnumSet.allOf(ApiKeys.class) : named, always,
+            line -> Screen.say("%s", line)).hiding(HIDDEN);
+        var stops = List.of(cluster.observe(printer),
+            Collections.disjoint(always, LinkedCluster.ELECTION) ? () -> {} : cluster.observeElections(printer));
+        stop = () -> stops.forEach(Runnable::run);
+        named.stream().flatMap(kind -> whatIsHidden(kind).stream()).distinct().forEach(remark -> Screen.say("%s", remark));
+    }
+
+    /** Returns a remark if the trace would be silent although such requests are sent, or although you expect them. */
+    private static Optional<String> whatIsHidden(ApiKeys kind) {
+        var isAlone = ShellCommands.cluster().brokerIds().size() == 1;
+        var isOfElection = LinkedCluster.ELECTION.contains(kind);
+        if (kind == ApiKeys.FETCH && !isAlone && !OwnBroker.isInUse()) {
+            return Optional.of("trace can't see the followers' Fetch requests; log(topic) shows what they have copied");
+        } else if (!kind.clusterAction || kind == ApiKeys.DESCRIBE_QUORUM) {
+            return Optional.empty();
+        } else if (isAlone) {
+            return Optional.of(kind.name + " is sent between brokers, and this cluster has only one");
+        } else if (OwnBroker.isInUse()) {
+            return Optional.of("trace can't see votes or other messages between the nodes; try quorum() and output()");
+        }
+        return isOfElection ? Optional.empty()
+            : Optional.of("between the brokers, trace sees only Vote and BeginQuorumEpoch; try log(\"__cluster_metadata\")");
     }
 
     /** Leaves a client out of the trace during an action. */

@@ -1,0 +1,103 @@
+package brokerfromscratch.testkit.shell;
+
+import brokerfromscratch.testkit.story.RequestWords;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.ProduceRequest;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.utils.Utils;
+
+/**
+ * A copy of one small node's journal, in the format of chapter 33.
+ *
+ * <pre>
+ *   | CRC (4) | length (4) | term (4) | request (length bytes) | CRC (4) | ...
+ * </pre>
+ *
+ * @param tornBytes what follows the last complete entry
+ */
+record JournalFile(List<Entry> entries, int tornBytes) {
+    private static final int LENGTH_AT = 4;
+    private static final int TERM_AT = 8;
+    private static final int HEADER_BYTES = 12;
+    private static final int RECORDS_SHOWN = 3;
+
+    /** Two entries are equal only if their bytes are, so a broken broker that gives two requests one place shows both. */
+    record Entry(int index, int term, ByteBuffer request) {
+        /** Returns the request as a trace shows it, and the records of a Produce; nothing if the bytes are no request. */
+        Optional<String> inWords() {
+            if (!request.hasRemaining()) {
+                return Optional.of("(empty)");
+            }
+            try {
+                var bytes = request.duplicate();
+                var header = RequestHeader.parse(bytes);
+                var body = AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(bytes));
+                var words = RequestWords.ofRequest(body.request.data());
+                return Optional.of(header.apiKey().name + (words.isEmpty() ? "" : ": " + words)
+                    + (body.request instanceof ProduceRequest produce ? "  " + records(produce) : ""));
+            } catch (RuntimeException noRequest) {
+                return Optional.empty();
+            }
+        }
+    }
+
+    /** Returns nothing if this data folder has no journal. */
+    static Optional<JournalFile> in(Path folder) {
+        var file = folder.resolve("journal");
+        try {
+            return Files.isRegularFile(file) ? Optional.of(of(ByteBuffer.wrap(Files.readAllBytes(file)))) : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static JournalFile of(ByteBuffer file) {
+        var entries = new ArrayList<Entry>();
+        var rest = file.slice();
+        while (beginsWithEntry(rest)) {
+            var length = rest.getInt(LENGTH_AT);
+            entries.add(new Entry(entries.size(), rest.getInt(TERM_AT), rest.slice(HEADER_BYTES, length)));
+            rest = rest.position(HEADER_BYTES + length).slice();
+        }
+        return new JournalFile(entries, rest.remaining());
+    }
+
+    private static boolean beginsWithEntry(ByteBuffer bytes) {
+        var length = bytes.remaining() < HEADER_BYTES ? -1 : bytes.getInt(LENGTH_AT);
+        if (length < 0 || length > bytes.remaining() - HEADER_BYTES) {
+            return false;
+        }
+        var crc = new CRC32C();
+        crc.update(bytes.slice(LENGTH_AT, HEADER_BYTES - LENGTH_AT + length));
+        return bytes.getInt(0) == (int) crc.getValue();
+    }
+
+    /** Returns true if the file has bytes, but no request in this format. Empty entries prove nothing about the others. */
+    boolean isForeign() {
+        var filled = entries.stream().filter(entry -> entry.request().hasRemaining()).toList();
+        return entries.isEmpty() ? tornBytes > 0
+            : !filled.isEmpty() && filled.stream().allMatch(entry -> entry.inWords().isEmpty());
+    }
+
+    private static List<String> records(ProduceRequest produce) {
+        var all = new ArrayList<String>();
+        produce.data().topicData().forEach(topic -> topic.partitionData().stream()
+            .flatMap(partition -> RequestWords.batches(partition.records()).stream()).forEach(batch -> batch.forEach(record ->
+                all.add(RecordWords.of("", Utils.toNullableArray(record.key()), Utils.toNullableArray(record.value()))))));
+        if (all.size() > RECORDS_SHOWN) {
+            all.subList(RECORDS_SHOWN, all.size()).clear();
+            all.add("...");
+        }
+        return all;
+    }
+}
