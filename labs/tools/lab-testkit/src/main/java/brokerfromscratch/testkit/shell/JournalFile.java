@@ -42,9 +42,7 @@ record JournalFile(List<Entry> entries, int tornBytes) {
                 var bytes = request.duplicate();
                 var header = RequestHeader.parse(bytes);
                 var body = AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(bytes));
-                var words = RequestWords.ofRequest(body.request.data());
-                return Optional.of(header.apiKey().name + (words.isEmpty() ? "" : ": " + words)
-                    + (body.request instanceof ProduceRequest produce ? "  " + records(produce) : ""));
+                return Optional.of(header.apiKey().name + contents(body.request));
             } catch (RuntimeException noRequest) {
                 return Optional.empty();
             }
@@ -87,6 +85,17 @@ record JournalFile(List<Entry> entries, int tornBytes) {
         var filled = entries.stream().filter(entry -> entry.request().hasRemaining()).toList();
         return entries.isEmpty() ? tornBytes > 0
             : !filled.isEmpty() && filled.stream().allMatch(entry -> entry.inWords().isEmpty());
+    }
+
+    /** A request is written to the journal before its batches are checked. */
+    private static String contents(AbstractRequest request) {
+        try {
+            var words = RequestWords.ofRequest(request.data());
+            return (words.isEmpty() ? "" : ": " + words)
+                + (request instanceof ProduceRequest produce ? "  " + records(produce) : "");
+        } catch (RuntimeException damaged) {
+            return ", with a batch that can't be read";
+        }
     }
 
     private static List<String> records(ProduceRequest produce) {

@@ -93,7 +93,7 @@ record Journals(Optional<Quorum.View> leader, Map<Integer, JournalFile> byNode) 
             file.entries().forEach(entry -> holders.computeIfAbsent(entry, first -> new ArrayList<>()).add(id)));
         var format = hasSeveralNodes() ? "%-5s  %-4s  %-7s  %-9s  %s" : "%1$-5s  %2$-4s  %5$s";
         Screen.say(holders.isEmpty() ? "there are no entries yet" : format, "index", "term", "nodes", "committed", "request");
-        holders.forEach((entry, ids) -> Screen.say(format, entry.index(), entry.term(), Screen.list(ids), committed(entry),
+        holders.forEach((entry, ids) -> Screen.say(format, entry.index(), entry.term(), Screen.list(ids), committed(entry, ids),
             Screen.shortened(entry.inWords().orElse(entry.request().remaining() + " bytes that are no request"))));
         byNode.forEach((id, file) -> {
             if (file.tornBytes() > 0) {
@@ -107,12 +107,9 @@ record Journals(Optional<Quorum.View> leader, Map<Integer, JournalFile> byNode) 
         }
     }
 
-    private String committed(Entry entry) {
-        return leader.filter(view -> view.committed().isPresent()).map(view -> {
-            var own = entriesOf(view.node());
-            var count = Math.min(view.committed().getAsLong(), own.size());
-            return entry.index() < count && own.get(entry.index()).equals(entry) ? "yes" : "no";
-        }).orElse("?");
+    private String committed(Entry entry, List<Integer> holders) {
+        return leader.filter(view -> view.committed().isPresent())
+            .map(view -> view.hasCommitted(entry.index(), holders) ? "yes" : "no").orElse("?");
     }
 
     private String aboutLeader() {

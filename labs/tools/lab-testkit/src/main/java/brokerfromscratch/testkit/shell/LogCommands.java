@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -86,35 +88,39 @@ public final class LogCommands {
     private static void print(TopicPartition partition, List<Integer> brokers) {
         var lines = new TreeMap<Line, List<Integer>>(
             Comparator.comparingLong(Line::offset).thenComparingInt(Line::epoch).thenComparing(Line::words));
+        var isMetadata = ClusterView.isMetadataLog(partition.topic());
+        var controller = (isMetadata ? Quorum.leader() : Optional.<Quorum.View>empty())
+            .filter(view -> view.committed().isPresent());
         var logs = brokers.stream().collect(Collectors.toMap(id -> id, id -> DiskLog.read(id, partition)));
-        var metadata = ClusterView.isMetadataLog(partition.topic()) ? new MetadataWords(logs.values()) : null;
-        brokers.forEach(id -> (metadata == null ? lines(partition.topic(), logs.get(id)) : lines(metadata, logs.get(id)))
+        brokers.forEach(id -> (isMetadata ? metadataLines(logs.get(id), logs.values()) : lines(partition.topic(), logs.get(id)))
             .forEach(line -> lines.computeIfAbsent(line, any -> new ArrayList<>()).add(id)));
         Screen.say("%s%s", heading(partition, brokers), lines.isEmpty() ? ": no records" : "");
         if (!lines.isEmpty()) {
             var format = brokers.size() > 1 ? "%-6s  %-5s  %-7s  %s" : "%1$-6s  %4$s";
             Screen.say(format, "offset", "epoch", "brokers", "record");
-            lines.forEach((line, ids) -> Screen.say(format, line.offset(), line.epoch(), Screen.list(ids), line.words()));
+            lines.forEach((line, ids) -> Screen.say(format, line.offset(), line.epoch(), Screen.list(ids), line.words()
+                + (controller.filter(view -> !view.hasCommitted(line.offset(), ids)).isPresent() ? "  (not committed)" : "")));
         }
+        explain(partition, logs);
+        if (isMetadata && !lines.isEmpty() && lines.firstKey().offset() > 0) {
+            Screen.say("a snapshot has replaced the records before offset %d", lines.firstKey().offset());
+        }
+        if (isMetadata) {
+            Screen.say("%s", controller
+                .map(view -> "broker %d is the controller, and reports its records before offset %d as committed"
+                    .formatted(view.node(), view.committed().getAsLong()))
+                .orElse("no running controller reports which records are committed"));
+        }
+    }
+
+    private static void explain(TopicPartition partition, Map<Integer, DiskLog> logs) {
+        var brokers = new TreeSet<>(logs.keySet());
         brokers.stream().filter(id -> logs.get(id).isDamaged())
             .forEach(id -> Screen.say("broker %d also has bytes that are no valid batch: see segments(topic, %d)", id, id));
         brokers.stream().filter(id -> ClusterView.faultOf(id).isPresent() && DiskLog.isOfDeletedTopic(id, partition))
             .forEach(id -> Screen.say("what broker %d has is left from a deleted topic of this name", id));
         ClusterView.offsets(partition).filter(offsets -> offsets.start() > 0)
             .ifPresent(offsets -> Screen.say("the log starts at offset %d; earlier records count as deleted", offsets.start()));
-        if (metadata != null) {
-            explainMetadata(lines.isEmpty() ? 0 : lines.firstKey().offset());
-        }
-    }
-
-    private static void explainMetadata(long firstOffset) {
-        if (firstOffset > 0) {
-            Screen.say("a snapshot has replaced the records before offset %d", firstOffset);
-        }
-        Screen.say("%s", Quorum.leader().filter(leader -> leader.committed().isPresent())
-            .map(leader -> "broker %d is the controller, and reports its records before offset %d as committed"
-                .formatted(leader.node(), leader.committed().getAsLong()))
-            .orElse("no running broker is the controller, so none can say what is committed"));
     }
 
     private static String heading(TopicPartition partition, List<Integer> brokers) {
@@ -124,7 +130,8 @@ public final class LogCommands {
                 .or(() -> leader.filter(id::equals).map(same -> "leader")).map(role -> " (" + role + ")").orElse("")).toList());
     }
 
-    private static List<Line> lines(MetadataWords words, DiskLog log) {
+    private static List<Line> metadataLines(DiskLog log, Collection<DiskLog> allCopies) {
+        var words = new MetadataWords(allCopies);
         return log.entries().stream()
             .map(entry -> new Line(entry.record().offset(), entry.batch().partitionLeaderEpoch(), words.of(entry))).toList();
     }

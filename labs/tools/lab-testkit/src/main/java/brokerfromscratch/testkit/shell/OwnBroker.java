@@ -22,7 +22,7 @@ import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /**
- * The small broker of labs 31 to 38 as the session's cluster. It may be half built, so {@link Needs} asks here which requests
+ * The small broker of labs 31 to 38 as the session's cluster. It may be half built, so {@code Needs} asks here which requests
  * it offers. The large broker counts as offering all.
  */
 public final class OwnBroker {

@@ -33,7 +33,12 @@ final class Quorum {
      * @param committed how many entries are committed; empty if the node doesn't report that
      * @param details   its role, its vote and the end of its log, in words; only of a large broker
      */
-    record View(int node, int leader, int term, OptionalLong committed, Optional<String> details) {}
+    record View(int node, int leader, int term, OptionalLong committed, Optional<String> details) {
+        /** Returns true if this node reports an entry as committed. Another node's entry at the same index doesn't count. */
+        boolean hasCommitted(long index, List<Integer> holders) {
+            return holders.contains(node) && index < committed.orElse(0);
+        }
+    }
 
     private Quorum() {}
 
@@ -41,6 +46,9 @@ final class Quorum {
         var views = views();
         var notes = new ArrayList<>(views.stream().flatMap(view -> view.details().stream()).toList());
         notes.addAll(ClusterView.faults());
+        ClusterView.healthy().forEach(one -> ClusterView.healthy().stream()
+            .filter(other -> one < other && ClusterView.isCut(one, other))
+            .forEach(other -> notes.add("nothing passes between brokers " + one + " and " + other)));
         ClusterView.healthy().stream().filter(id -> views.stream().noneMatch(view -> view.node() == id))
             .forEach(id -> notes.add("broker " + id + " runs, but doesn't answer yet"));
         if (ShellCommands.cluster().brokerIds().size() == 1) {

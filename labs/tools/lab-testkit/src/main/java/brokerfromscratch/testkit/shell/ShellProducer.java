@@ -47,7 +47,8 @@ final class ShellProducer {
     }
 
     private static void createIfMissing(String topic) {
-        if (OwnBroker.isInUse() && ClusterView.healthy().size() == 1 && !ClusterView.hasMajority() && Quorum.leader().isEmpty()) {
+        var isAlone = ClusterView.healthy().size() == 1 && !ClusterView.hasMajority();
+        if (isAlone && Journals.canBeShown() && Quorum.leader().isEmpty()) {
             throw new Refusal("no node leads, so nothing was sent: " + Screen.list(ClusterView.faults()) + ".",
                 "A leader without followers soon steps down. To write before it does, kill and produce in one line.");
         }

@@ -116,7 +116,8 @@ final class StreamsInstance {
     /** The small broker can't be asked all that awaitNoLag asks. It has no markers, so the offsets alone are enough. */
     private boolean hasCommittedAllInput() throws IOException {
         var request = new OffsetFetchRequestData().setGroupId(applicationId).setTopics(null);
-        var response = ClusterView.direct().ask(Quorum.awaitLeader(), OFFSET_FETCH_VERSION, request);
+        var coordinator = FaultCommands.linked().coordinator(applicationId);
+        var response = ClusterView.direct().ask(coordinator, OFFSET_FETCH_VERSION, request);
         var committed = new HashMap<TopicPartition, Long>();
         ((OffsetFetchResponseData) DirectRequests.withoutErrors(response)).topics().forEach(topic -> topic.partitions()
             .forEach(each -> committed.put(new TopicPartition(topic.name(), each.partitionIndex()), each.committedOffset())));

@@ -68,15 +68,21 @@ public final class TraceCommands {
         var isOfElection = LinkedCluster.ELECTION.contains(kind);
         if (kind == ApiKeys.FETCH && !isAlone && !OwnBroker.isInUse()) {
             return Optional.of("trace can't see the followers' Fetch requests; log(topic) shows what they have copied");
-        } else if (!kind.clusterAction || kind == ApiKeys.DESCRIBE_QUORUM) {
+        } else if (!isOnlyBetweenBrokers(kind)) {
             return Optional.empty();
         } else if (isAlone) {
             return Optional.of(kind.name + " is sent between brokers, and this cluster has only one");
         } else if (OwnBroker.isInUse()) {
-            return Optional.of("trace can't see votes or other messages between the nodes; try quorum() and output()");
+            return Optional.of("trace can't see votes or other messages between the nodes; try output()"
+                + (OwnBroker.offers(ApiKeys.DESCRIBE_QUORUM) ? " and quorum()" : ""));
         }
         return isOfElection ? Optional.empty()
             : Optional.of("between the brokers, trace sees only Vote and BeginQuorumEpoch; try log(\"__cluster_metadata\")");
+    }
+
+    private static boolean isOnlyBetweenBrokers(ApiKeys kind) {
+        return kind == ApiKeys.FETCH_SNAPSHOT
+            || kind.clusterAction && kind != ApiKeys.DESCRIBE_QUORUM && kind != ApiKeys.UPDATE_FEATURES;
     }
 
     /** Leaves a client out of the trace during an action. */
