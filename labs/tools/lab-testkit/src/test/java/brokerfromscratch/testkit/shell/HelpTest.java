@@ -2,14 +2,38 @@ package brokerfromscratch.testkit.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.util.stream.Stream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The help of lab jshell")
+@ParameterizedClass(name = "with the {0} broker")
+@ValueSource(strings = {"large", "small"})
 class HelpTest {
+    @Parameter
+    private String broker;
+
+    @BeforeEach
+    void chooseBroker() {
+        if (broker.equals("small")) {
+            System.setProperty(OwnBroker.CLASS_PATH, "");
+        }
+    }
+
+    @AfterEach
+    void reset() {
+        System.clearProperty(OwnBroker.CLASS_PATH);
+        ShellCommands.printTo(System.out);
+    }
+
     @Test
     @DisplayName("fits a screen of 80 by 24 with its prompts, and its overview names each subject")
     void oneScreen() {
@@ -19,19 +43,30 @@ class HelpTest {
     }
 
     @Test
-    @DisplayName("ends each statement with a semicolon, so that several can be pasted together")
+    @DisplayName("ends each statement with a semicolon or a brace, so that several can be pasted together")
     void semicolons() {
-        assertThat(Help.subjects().values().stream().flatMap(String::lines)).allMatch(line -> line.matches("|//.*|.*[;.]"));
+        assertThat(Help.subjects().values().stream().flatMap(String::lines)).allMatch(line -> line.matches("|//.*|.*[;.}]"));
     }
 
     @Test
     @DisplayName("explains each command")
-    void complete() {
-        var commands = Stream.of(ClientCommands.class, ConsoleCommands.class, FaultCommands.class, GroupConsumer.class,
-                LogCommands.class, MetricCommands.class, ShellCommands.class, SiteCommands.class, StateCommands.class,
-                StreamsCommands.class, TopicCommands.class, TraceCommands.class)
-            .flatMap(each -> Stream.of(each.getDeclaredMethods())).filter(method -> Modifier.isPublic(method.getModifiers()));
+    void complete() throws IOException {
+        assertThat(EveryCommandTest.commands().stream().map(name -> name.replace("member.", ""))
+            .filter(name -> Help.entries(name).isEmpty())).containsOnly("help", "toString");
+    }
 
-        assertThat(commands.map(Method::getName).filter(name -> Help.entries(name).isEmpty())).containsOnly("help", "toString");
+    @Test
+    @DisplayName("finds the words of coordination, and leads from ZooKeeper to lab run")
+    void coordination() {
+        assertThat(about("quorum")).contains("quorum()");
+        assertThat(about("raft")).contains("quorum()");
+        assertThat(about("zookeeper")).contains("./lab run --brokers 3 --coordination zookeeper");
+    }
+
+    private static String about(String word) {
+        var said = new ByteArrayOutputStream();
+        ShellCommands.printTo(new PrintStream(said, true, StandardCharsets.UTF_8));
+        ShellCommands.help(word);
+        return said.toString(StandardCharsets.UTF_8);
     }
 }
