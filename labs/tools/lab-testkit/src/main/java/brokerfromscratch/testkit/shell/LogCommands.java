@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -21,15 +23,13 @@ import org.apache.kafka.common.utils.Utils;
 
 /** The commands of JShell that read the brokers' disks. They also show what no consumer gets, and work while brokers are down. */
 public final class LogCommands {
-    private static final int LETTERS_SHOWN = 200;
-
     private record Line(long offset, int epoch, String words) {}
 
     private LogCommands() {}
 
     /** Prints each record and marker of a topic, with its leader epoch and the brokers that have it. */
     public static void log(String topic) {
-        Command.run(() -> printLog(topic));
+        Command.run(Needs.LOG, () -> printLog(topic));
     }
 
     private static void printLog(String topic) {
@@ -50,7 +50,8 @@ public final class LogCommands {
 
     /** Waits until retention and compaction have done what is due soon. Prints the log, and why the rest stays. */
     public static void awaitCleanup(String topic) {
-        Command.run(() -> {
+        Command.run(Needs.LOG, () -> {
+            ClusterView.rejectMetadataLog(topic);
             ClusterView.awaitElections(topic);
             ClusterView.awaitMarkers();
             replicasOrExplain(topic).forEach((partition, brokers) -> {
@@ -87,15 +88,33 @@ public final class LogCommands {
     private static void print(TopicPartition partition, List<Integer> brokers) {
         var lines = new TreeMap<Line, List<Integer>>(
             Comparator.comparingLong(Line::offset).thenComparingInt(Line::epoch).thenComparing(Line::words));
+        var isMetadata = ClusterView.isMetadataLog(partition.topic());
+        var controller = (isMetadata ? Quorum.leader() : Optional.<Quorum.View>empty())
+            .filter(view -> view.committed().isPresent());
         var logs = brokers.stream().collect(Collectors.toMap(id -> id, id -> DiskLog.read(id, partition)));
-        brokers.forEach(id -> lines(partition.topic(), logs.get(id))
+        brokers.forEach(id -> (isMetadata ? metadataLines(logs.get(id), logs.values()) : lines(partition.topic(), logs.get(id)))
             .forEach(line -> lines.computeIfAbsent(line, any -> new ArrayList<>()).add(id)));
         Screen.say("%s%s", heading(partition, brokers), lines.isEmpty() ? ": no records" : "");
         if (!lines.isEmpty()) {
             var format = brokers.size() > 1 ? "%-6s  %-5s  %-7s  %s" : "%1$-6s  %4$s";
             Screen.say(format, "offset", "epoch", "brokers", "record");
-            lines.forEach((line, ids) -> Screen.say(format, line.offset(), line.epoch(), Screen.list(ids), line.words()));
+            lines.forEach((line, ids) -> Screen.say(format, line.offset(), line.epoch(), Screen.list(ids), line.words()
+                + (controller.filter(view -> !view.hasCommitted(line.offset(), ids)).isPresent() ? "  (not committed)" : "")));
         }
+        explain(partition, logs);
+        if (isMetadata && !lines.isEmpty() && lines.firstKey().offset() > 0) {
+            Screen.say("a snapshot has replaced the records before offset %d", lines.firstKey().offset());
+        }
+        if (isMetadata) {
+            Screen.say("%s", controller
+                .map(view -> "broker %d is the controller, and reports its records before offset %d as committed"
+                    .formatted(view.node(), view.committed().getAsLong()))
+                .orElse("no running controller reports which records are committed"));
+        }
+    }
+
+    private static void explain(TopicPartition partition, Map<Integer, DiskLog> logs) {
+        var brokers = new TreeSet<>(logs.keySet());
         brokers.stream().filter(id -> logs.get(id).isDamaged())
             .forEach(id -> Screen.say("broker %d also has bytes that are no valid batch: see segments(topic, %d)", id, id));
         brokers.stream().filter(id -> ClusterView.faultOf(id).isPresent() && DiskLog.isOfDeletedTopic(id, partition))
@@ -109,6 +128,12 @@ public final class LogCommands {
         return partition + (brokers.size() > 1 ? " on the disks of brokers " : " on the disk of broker ")
             + Screen.list(brokers.stream().map(id -> id + ClusterView.faultOf(id)
                 .or(() -> leader.filter(id::equals).map(same -> "leader")).map(role -> " (" + role + ")").orElse("")).toList());
+    }
+
+    private static List<Line> metadataLines(DiskLog log, Collection<DiskLog> allCopies) {
+        var words = new MetadataWords(allCopies);
+        return log.entries().stream()
+            .map(entry -> new Line(entry.record().offset(), entry.batch().partitionLeaderEpoch(), words.of(entry))).toList();
     }
 
     /** Reads from the end, because the next marker of its producer decides the fate of a transaction's record. */
@@ -137,8 +162,7 @@ public final class LogCommands {
         var record = entry.record();
         var words = RecordWords.of(topic, Utils.toNullableArray(record.key()), Utils.toNullableArray(record.value()));
         var headers = Stream.of(record.headers()).map(each -> each.key() + ": " + RecordWords.field(each.value())).toList();
-        return (words.length() > LETTERS_SHOWN ? words.substring(0, LETTERS_SHOWN) + "..." : words)
-            + (headers.isEmpty() ? "" : "  " + headers) + (entry.isTombstone() ? "  (tombstone)" : "");
+        return Screen.shortened(words) + (headers.isEmpty() ? "" : "  " + headers) + (entry.isTombstone() ? "  (tombstone)" : "");
     }
 
     // ---- segments(...) ----
