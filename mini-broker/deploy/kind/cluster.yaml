@@ -1,4 +1,5 @@
-# Four machines, each a Docker container: kind-control-plane, kind-worker, kind-worker2 and kind-worker3.
+# Four machines, each a Docker container. With --name workbook, they are workbook-control-plane, workbook-worker,
+# workbook-worker2 and workbook-worker3.
 kind: Cluster
 apiVersion: kind.x-k8s.io/v1alpha4
 nodes:
