@@ -22,7 +22,7 @@ public final class Course {
     /** The name for the whole course, where that of a route can stand. */
     public static final String NO_ROUTE = "all";
 
-    /** The lab for a newcomer: it needs no other lab, and no knowledge of networks. */
+    /** The large broker's first lab: it needs no other lab, and no knowledge of networks. */
     private static final String FIRST_LAB = "02";
 
     private final List<Route> routes;
@@ -67,13 +67,28 @@ public final class Course {
         return new Course(repository, YamlFile.read(table, Table.class));
     }
 
-    /** Returns what a newcomer does after the demo. The README and the book use the same words. */
-    public static String afterTheDemo() {
-        return howToBegin(FIRST_LAB);
+    /** Returns the first step that we recommend to a newcomer. The README and the book use the same words. */
+    public static String firstStep() {
+        return howToBegin("--tasks");
     }
 
-    public static String howToBegin(String lab) {
-        return "run %s start %s, and open the folder labs in your IDE".formatted(OperatingSystem.labCommand(), lab);
+    /** @param what a lab, or another argument of {@code lab start} */
+    public static String howToBegin(String what) {
+        return "run %s start %s, and open the folder labs in your IDE".formatted(OperatingSystem.labCommand(), what);
+    }
+
+    /** Returns the route to recommend, as long as the learner is undecided. */
+    public Optional<Route> forNewcomer(Progress progress) {
+        return routes.stream().filter(route -> route.isFromScratch() && lab(route.labs().get(0)).exists()).findFirst()
+            .filter(route -> progress.isUndecided());
+    }
+
+    /** Puts a newcomer on the route of their first lab. The first route needs no choice, and ends if they go elsewhere. */
+    void chooseRouteOf(String lab, Progress progress) {
+        if (progress.isUndecided()) {
+            routes.stream().filter(route -> route.labs().contains(lab)).findFirst().filter(route -> route != routes.get(0))
+                .ifPresent(route -> progress.routeChosen(route.name()));
+        }
     }
 
     /** Returns {@code lab 13}, or {@code labs 13, 15 and 17}. */

@@ -11,8 +11,9 @@ public record NextStep(LearnerContext context) {
 
     /** Returns the next step in lines of 80 columns, of which none ends inside a command. */
     public String asParagraph() {
-        var first = context.course().recommended(context.progress());
-        var sentence = context.progress().isNew() ? "To begin, " + Course.howToBegin(first) + "." : inOneLine();
+        var first = context.course().forNewcomer(context.progress()).isPresent() ? Course.firstStep()
+            : Course.howToBegin(context.course().recommended(context.progress()));
+        var sentence = context.progress().isNew() ? "To begin, " + first + "." : inOneLine();
         var unbroken = COMMAND.matcher(sentence).replaceAll(command -> command.group().replace(' ', Paragraph.NO_BREAK));
         return Paragraph.indented("", unbroken);
     }

@@ -98,6 +98,11 @@ public final class Progress {
         return read().labs.isEmpty();
     }
 
+    /** Returns true as long as the learner has neither begun a lab nor chosen a route. */
+    public boolean isUndecided() {
+        return isNew() && route().isEmpty();
+    }
+
     /** The number of the lab that was started last. */
     public Optional<String> current() {
         return Optional.ofNullable(read().current);

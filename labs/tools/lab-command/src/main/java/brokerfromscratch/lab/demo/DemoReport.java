@@ -5,6 +5,8 @@ import brokerfromscratch.lab.OperatingSystem;
 import brokerfromscratch.lab.Repository;
 import brokerfromscratch.lab.Terminal;
 import brokerfromscratch.lab.course.Course;
+import brokerfromscratch.lab.course.LearnerContext;
+import brokerfromscratch.lab.course.Progress;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -34,8 +36,11 @@ public record DemoReport(Repository repository, BrokerCluster cluster, boolean m
             terminal.say("The broker lost data: see BROKEN above.");
         } else if (outcome.unfinished().isPresent()) {
             terminal.say("No line is lost, but the counts were not judged.");
+        } else if (!mine && Progress.of(repository).isUndecided()) {
+            terminal.say("Next, build the small broker yourself, task by task:%n  %s.", Course.firstStep());
+            terminal.say("Or see how Kafka itself does it: %s%n", LearnerContext.type("--route short"));
         } else if (!mine) {
-            terminal.say("Next, write part of this broker yourself:%n  %s.%n", Course.afterTheDemo());
+            terminal.say("Next, write part of this broker yourself:%n  %s.%n", Course.howToBegin("02"));
         }
         terminal.say(totals(outcome));
     }

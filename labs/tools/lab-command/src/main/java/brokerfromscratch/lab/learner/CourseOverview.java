@@ -6,6 +6,7 @@ import brokerfromscratch.lab.course.LabProgress;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.NextStep;
 import brokerfromscratch.lab.course.Night;
+import brokerfromscratch.lab.course.Pace;
 import brokerfromscratch.lab.course.Paragraph;
 import brokerfromscratch.lab.course.Route;
 import brokerfromscratch.lab.course.RouteEnd;
@@ -24,6 +25,34 @@ public final class CourseOverview {
 
     /** Prints at most 23 lines of 80 columns, with one next step. */
     static void showBriefly(LearnerContext context) {
+        context.course().forNewcomer(context.progress())
+            .ifPresentOrElse(route -> welcome(route, context), () -> showPlace(context));
+        other("--route", "the other routes, and how to choose one", context);
+        other("--all", "the whole course, with each lab and its minutes", context);
+        if (context.progress().isNew()) {
+            other("demo", "see the result: a broker is killed, and loses nothing", context);
+            other("import DIR", "import your work from an older clone", context);
+        }
+        other("--help", "the commands", context);
+    }
+
+    private static void welcome(Route route, LearnerContext context) {
+        var terminal = context.terminal();
+        terminal.say("You build a broker for Kafka's own clients. We recommend the small broker,");
+        terminal.say("%s: %s.%n", Pace.TASKS.title(), Pace.TASKS.meaning());
+        for (var lab : route.labs().stream().map(context.course()::lab).toList()) {
+            var file = lab.file();
+            terminal.say("%s %s %-34s %3d min", lab.lab().equals(route.labs().get(0)) ? "->" : "  ", lab.lab(), file.title(),
+                file.taskMinutes());
+        }
+        terminal.say("      Then an exam kills, pauses and cuts off your nodes.");
+        terminal.say("");
+        sayNextStep(context);
+        terminal.say("");
+        other("--route short", "or see how Kafka itself does it, in six evenings", context);
+    }
+
+    private static void showPlace(LearnerContext context) {
         var terminal = context.terminal();
         var isForApplications = context.course().route(context.progress()).filter(Route::isForApplications).isPresent();
         terminal.say("You build %s. Each lab is one evening.",
@@ -39,20 +68,13 @@ public final class CourseOverview {
         sayNextStep(context);
         terminal.say("");
         if (context.progress().isNew() && !isFromScratch) {
-            other("--route scratch", "or write every line of a small broker, guided", context);
+            other("--route scratch", "or build the small broker", context);
         }
         var isOpen = context.course().afterRoute(context.progress()).isPresent();
         if (isFromScratch && isOpen && (pace.isPresent() || context.progress().isNew())) {
             other(pace.isEmpty() ? "--pace tasks" : "--pace",
                 pace.isEmpty() ? "or write only its rules, in half the time" : "write more or less of it yourself", context);
         }
-        other("--route", "the other routes, and how to choose one", context);
-        other("--all", "the whole course, with each lab and its minutes", context);
-        if (context.progress().isNew()) {
-            other("demo", "see the result: a broker is killed, and loses nothing", context);
-            other("import DIR", "import your work from an older clone", context);
-        }
-        other("--help", "the commands", context);
     }
 
     private static void show(Route route, LearnerContext context) {

@@ -92,12 +92,12 @@ class CourseTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @ValueSource(strings = {"README.md", "labs/README.md", "book/index.adoc"})
+    @ValueSource(strings = {"README.md", "labs/README.md", "book/index.adoc", "book/parts/viii-opening.adoc"})
     @DisplayName("has one step after the demo, and the first pages name it in the words of the command")
     void afterTheDemo(String page) throws IOException {
         var plain = Files.readString(Path.of("../../..", page)).replaceAll("[`*]", "").replaceAll("\\s+", " ");
 
-        assertThat(plain.replace("./", "")).containsIgnoringCase(Course.afterTheDemo().replace("./", ""));
+        assertThat(plain.replace("./", "")).containsIgnoringCase(Course.firstStep().replace("./", ""));
     }
 
     private void yaml(String path) throws IOException {

@@ -34,11 +34,12 @@ class DemoReportTest {
     }
 
     @Test
-    @DisplayName("names the first lab as its last advice")
+    @DisplayName("recommends the small broker to a newcomer, and the short route as the second choice")
     void advice() {
         var lines = report(List.of());
 
-        assertThat(lines.get(lines.size() - 3)).endsWith("lab start 02, and open the folder labs in your IDE.");
+        assertThat(lines.get(lines.size() - 4)).endsWith("lab start --tasks, and open the folder labs in your IDE.");
+        assertThat(lines.get(lines.size() - 3)).endsWith("lab --route short");
     }
 
     @Test

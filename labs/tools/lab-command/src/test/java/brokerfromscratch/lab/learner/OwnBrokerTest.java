@@ -235,7 +235,8 @@ class OwnBrokerTest {
     void route() throws Exception {
         var course = course(root);
         var context = LearnerContext.at(course.repository(), Terminal.into(System.out));
-        assertThat(course.firstScreen()).contains("the short route", "lab --route scratch");
+        assertThat(course.firstScreen()).containsSubsequence("task by task", "-> 31", "lab start --tasks", "lab --route short");
+        assertThat(course.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
 
         course.progress().routeChosen("scratch");
         assertThat(course.firstScreen()).contains("0 of 8", "-> 31", "lab start 31").doesNotContain("after it", "anywhere");
@@ -248,6 +249,20 @@ class OwnBrokerTest {
         assertThat(course.firstScreen()).contains("done; to repeat it", "--publish").doesNotContain("->")
             .containsSubsequence("lab book own-broker-on-kubernetes", "labs 02, 13 and 15", "lab start 02");
         assertThat(course.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
+    }
+
+    @Test
+    @DisplayName("becomes the route of a newcomer who begins it, but not of somebody who has begun elsewhere")
+    void firstLabChoosesRoute() throws Exception {
+        var fresh = course(root.resolve("fresh"));
+        fresh.say(new StartCommand(), "31");
+        assertThat(fresh.firstScreen()).contains("You are on the route from scratch");
+
+        var elsewhere = course(root.resolve("elsewhere"));
+        elsewhere.say(new StartCommand());
+        elsewhere.say(new StartCommand(), "31");
+        assertThat(elsewhere.progress().lab("02").isStarted()).as("start without a lab opens lab 02").isTrue();
+        assertThat(elsewhere.firstScreen()).doesNotContain("the route from scratch");
     }
 
     @Test
