@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /**
@@ -33,10 +34,12 @@ record Journals(Optional<Quorum.View> leader, Map<Integer, JournalFile> byNode) 
             new Journals(Optional.empty(), files()).printTable();
             return;
         }
-        if (ClusterView.hasMajority()) {
-            Wait.upTo(REST_LIMIT, () -> now().missing());
-        }
-        now().printTable();
+        var last = new AtomicReference<Journals>();         // another look could fall into the next election
+        Wait.upTo(REST_LIMIT, () -> {
+            last.set(now());
+            return ClusterView.hasMajority() ? last.get().missing() : Optional.empty();
+        });
+        last.get().printTable();
     }
 
     private static Journals now() {
