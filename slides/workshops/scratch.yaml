@@ -4,19 +4,18 @@ minutes: 420
 parts:
   - title: A first request
     slides: [common log..partitions, guided setup, 31 title, 31 socket, guided first-request]
-  - title: Answer many clients
-    slides: [31 frames..threads, guided given..write-31-1]
-  - break: 15
   - title: Create topics
-    slides: [guided write-31-2..answer-31-3, 31 lock, guided moment-31]
+    slides: [31 frames..threads, guided given..answer-31-3, 31 lock, guided moment-31]
+  - break: 15
   - title: Records in, records out
-    slides: [32 title, 32 header, guided write-32-1..write-32-2, 32 batches, guided answer-32-2]
-  - lunch: 60
+    slides: [32 title, 32 header, guided write-32-1..answer-32-1, 32 batches, guided write-32-2..answer-32-2]
   - title: Keep the limits
-    slides: [guided write-32-3, 32 limits, guided answer-32-3..moment-32]
-  - title: Survive kills and retries
-    slides: [33 title..failure, 33 journal, guided write-33-1, 33 layout..torn, guided write-33-2,
-             33 retry, guided write-33-3..answer-33-3]
+    slides: [32 limits, guided write-32-3..moment-32]
+  - lunch: 60
+  - title: Survive a power loss
+    slides: [33 title..failure, 33 journal, guided write-33-1..answer-33-1, 33 torn, 33 layout, guided write-33-2..answer-33-2]
+  - title: Store a retry once
+    slides: [33 retry, guided write-33-3..answer-33-3b]
   - break: 15
   - title: Wait, and add a feature
     slides: [33 wait, guided write-33-4..extend]

@@ -19,13 +19,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("On the days for developers and operators")
+@DisplayName("On the full days")
 class WorkshopDaysTest {
     private static final Path ROOT = Path.of(System.getProperty("book.root")).toAbsolutePath().normalize();
     private static final Pattern EXERCISE = Pattern.compile("chapter (\\d\\d), \"(.+?)\"");
 
     @ParameterizedTest
-    @ValueSource(strings = {"applications", "operations"})
+    @ValueSource(strings = {"applications", "operations", "scratch"})
     @DisplayName("nobody works for more than 90 minutes without a break")
     void breaks(String day) {
         var minutes = 0;

@@ -39,7 +39,7 @@ class WorkshopPageTest {
 
     @ParameterizedTest
     @CsvSource({"storage, step-1b-02 solution-1-02 break-2", "applications, step-1-10 solution-1-10 break-4",
-        "operations, given-operators step-3-26 solution-3-26", "scratch, given-guided write-31-1-guided break-2"})
+        "operations, given-operators step-3-26 solution-3-26", "scratch, given-guided write-31-2-guided answer-31-2-guided"})
     @DisplayName("leads from the welcome to the end with the right arrow, in the minutes of its timetable, and each slide fits")
     void rightArrow(String name, String someSlides) {
         var workshop = Workshop.read(ROOT, name, new Problems()).orElseThrow();
