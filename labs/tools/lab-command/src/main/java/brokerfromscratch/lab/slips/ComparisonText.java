@@ -37,9 +37,11 @@ final class ComparisonText {
             lines.add("  The code that the book gives you matches.");
         }
         if (hasNothingElse && occasion.isFailedTest()) {
-            answers.stream().limit(TASKS_NAMED).forEach(answer -> say(answer,
-                answer.isNearFailure() && !diagnosis.meetsRevisedPieces() ? "look at your answer in %s"
-                    : "your answer in %s isn't compared"));
+            var isAnyNear = answers.stream().anyMatch(Diagnosis.Answer::isNearFailure);
+            answers.stream().filter(answer -> answer.isNearFailure() || !isAnyNear).limit(TASKS_NAMED)
+                .forEach(answer -> say(answer,
+                    answer.isNearFailure() && !diagnosis.meetsRevisedPieces() ? "look at your answer in %s"
+                        : "your answer in %s isn't compared"));
         }
         return lines.size() == 1 ? List.of() : lines;
     }
