@@ -28,7 +28,7 @@ final class Navigation {
     }
 
     String course(Page here) {
-        var html = new StringBuilder();
+        var html = new StringBuilder(startHere(here));
         var front = inOrder.stream().filter(this::isAtTheFront).toList();
         html.append(list(Stream.concat(front.stream(), Stream.of(manuals)).toList(), here));
         var ending = sources.ending().stream().map(pages::get).toList();
@@ -37,6 +37,15 @@ final class Navigation {
         }
         var appendices = inOrder.stream().filter(page -> isAfterTheParts(page) && !ending.contains(page)).toList();
         return html + titled("At the back", appendices, here);
+    }
+
+    /** The small broker's part comes late in the list, so the pages at the front link it at the top. */
+    private String startHere(Page here) {
+        return sources.course().parts().stream().filter(part -> part.buildsTheSmallBroker() && isAtTheFront(here))
+            .map(part -> pages.get(part.opening())).filter(Objects::nonNull)
+            .map(page -> link(page, "Start here: the small broker, task by task", here))
+            .map("<ul>\n<li class=\"start\">%s</li>\n</ul>\n"::formatted)
+            .collect(Collectors.joining());
     }
 
     private String titled(String title, List<Page> some, Page here) {

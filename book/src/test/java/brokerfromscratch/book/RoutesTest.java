@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -27,24 +26,24 @@ class RoutesTest {
     void firstPage() throws IOException {
         var entries = section("index.adoc", "The chapters on each route").split("\n\n");
         var routes = List.of(entries).stream().filter(entry -> entry.contains("::\n")).toList();
+        var inOrder = COURSE.routes().stream().sorted(Comparator.comparing(route -> !route.isFromScratch())).toList();
 
-        assertThat(routes).zipSatisfy(COURSE.routes(), (entry, route) -> {
+        assertThat(routes).zipSatisfy(inOrder, (entry, route) -> {
             assertThat(found("xref:chapters/(\\d\\d)", entry)).isEqualTo(route.stops());
             assertThat(entry).contains(route.name(), "`./lab " + route.end() + "`");
         });
     }
 
     @Test
-    @DisplayName("are one table in the README and on the first page, with their evenings, and the small broker first")
-    void tables() throws IOException {
-        var numbers = Map.of(6, "six", 7, "seven", 8, "eight");
-        var routes = COURSE.routes().stream().sorted(Comparator.comparing(route -> !route.isFromScratch())).toList();
+    @DisplayName("are recommended alike in the README and on the first page: the small broker with its hours, then the short one")
+    void recommended() throws IOException {
+        var minutes = COURSE.ownBrokerLabs().stream().mapToInt(lab -> lab.file().taskMinutes()).sum();
 
         for (var file : List.of("../README.md", "index.adoc")) {
-            var rows = page(file).lines().filter(line -> line.startsWith("|") && line.contains("--route")).toList();
-            assertThat(rows).zipSatisfy(routes, (row, route) ->
-                assertThat(row).contains(numbers.get(route.stops().size()), "`./lab --route " + route.name() + "`"));
+            assertThat(page(file)).containsSubsequence("`./lab start --tasks`", "about " + Math.round(minutes / 60.0) + " hours",
+                "`./lab --route short`", "six evenings");
         }
+        assertThat(SHORT.labs()).hasSize(6);
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -82,6 +83,22 @@ class QuickTestsTest {
         assertThat(report.exitCode()).isEqualTo(1);
         assertThat(report.lines()).hasSize(2).first().asString()
             .startsWith("open    Replication.onRefused is not written yet: ").endsWith("Replication.java:" + line);
+    }
+
+    @Test
+    @DisplayName("prints what the README shows for its task and its wrong answer")
+    void readme() throws IOException {
+        var task = OURS.named(33, "commit-entry");
+        var wrong = "return entry.applyTo(state);";
+        var program = OURS.withBodies(each -> each.id().equals(task.id()) ? Task.bodyOf(wrong) : each.task().body());
+        var stub = OURS.withStubs().named(33, task.name()).added().stream().map(line -> line.replaceFirst("^ {4}", ""))
+            .collect(Collectors.joining("\n")).strip();
+
+        var lines = tests.ofTasks(write(program.programAfter(33, 1)), List.of(task)).lines();
+
+        assertThat(Files.readString(REPOSITORY.root().resolve("README.md")).replace("\r\n", "\n")).containsSubsequence(
+            "its " + OURS.tasks().size() + " rules", "```java\n" + stub + "\n```", "`" + wrong + "`",
+            "$ ./lab check 33 1 --rules\n" + String.join("\n", lines.subList(0, lines.size() - 1)) + "\n```");
     }
 
     @Test
