@@ -94,7 +94,7 @@ class SequencesTest extends Scenario {
         for (int sequence = 0; sequence < 6; sequence++) {
             store(sequence, 1);
         }
-        expectAccepted(batch(0, 1), false, "The queue has dropped this batch, but the partition has it. It would be there twice.");
+        expectAccepted(batch(0, 1), false, "The queue has dropped it, but the partition hasn't. It would be there twice.");
     }
 
     @Test

@@ -360,7 +360,8 @@ public final class Progress {
     /** Returns true if the task's quick test passes, or if its step has been green since {@code lab} last wrote the method. */
     boolean isProven(Piece task) {
         var saved = task(task);
-        return saved.passed() != null || saved.untestedStep() == null && lab(String.valueOf(task.lab())).wasEverGreen(task.step());
+        return saved.passed() != null
+            || saved.untestedStep() == null && lab(String.valueOf(task.lab())).wasEverGreen(task.step());
     }
 
     /** Saves the verdicts on tasks. They never change whether a step is green. */

@@ -41,7 +41,8 @@ public final class TaskRoute {
         }
         var isFromScratch = context.course().route(progress).filter(Route::isFromScratch).isPresent();
         var lab = progress.current().filter(current -> !progress.lab(current).isFinished())
-            .orElseGet(() -> isFromScratch ? context.course().ownBrokerLabs().get(0).lab() : context.course().recommended(progress));
+            .orElseGet(() -> isFromScratch ? context.course().ownBrokerLabs().get(0).lab()
+                : context.course().recommended(progress));
         return through(context.lab(lab), context);
     }
 
@@ -82,7 +83,8 @@ public final class TaskRoute {
         }
         return next().map(stop -> (tasksAt(stop).isEmpty() ? "Get the rest of this lab's code: " : "Get your next task: ")
                 + LearnerContext.type("start"))
-            .or(() -> here.map(stop -> "Now let Kafka's own clients try your broker: " + LearnerContext.type("check", stop.lab())));
+            .or(() -> here.map(stop -> "Now let Kafka's own clients try your broker: "
+                + LearnerContext.type("check", stop.lab())));
     }
 
     private List<Piece> pending() {

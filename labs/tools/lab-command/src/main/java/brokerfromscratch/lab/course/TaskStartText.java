@@ -42,7 +42,8 @@ record TaskStartText(TaskStart start, ReaderProject before, Result result) {
         }
         for (var task : start.lab().pieces().tasks().stream().filter(each -> !unchanged.contains(each)).toList()) {
             if (result.kept().contains(task)) {
-                say("  %-7s %s%s", before.state(task) == TaskState.OPEN ? "begun" : "yours", Verdict.titleOf(task), remarkOnKept(task));
+                say("  %-7s %s%s", before.state(task) == TaskState.OPEN ? "begun" : "yours", Verdict.titleOf(task),
+                    remarkOnKept(task));
             } else if (start.order(task) > 0 && before.hasWorkIn(task)) {
                 say("  saved   %s: it comes back with step %d.%d", Verdict.titleOf(task), task.lab(), task.step());
             } else if (start.order(task) <= 0 && (!start.isCurrent(task) || !remarkOnReplaced(task).isEmpty())) {

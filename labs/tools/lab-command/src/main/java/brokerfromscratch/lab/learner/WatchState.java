@@ -120,7 +120,8 @@ final class WatchState {
         quick = reportOrNull;
         isCheckStale = true;
         if (quick != null) {
-            tell(isAll ? "Tested at %s. Save a file to test again.".formatted(WatchCommand.now()) : "Kafka's clients are next ...");
+            tell(isAll ? "Tested at %s. Save a file to test again.".formatted(WatchCommand.now())
+                : "Kafka's clients are next ...");
         }
     }
 
