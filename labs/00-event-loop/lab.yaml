@@ -19,12 +19,12 @@ steps:
     hints:
       - level: question
         text: |
-          The loop's thread wakes up between two lines of your submit. Does it find the event? And in runEvents: an event submits another one. How do you
-          notice that the new one does not belong to this turn?
+          Suppose the loop's thread wakes up between two lines of your submit(). Does it find the event? And if an event submits
+          another one during runEvents(), how can you tell that the new one doesn't belong to this turn?
       - level: idea
         text: |
-          Two fields are enough: a thread-safe queue, and wakeup. In submit, first add the event, then wake the loop. In runEvents, count the
-          events before the first one runs, and then remove and run that many, one at a time.
+          Two fields are enough: a thread-safe queue and `wakeup`. In submit(), add the event first and then wake the loop. In
+          runEvents(), count the events before the first one runs, and then remove and run that many, one at a time.
       - level: code
         text: |
           fields:     private final Queue<Runnable> events = new ConcurrentLinkedQueue<>();  private final Runnable wakeup;
@@ -40,12 +40,13 @@ steps:
     hints:
       - level: question
         text: |
-          Two timers have the same deadline. What must compare return, so that the TreeSet keeps both? And if a timer schedules itself again without a
-          delay, when does your runDue end?
+          Two timers have the same deadline. What must compare() return for the TreeSet to keep both? And if a timer reschedules
+          itself with no delay, when does your runDue() end?
       - level: idea
         text: |
-          Each timer has a number, and no two have the same. So the number breaks ties between equal deadlines. It also shows which timers are new: before the
-          first one runs, remember the number that the next timer will get. In the loop, remove one timer, run it, and look at the first one again.
+          Each timer has a unique number, which breaks ties between equal deadlines. The number also shows which timers are new:
+          before the first timer runs, remember the number that the next new timer will get. In the loop, remove one timer, run
+          it, and then check which one is first now.
       - level: code
         text: |
           compare:  Long.compare(one.deadlineNanos(), other.deadlineNanos()); if that is 0, the same with number()
@@ -62,7 +63,7 @@ steps:
     hints:
       - level: question
         text: |
-          In which two cases must the network not wait? At what point can you tell?
+          In which two cases must the loop not wait for the network? At what point can you tell?
       - level: idea
         text: |
           Call the three parts one after the other. Just before the last one, check the mailbox and `stopping`, because this turn's events

@@ -19,13 +19,13 @@ steps:
     hints:
       - level: question
         text: |
-          After zig-zag, 300 is 600, or 100 1011000 in binary. Which 7 bits are in the first byte? How does a reader know that another byte follows? And what
-          is left of the number after you have written the first byte?
+          Zig-zag encoding turns 300 into 600, or 100 1011000 in binary. Which 7 bits are in the first byte? How does a reader
+          know that another byte follows? And what is left of the number after you have written the first byte?
       - level: idea
         text: |
-          Zig-zag: shift the number one bit to the left, and flip all bits if it was negative. Write: as long as more than 7 bits are left, write the
-          lowest 7 with the highest bit of the byte set, and shift them out. Then write the rest. Read: byte number i has the bits from 7 * i on. A byte whose
-          highest bit is 0 is the last one.
+          For zig-zag, shift the number one bit to the left, and flip all its bits if it was negative. To write it, repeat while
+          more than 7 bits are left: write the lowest 7 with the byte's top bit set, and shift them out. Then write the rest. When
+          you read, byte i holds the bits starting at 7 * i, and a byte whose top bit is 0 is the last one.
       - level: code
         text: |
           zig-zag:    (number << 1) ^ (number >> 63)          and back: (bits >>> 1) ^ -(bits & 1)
@@ -43,11 +43,12 @@ steps:
     hints:
       - level: question
         text: |
-          A key's length is 63, but the record has only 8 bytes left. After them, the next record begins. What is in your key if you trust the 63?
+          A key's length is 63, but the record has only 8 bytes left before the next record begins. What ends up in your key if
+          you trust the 63?
       - level: idea
         text: |
-          `frame` holds exactly one record. `take` is the only method that removes bytes from it, so only `take` must check a length. At the end of
-          readFields, the frame must be empty.
+          `frame` holds exactly one record. take() is the only method that removes bytes from it, so only take() needs to check a
+          length. At the end of readFields(), the frame must be empty.
       - level: code
         text: |
           take:          if (length < 0 || length > from.remaining()) throw malformed("...", null);
@@ -64,11 +65,13 @@ steps:
     hints:
       - level: question
         text: |
-          You want to compute the CRC of as many bytes as the header says. What must you know before that? And before you read the header?
+          You want to compute the CRC over as many bytes as the header specifies. What must you check before you do that? And
+          before you read the header?
       - level: idea
         text: |
-          inspect: are 61 bytes there? Then read the header, and ask `frame`. Only if it returns "whole" is the entire batch there. Then compute the CRC and
-          ask `content`. crcOf: a duplicate of the buffer has its own position and limit.
+          In inspect(), first check that at least 61 bytes are available. Then read the header and call frame(). The entire batch
+          is there only if the result is "whole"; in that case, compute the CRC and call content(). In crcOf(), use a duplicate of
+          the buffer, which has its own position and limit.
       - level: code
         text: |
           inspect: var header = BatchHeader.read(buffer, position); var frame = frame(header, limit - position);
@@ -88,8 +91,8 @@ steps:
           A batch has 500 records. How many bytes must change for all of them to have the broker's time?
       - level: idea
         text: |
-          The attributes have a bit that tells readers to use maxTimestamp for each record. So set the bit and maxTimestamp. The CRC covers both fields; recompute it
-          afterwards.
+          One bit in the attributes tells readers to use maxTimestamp for every record, so set that bit and maxTimestamp. The CRC
+          covers both fields, so recompute it afterwards.
       - level: code
         text: |
           buffer.putShort(position + BatchFormat.ATTRIBUTES, (short) (attributes | BatchFormat.LOG_APPEND_TIME_BIT));

@@ -17,13 +17,13 @@ steps:
     hints:
       - level: question
         text: |
-          Which numbers must the object remember between two calls of next()? And what is the smallest number of bytes that must
-          be left before you may read a header?
+          Which numbers must the object remember between calls to next()? And how many bytes must be left before you can safely
+          read a header?
       - level: idea
         text: |
-          Three fields describe where you are: the current header, its position, and the position after its batch. In next(), first
-          ask two questions: are 61 bytes left? Does the whole batch fit? If either answer is no, return false. Change the fields
-          only after that.
+          Three fields describe where you are: the current header, its position, and the position after its batch. In next(),
+          first check two things: are at least 61 bytes left, and does the whole batch fit? If either answer is no, return false.
+          Update the fields only after both checks have passed.
       - level: code
         text: |
           var left = end - nextPosition;
@@ -41,12 +41,13 @@ steps:
     hints:
       - level: question
         text: |
-          The index has entries for the offsets 39 and 69. You are looking for 45. Why can the scan not start at the entry for 69?
+          The index has entries for offsets 39 and 69, and you're looking for 45. Why can't the scan start at the entry for 69?
       - level: idea
         text: |
-          Binary search with two bounds. The keys of all entries up to `low` are not greater than the wanted key; the keys of all
-          entries from `high` on are greater. Start with low = -1 and high = count(), so that both are true. Halve until the bounds
-          are neighbours. In walkTo, return at the first batch whose last offset is at least the wanted one.
+          Use a binary search with two bounds. Every entry up to `low` has a key less than or equal to the one you want, and every
+          entry from `high` on has a greater key. Start with low = -1 and high = count(), so that both statements hold, and halve
+          the range until the bounds are adjacent. In walkTo(), return at the first batch whose last offset is at least the one
+          you want.
       - level: code
         text: |
           while (high - low > 1) {
@@ -67,12 +68,12 @@ steps:
     hints:
       - level: question
         text: |
-          Your loop from step 1 stops at an incomplete batch. Which batches does it visit although they are damaged?
+          Your loop from step 1 stops at an incomplete batch. Which damaged batches does it still visit?
       - level: idea
         text: |
-          forEachSound is the loop from step 1 with a second condition: continue only while isSound returns true for the batch.
-          recover calls it. For each batch: takeIn, then the visitor. After the loop: remove the tail, set needsRecovery to false,
-          and return the number of removed bytes.
+          forEachSound() is the loop from step 1 with a second condition: continue only while isSound() returns true for the
+          batch. recover() uses it to pass each batch to takeIn() and then to the visitor. After the loop, cut off the tail, set
+          needsRecovery to false, and return the number of bytes removed.
       - level: code
         text: |
           while (scan.next() && batches.isSound(scan.header(), reader.crcOf(scan.header(), scan.position()))) {
@@ -91,11 +92,12 @@ steps:
     hints:
       - level: question
         text: |
-          The disk is full after 25 bytes of a batch. How long is the file now, and how long should it be?
+          The disk fills up after 25 bytes of a batch have been written. How long is the file now, and how long should it be?
       - level: idea
         text: |
-          Call cutTail() twice: before the write, because an earlier attempt may have left bytes, and after a failed write, because
-          this one has. Then throw the exception again. If the second cutTail() fails as well, still throw the first exception.
+          Call cutTail() twice: before the write, because an earlier attempt may have left bytes behind, and after a failed write,
+          to remove what this attempt left. Then rethrow the exception. If the second cutTail() fails as well, still throw the
+          first exception.
 
   - number: 5
     title: Fill the index
@@ -106,11 +108,12 @@ steps:
     hints:
       - level: question
         text: |
-          Two things happen in add. One of them happens for every batch, the other for only a few. Which is which?
+          add() does two things, one for every batch and the other for only a few. Which is which?
       - level: idea
         text: |
-          Always: if the batch's largest timestamp is greater than maxTimestamp, remember it, and the batch's last offset. Only if the
-          batch starts more than indexIntervalBytes after offsets.lastPosition(), and the index is not full: add one entry to each index.
+          If a batch's largest timestamp is greater than maxTimestamp, always remember it, along with the batch's last offset. Add
+          an entry to each index only if the batch starts more than indexIntervalBytes after offsets.lastPosition() and the index
+          isn't full.
 
 breaks:
   main: minibroker.segment.ItBreaks

@@ -6,7 +6,7 @@ minutes: 110
 edition: 2
 changes: "You write three classes instead of parts of six: find the file with an offset, decide which files may be deleted, and decide when a new one begins. Beginning a new segment, moving the log start and opening a folder after a crash are given."
 learn: join many files into one log, find any offset in it, and delete the oldest files
-moment: The oldest files of your log are deleted, and an unmodified consumer continues where it was.
+moment: The oldest files of your log are deleted, and an unmodified consumer continues where it left off.
 
 steps:
   - number: 1
@@ -21,8 +21,9 @@ steps:
           The segments begin at 0, 120 and 260. Which of them contains offset 200? And which one contains 260?
       - level: idea
         text: |
-          indexOf: begin with the last segment and go back. The first one that begins at or before the offset contains it. If there is
-          none, the answer is 0. add: compare the base offset of the new segment with the end of the active one, before you change the list.
+          In indexOf(), start with the last segment and work backwards. The first one that begins at or before the offset contains
+          it. If there is none, return 0. In add(), compare the new segment's base offset with the end of the active segment
+          before you change the list.
       - level: code
         text: |
           indexOf:  for (int i = segments.size() - 1; i > 0; i--) { if (segments.get(i).baseOffset() <= offset) return i; }
@@ -40,12 +41,13 @@ steps:
     hints:
       - level: question
         text: |
-          The first and the third segment are too old, and the second one is not. How many files can you delete without a hole in the log?
+          The first and third segments are too old, but the second isn't. How many files can you delete without leaving a hole in
+          the log?
       - level: idea
         text: |
-          Go through the segments, oldest first, and return the index of the first one that must stay. It must stay if it has an uncommitted
-          record. It must also stay if it is not too old, and the segments after it have less than retention.bytes. For that, count how many bytes are left
-          after each segment.
+          Go through the segments, oldest first, and return the index of the first one that must stay. A segment must stay if it
+          holds an uncommitted record. It must also stay if it isn't too old and the segments after it add up to less than
+          retention.bytes, so keep track of how many bytes are left after each one.
       - level: code
         text: |
           var rest = segments.sizeBytes();       and in the loop, for each segment:  rest -= segment.sizeBytes();
@@ -63,11 +65,14 @@ steps:
     hints:
       - level: question
         text: |
-          A ship had no connection for a year. Today, it sends that whole year's readings. Which clock tells you how old a segment with these readings is?
+          A ship has been out of contact for a year, and today it sends the whole year's readings. Which clock tells you the age
+          of a segment that holds them?
       - level: idea
         text: |
-          First, return false if the segment is empty. Then there are three reasons for a new one: the sum of both sizes is larger than segment.bytes, hasRoomFor returns
-          false, or the segment is too old. Its age is the largest timestamp of the new batches minus the timestamp of its first batch. If that one is -1, use isOld.
+          First, return false if the segment is empty. After that, there are three reasons to start a new one: the segment and the
+          new batches together exceed segment.bytes, hasRoomFor() returns false, or the segment is too old. Its age is the largest
+          timestamp in the new batches minus the timestamp of its first batch. If the first batch's timestamp is -1, use isOld()
+          instead.
       - level: code
         text: |
           if (active.isEmpty()) return false;

@@ -19,12 +19,13 @@ steps:
     hints:
       - level: question
         text: |
-          A fast client has read the complete response when connection.send returns. A slow client reads it an hour later. Which line of your code runs at the
-          right moment for both?
+          A fast client has read the complete response by the time connection.send() returns. A slow client reads it an hour
+          later. Which line of your code runs at the right moment for both?
       - level: idea
         text: |
-          Two fields are enough: the connection, and whether there was an answer. Three methods begin the same way: if there was an answer, throw an exception;
-          if not, remember that there is one. In send, first say what happens when the last byte is sent, and then send the response.
+          Two fields are enough: the connection and a flag for whether the request has been answered. Three methods begin the same
+          way: throw an exception if the flag is set, and otherwise set it. In send(), first register what should happen once the
+          last byte is sent, and then send the response.
       - level: code
         text: |
           answer():       if (answered) throw new IllegalStateException("..."); answered = true;
@@ -41,11 +42,13 @@ steps:
     hints:
       - level: question
         text: |
-          You do not know what is in a tagged field. What must you know to find the first byte after it? And who wrote this number?
+          You don't know what a tagged field contains. What do you need to know to find the first byte after it? And who wrote
+          that number?
       - level: idea
         text: |
-          In readFields, read the fields in the order of the drawing, and call skipTaggedFields only if hasTaggedFields is true. In skipTaggedFields, read the
-          count. Then, for each field, read its tag and its size, check the size, and move the position.
+          In readFields(), read the fields in the order shown in the drawing, and call skipTaggedFields() only if
+          hasTaggedFields() is true. In skipTaggedFields(), read the count. Then, for each field, read its tag and size, check the
+          size, and advance the position.
       - level: code
         text: |
           readFields:        var api = ApiKeys.forId(frame.getShort()); var apiVersion = frame.getShort(); ...
@@ -67,8 +70,8 @@ steps:
           There are two reasons to reject a request. Which of them also applies to ApiVersions?
       - level: idea
         text: |
-          handlerFor looks in the map, and then compares the version with both ends of supportedVersions. For ApiVersions alone, the version does not matter.
-          advertised makes one line for each key of the same map.
+          handlerFor() looks up the handler in the map and then compares the version with both ends of supportedVersions().
+          ApiVersions is the only request whose version doesn't matter. advertised() returns one line per key in the same map.
       - level: code
         text: |
           handlerFor:  var handler = handlers.get(head.api()); var versions = supportedVersions(head.api());
@@ -84,10 +87,11 @@ steps:
     hints:
       - level: question
         text: |
-          The length comes first, but you know it last. How can you write it into the buffer then?
+          The length comes first, but you don't know it until the end. How can you still get it into the buffer?
       - level: idea
         text: |
-          Leave four bytes free, write all other fields in the order of the drawing, and then put the length at index 0. It does not count its own four bytes.
+          Leave four bytes free, write all the other fields in the order shown in the drawing, and then put the length at index 0.
+          The length doesn't include its own four bytes.
       - level: code
         text: |
           versionFor:   ApiKeys.API_VERSIONS.isVersionSupported(asked) ? asked : 0

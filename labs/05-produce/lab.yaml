@@ -6,7 +6,7 @@ minutes: 105
 edition: 2
 changes: From an empty page, you write the class that responds to a request with many partitions, then choose the partition of a key, and reject invalid batches. The hash function, reading the records and appending them are given.
 learn: send a producer the right response, keep its records in order, and reject batches that would damage a log
-moment: An unmodified producer writes 400 readings to your broker, and gets an offset for each of them.
+moment: An unmodified producer writes 400 readings to your broker and gets an offset for each of them.
 
 steps:
   - number: 1
@@ -19,12 +19,13 @@ steps:
     hints:
       - level: question
         text: |
-          A request has four partitions. Two have stored their batches, one has rejected it, and one has no result yet. How does your object know that it
-          must keep waiting? And with acks=0, where do you see at the end that one of them has failed?
+          A request covers four partitions. Two have stored their batches, one has rejected its batch, and one has no result yet.
+          How does your object know that it must keep waiting? And with acks=0, how can you tell at the end that one of them
+          failed?
       - level: idea
         text: |
-          Keep all results in a map, good and bad ones, by partition. If the map has fewer entries than the request has partitions, return. Otherwise all results
-          are there, and you call exactly one of the responder's three methods.
+          Keep all results, both successes and failures, in a map keyed by partition. If the map has fewer entries than the
+          request has partitions, return. Otherwise all the results are in, so call exactly one of the responder's three methods.
       - level: code
         text: |
           fields:  private final Map<TopicIdPartition, AppendOutcome> results = new HashMap<>();   and the three arguments
@@ -41,10 +42,11 @@ steps:
     hints:
       - level: question
         text: |
-          Which int has its highest bit 0, and all others 1? What do you get if you & it with a negative number?
+          Which int has every bit set except the highest? What do you get if you combine it with a negative number using &?
       - level: idea
         text: |
-          First check for a null key. Then clear the highest bit of its hash: Integer.MAX_VALUE has all other bits. The remainder is then a partition.
+          First check for a null key. Then clear the highest bit of the key's hash by masking it with Integer.MAX_VALUE, which has
+          all the other bits set. Divide by the number of partitions, and the remainder is the partition.
       - level: code
         text: |
           if (key == null) return ANY;
@@ -59,12 +61,13 @@ steps:
     hints:
       - level: question
         text: |
-          A batch has three records, and the partition's next offset is 10. Which offsets do the records get? What is its lastOffsetDelta, and what would
-          it be for a batch without records?
+          A batch has three records, and the partition's next offset is 10. Which offsets do the records get? What is the batch's
+          lastOffsetDelta, and what would it be for an empty batch?
       - level: idea
         text: |
-          Each rule is an if that returns Optional.of("..."), and the end returns Optional.empty(). The offsets need three comparisons: the base offset is 0, there
-          is at least one record, and lastOffsetDelta is one less than their number.
+          Write each rule as an `if` that returns Optional.of("..."), and return Optional.empty() at the end. The offsets need
+          three checks: the base offset is 0, there is at least one record, and lastOffsetDelta is one less than the number of
+          records.
       - level: code
         text: |
           headerProblem:  header.baseOffset() != 0

@@ -6,7 +6,7 @@ minutes: 110
 edition: 2
 changes: You write the purgatory from an empty page, then decide how far a client may read and when a request is answered. Size limits are an extra step, and finding an offset by time is given.
 learn: let a request wait at the broker until there is something new, at no cost to others
-moment: An unmodified consumer waits in your purgatory, and gets a reading as soon as it is written.
+moment: An unmodified consumer waits in your purgatory and gets a reading as soon as it is written.
 
 steps:
   - number: 1
@@ -19,12 +19,13 @@ steps:
     hints:
       - level: question
         text: |
-          Three events can end a request's wait: a key is woken, it times out, or its client is gone. What must your purgatory remove each time? And how does wake find
-          the requests of one key, without looking at all others?
+          Three events can end a request's wait: one of its keys is woken, it times out, or its client disconnects. What must your
+          purgatory remove in each case? And how does wake() find the requests for one key without looking at all the others?
       - level: idea
         text: |
-          Make a small class for a waiting request: the request, its keys and its timer. A map has the requests of each key. A private method removes one request from all its
-          keys and cancels its timer, and all three events call it. It also removes a key that has no request left. wake goes through a copy of the requests of its key.
+          Write a small class that holds a waiting request, its keys and its timer. Keep a map from each key to its requests. All
+          three events call one private method, which removes a request from all its keys, drops any key with no requests left,
+          and cancels the timer. In wake(), iterate over a copy of the key's requests.
       - level: code
         text: |
           fields:          private final Map<K, Set<Parked>> parkedByKey = new LinkedHashMap<>();      Parked has: waiting, keys, deadline
@@ -43,12 +44,13 @@ steps:
     hints:
       - level: question
         text: |
-          Five records are written, and three of them are on all in-sync replicas. Which offset is the first one that a consumer must not read? And how do the other two records get
-          to the followers?
+          Five records have been written, and three of them are on all in-sync replicas. What is the first offset that a consumer
+          must not read? And how do the other two records reach the followers?
       - level: idea
         text: |
-          `this` is one of three roles, and each of them has one of the four offsets. The log start is never the answer. A record becomes committed because a follower has read it, so
-          the follower must be able to read it before it is committed.
+          `this` is one of three roles, and each role is bounded by one of the four offsets. The log start is never the answer. A
+          record becomes committed because the followers have read it, so a follower must be able to read records that aren't
+          committed yet.
       - level: code
         text: |
           return switch (this) {
@@ -67,11 +69,11 @@ steps:
     hints:
       - level: question
         text: |
-          You have read all partitions, and there is too little data. Each reading keeps a file open. Who needs these readings now?
+          You've read all the partitions, and there isn't enough data. Each Reading keeps a file open. Who still needs them?
       - level: idea
         text: |
-          tryComplete: read once, and add up the bytes. If there are enough, or if the client must not wait, answer with these readings and return true. If not, release all of them and
-          return false. expire: read, and answer.
+          In tryComplete(), read once and add up the bytes. If there are enough, or if the client must not wait, answer with those
+          readings and return true. Otherwise, release them all and return false. In expire(), just read and answer.
       - level: code
         text: |
           tryComplete:  var readings = reader.readAll(); var bytes = readings.stream().mapToLong(Reading::sizeInBytes).sum();
@@ -91,7 +93,8 @@ steps:
           The first partition has no records, and the second one has a batch that is larger than the limit. Which batch comes first in the response?
       - level: idea
         text: |
-          Count the bytes of the readings that you have. This one number is enough: it says how much is left, and as long as it is 0, the response has no batch.
+          Keep a running total of the bytes in your readings. That one number is enough: it tells you how much room is left, and
+          while it is 0, the response contains no batch yet.
       - level: code
         text: |
           var bytes = 0;

@@ -17,15 +17,15 @@ steps:
     hints:
       - level: question
         text: |
-          At some moments the group waits for all members. What must it remember to know that the last one has arrived? And who is
-          waiting at the end of join()?
+          Sometimes the group has to wait for all its members. What must it remember to know that the last one has arrived? And
+          who is waiting at the end of join()?
       - level: idea
         text: |
-          Five fields are enough: the members (a LinkedHashMap by id), the ids of the members that wait for an answer (a
-          LinkedHashSet), the state, the generation and the leader.
-          Three private methods are used several times: one answers all members that wait and forgets them, one makes everybody
-          join again, and one begins the generation if all members wait.
-          Remember whether the group was empty when this rebalance began. If it was, only beginGeneration() begins the generation.
+          Five fields are enough: the members (a LinkedHashMap by id), the ids of the members waiting for a response (a
+          LinkedHashSet), the state, the generation and the leader. You'll reuse three private methods: one answers all waiting
+          members and forgets them, one makes everybody rejoin, and one begins the generation if all members are waiting. Remember
+          whether the group was empty when this rebalance began. If it was, only a call to beginGeneration() starts the
+          generation.
       - level: code
         text: |
           join:   members.put(id, member); make everybody join again; waiting.add(id); begin the generation if all are there.
@@ -44,8 +44,8 @@ steps:
     hints:
       - level: question
         text: |
-          A member sent its last heartbeat at 5,000 and may be silent for 10,000 ms. Which single number must you store to answer
-          all later questions about it?
+          A member sent its last heartbeat at 5,000 ms and may stay silent for 10,000 ms. What single number do you need to store
+          to answer every later question about it?
       - level: idea
         text: |
           Store when each session ends. A heartbeat replaces that time with a later one. A suspended session has no end, so it has no
@@ -66,12 +66,12 @@ steps:
     hints:
       - level: question
         text: |
-          A member was removed, the others have taken over its partitions, and now it wakes up. Which two things in its
-          request tell you that it is late?
+          A member was removed, the others have taken over its partitions, and now it wakes up. Which two things in its request
+          tell you that it is out of date?
       - level: idea
         text: |
-          Both methods ask the same two questions first: is this a member, and is this the current generation? Only then does the
-          state of the group matter, and it matters in a different way for each method.
+          Both methods start with the same two checks: is this a member, and is this the current generation? Only then does the
+          group's state matter, and each method treats it differently.
       - level: code
         text: |
           not in group.members():                UNKNOWN_MEMBER_ID
@@ -92,8 +92,9 @@ steps:
           The member has a new id after its restart. In which fields of the record does its old id appear?
       - level: idea
         text: |
-          The old id is a key of the map, and it may be the leader. Make a list of members in which returning takes former's place,
-          and give it former's assignment. The constructor that takes a list makes the map from it.
+          The old id is a key in the map, and it may also be the leader's id. Build a list of members in which `returning`
+          replaces `former` and takes over its assignment. Then use the constructor that takes a list, which builds the map for
+          you.
       - level: code
         text: |
           members.values().stream().map(member -> member == former ? returning.withAssignment(former.assignment()) : member).toList()

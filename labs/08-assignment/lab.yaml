@@ -3,7 +3,7 @@ name: assignment
 title: Assignment
 packageName: minibroker.assignment
 minutes: 110
-learn: divide the partitions of a topic among its readers, and let few of them stop when one more joins
+learn: divide a topic's partitions among its readers, and pause as few as possible when another reader joins
 moment: A third consumer joins a group while another one is busy. With your ranges, six partitions stand still. With your cooperative strategy, only two do.
 
 steps:
@@ -20,9 +20,9 @@ steps:
           A topic has 8 partitions and 3 readers. How many partitions does each of them get? And how do you compute this from 8 and 3?
       - level: idea
         text: |
-          First, put an empty list for each member into the map. Then, for each topic: sort the ids of the members that subscribe to it, and
-          count partitions upwards while you go from member to member. Each gets count / size, and the first count % size members get one
-          more.
+          First, put an empty list into the map for each member. Then, for each topic, sort the ids of the members that subscribe
+          to it, and hand out consecutive partitions to one member after another. Each gets count / size partitions, and the first
+          count % size members get one extra.
       - level: code
         text: |
           var readers = members.stream().filter(member -> member.subscribesTo(topic)).map(Member::id).sorted().toList();
@@ -44,9 +44,9 @@ steps:
           m1 has partitions 0 to 2, m2 has 3 to 5, and m3 is new. Which partitions must move? What tells you that you are done?
       - level: idea
         text: |
-          Three loops. The first gives each member what it owns. The second gives partitions without a reader to the member with the fewest.
-          The third looks for a partition whose reader has at least two more than the member with the fewest, and moves it, until there is
-          none.
+          Use three loops. The first gives each member what it already owns. The second gives each unassigned partition to the
+          member with the fewest. The third keeps moving partitions to the member with the fewest, as long as it finds one whose
+          reader has at least two more than that member.
       - level: code
         text: |
           To find the next move, go over all partitions and keep the one with the largest difference:
@@ -66,10 +66,12 @@ steps:
     hints:
       - level: question
         text: |
-          Partition 2 is meant for m3, but m1 is still reading it. Whose list is it in after the first rebalance? And if m1 has left the group?
+          Partition 2 is meant for m3, but m1 is still reading it. Whose list is it in after the first rebalance? What if m1 has
+          left the group?
       - level: idea
         text: |
-          Go over the wanted lists, and keep a partition if this member owns it, or if nobody does. All others are in no list this time.
+          Go through the lists in the desired assignment, and keep a partition only if this member already owns it or nobody does.
+          Leave the other partitions out of every list for this round.
       - level: code
         text: |
           var owners = new HashMap<TopicPartition, String>();

@@ -17,11 +17,13 @@ steps:
     hints:
       - level: question
         text: |
-          The log calls replay for each record, now and after each takeover. If replay changes your offsets, what is left for commit to do?
+          The log calls replay() for each record, both now and after every takeover. If replay() updates your offsets, what is
+          left for commit() to do?
       - level: idea
         text: |
-          Two fields are enough: the log, and a map from group id to a map from partition to offset. commit and delete only make records and pass
-          them to log.append. It knows when the records are stored, so it can call `then`. Only replay and drop change the map.
+          Two fields are enough: the log and a nested map from group id to partition to offset. commit() and delete() only build
+          records and pass them to log.append(). The log knows when the records are stored, so it can call `then`. Only replay()
+          and drop() change the map.
       - level: code
         text: |
           commit:  make a list; for each partition, add new OffsetCommit(groupId, partition, offset); log.append(groupId, list, then)
@@ -39,10 +41,11 @@ steps:
     hints:
       - level: question
         text: |
-          The drawing at the top of the class has one line for each array of bytes. Which lines do you need?
+          The drawing at the top of the class shows one byte array per line. Which lines do you need?
       - level: idea
         text: |
-          A FieldWriter writes one field after the other: new FieldWriter().int16(...).string(...). The methods for groups below do the same with other fields.
+          A FieldWriter writes one field after the other: new FieldWriter().int16(...).string(...). The group methods further down
+          do the same with different fields.
       - level: code
         text: |
           key:    int16(OFFSET_COMMIT_KEY), string(group), string(topic), int32(partition), toBytes()
@@ -58,10 +61,12 @@ steps:
     hints:
       - level: question
         text: |
-          For one partition there are three cases: another broker leads it, this broker is reading it, this broker has read it. How can the map show which one it is?
+          Each partition is in one of three states: another broker leads it, this broker is still reading it, or this broker has
+          finished reading it. How can the map tell them apart?
       - level: idea
         text: |
-          A partition that this broker does not lead has no entry in the map. The value says whether it was read completely.
+          A partition that this broker doesn't lead has no entry in the map. For the others, the value records whether the
+          partition has been read to the end.
       - level: code
         text: |
           leading:  put(partition, false)
@@ -81,7 +86,8 @@ steps:
           When did somebody last need this offset?
       - level: idea
         text: |
-          state(groupId) has the members of the group, and the time at which they last changed. Use the later of that time and the commit time.
+          state(groupId) gives you the group's members and the time they last changed. Use that time or the commit time, whichever
+          is later.
       - level: code
         text: |
           members: state(groupId).value().members()

@@ -17,14 +17,14 @@ steps:
     hints:
       - level: question
         text: |
-          You have called send for six readings, and flush has returned. What tells you that the second one has failed? And what
-          tells you whether it can succeed the next time?
+          You've called send() for six readings, and flush() has returned. How can you tell that the second one failed? And how
+          can you tell whether it might succeed next time?
       - level: idea
         text: |
-          Keep the readings in a list. In upload, one loop sends them and collects the futures. A second loop calls get on each
-          future, and collects the readings that failed. Only then replace your list. If you leave the first loop early,
-          do not do so for a reading that is too large: it fails every time, and the others would never get their turn. In the
-          settings, one request must take less time than the whole delivery.
+          Keep the readings in a list. In upload(), one loop sends them and collects the futures. A second loop calls get() on
+          each future and collects the readings that failed. Only then replace your list. Don't leave the first loop early because
+          of a reading that is too large: it fails every time, so the others would never get their turn. In the settings, the
+          timeout for one request must be shorter than the timeout for the whole delivery.
       - level: code
         text: |
           var left = new ArrayList<Reading>();
@@ -50,12 +50,13 @@ steps:
     hints:
       - level: question
         text: |
-          A poll has returned a1, a2, b1 and b2, and the work throws for a2. You commit nothing. What does the next poll of the
-          same consumer return?
+          A poll returns a1, a2, b1 and b2, and processing a2 throws an exception. You commit nothing. What does the same
+          consumer's next poll return?
       - level: idea
         text: |
-          atMostOnce: poll, commit, work. atLeastOnce: poll, work, commit. The positions are already past the
-          whole poll. So if the work throws, rewind each partition in the poll, and rethrow.
+          In atMostOnce(), the order is poll, commit, process. In atLeastOnce(), it is poll, process, commit. The consumer's
+          positions are already past everything the poll returned, so if processing throws, rewind each partition in the poll and
+          rethrow.
       - level: code
         text: |
           } catch (RuntimeException e) {
@@ -74,12 +75,12 @@ steps:
     hints:
       - level: question
         text: |
-          You have the records at 5, 6 and 7, and the database has the offset 7. Which ones do you count? What if another
-          consumer reads this 7 at the same time?
+          You have the records at offsets 5, 6 and 7, and the offset in the database is 7. Which records do you count? What if
+          another consumer reads that 7 at the same time?
       - level: idea
         text: |
-          For each partition of the poll: lock its offset, count the records from this offset on, and write the offset after the
-          last one that you have counted. Commit at the end. In a catch block around all of it, roll back and rethrow.
+          For each partition in the poll, lock its offset, count the records from that offset on, and store the offset after the
+          last record you counted. Commit at the end. Wrap it all in a try block, and if anything fails, roll back and rethrow.
       - level: code
         text: |
           long next = database.lockOffset(partition);
@@ -99,11 +100,12 @@ steps:
     hints:
       - level: question
         text: |
-          An old record has a battery, and no humidity. Which two lines of a schema could reject it?
+          An old record has a battery field but no humidity field. Which two lines of a schema could reject it?
       - level: idea
         text: |
-          A reader rejects a record for three reasons: it requires a field that the writer can leave out, it expects a
-          different type, or it does not know a field and allows no others. Version 2 avoids all three, and canRead looks for them.
+          A reader can reject a record for three reasons: it requires a field that the writer may leave out, it expects a
+          different type, or it finds an unknown field and doesn't allow extra ones. Version 2 avoids all three, and canRead()
+          checks for them.
       - level: code
         text: |
           The first reason is !writer.required().containsAll(reader.required()).

@@ -21,8 +21,8 @@ steps:
           You see the record a=1 at offset 0. What must you know about the rest of the log before you can remove it?
       - level: idea
         text: |
-          Two fields are enough: the map, and the offset at which the first pass has ended. The second pass compares the offset of a
-          record with both. If the map does not have its key, there is no newer record of this key in the part that you have read.
+          Two fields are enough: the map and the offset where the first pass ended. The second pass compares each record's offset
+          with both. If a record's key isn't in the map, the part you've read contains no newer record for that key.
       - level: code
         text: |
           remember:   if the record has a key, and the map has no room for it, return false and change nothing.
@@ -43,8 +43,8 @@ steps:
           This is the tenth compaction to find the tombstone. When did its clock start?
       - level: idea
         text: |
-          The clock starts once: with the first compaction that removes the older records. After that, the horizon in the header never
-          changes. A batch without a horizon has no expired tombstones.
+          The clock starts only once, at the first compaction that removes the older records. After that, the horizon in the
+          header never changes. A batch without a horizon has no expired tombstones.
       - level: code
         text: |
           next:        return stored if it is present, or if isCompacted is false; otherwise OptionalLong.of(nowMs + deleteRetentionMs)
@@ -59,11 +59,11 @@ steps:
     hints:
       - level: question
         text: |
-          The third segment of a log is too young, and the fourth one is not. Why can you not compact the fourth one?
+          The third segment of a log is too young to compact, but the fourth isn't. Why can't you compact the fourth?
       - level: idea
         text: |
-          Go through the segments in order, and stop at the first one that may not be compacted. The last one is active, so
-          you never get to it.
+          Go through the segments in order, and stop at the first one that must not be compacted. Never include the last segment,
+          because it is the active one.
       - level: code
         text: |
           count:       while (count < segments.size() - 1 and segment `count` ends at safeEndOffset or before and is not too young) count++
@@ -79,13 +79,14 @@ steps:
     hints:
       - level: question
         text: |
-          After a crash, recover finds swap/0.log, and 0.log, 260.log and 400.log in the log. How can it know that 260.log must
-          go, and that 400.log stays?
+          After a crash, recover() finds swap/0.log, as well as 0.log, 260.log and 400.log in the log itself. How can it tell that
+          260.log must go but 400.log must stay?
       - level: idea
         text: |
-          Before the decision, create an empty file such as cleaned/260.log.retired for each old file without a new one of the
-          same name. After the decision, replace and recover do the same work, so one can call the other. Make it work for kills
-          first. Then add the forces: before and after the decision, and before and after you delete swap/.
+          Before the decision, create an empty file such as cleaned/260.log.retired for each old file that has no replacement of
+          the same name. After the decision, replace() and recover() do the same work, so one can call the other. First make it
+          survive a killed process. Then add the calls that force changes to disk: before and after the decision, and before and
+          after you delete swap/.
       - level: code
         text: |
           replace:  force each new file; create the markers; force cleaned/; rename it to swap/; recover

@@ -18,11 +18,11 @@ steps:
       - level: question
         text: |
           A line comes in, and several words must come out. Which method turns one record into several? And how do you group the
-          records, if all lines have a null key?
+          records when every line has a null key?
       - level: idea
         text: |
-          Six calls, one after the other: stream, flatMapValues, groupBy, count, toStream, to. Group by the word, not by the key of the
-          line. count gets the name of the store.
+          Chain six calls: stream(), flatMapValues(), groupBy(), count(), toStream() and to(). Group by the word, not by the
+          line's key. Pass the store's name to count().
       - level: code
         text: |
           builder.<String, String>stream(WordCountApplication.INPUT)
@@ -41,11 +41,12 @@ steps:
     hints:
       - level: question
         text: |
-          The changelog has the records to=1, be=1, to=2. What is the table? And how do you know that there is no fourth record?
+          The changelog holds the records to=1, be=1 and to=2. What does the table look like? And how do you know there is no
+          fourth record?
       - level: idea
         text: |
-          apply: put the value under its key, or remove the key if the value is null. read: as long as the consumer's position is before
-          `end`, call poll and apply every record that it returns.
+          In apply(), store the value under its key, or remove the key if the value is null. In read(), keep calling poll() while
+          the consumer's position is before `end`, and apply every record it returns.
       - level: code
         text: |
           while (consumer.position(partition) < end) {
@@ -64,8 +65,8 @@ steps:
           The tally has counted line 17 of ship-1. Now line 17 of ship-1 arrives, then line 4 of ship-2. Which of the two is new?
       - level: idea
         text: |
-          Look up the last number of this sender. If the line's number is not greater, return this tally. Else return a new tally: the
-          count is greater, and a copy of the map has the new number.
+          Look up this sender's last number. If the line's number isn't greater, return this tally. Otherwise return a new tally
+          with the increased count and a copy of the map that holds the new number.
       - level: code
         text: |
           if (found.number() <= lastNumbers.getOrDefault(found.sender(), -1L)) return this;
@@ -86,8 +87,8 @@ steps:
           stay open?
       - level: idea
         text: |
-          The same calls as in step 1, with windowedBy between groupBy and count. The key that comes out of count has the word and its
-          window; toStream can turn it into a string.
+          Use the same calls as in step 1, with windowedBy() between groupBy() and count(). The key that comes out of count()
+          holds the word and its window, and toStream() can turn it into a string.
       - level: code
         text: |
           .windowedBy(TimeWindows.ofSizeAndGrace(WINDOW, GRACE))

@@ -3,8 +3,8 @@ name: replication
 title: Replication
 packageName: minibroker.replication
 minutes: 115
-learn: which records are safe when a broker fails, and when a producer may be told so
-moment: Three brokers copy a topic, and one of them runs your classes. The leader is killed, yours takes over, and no reading is lost.
+learn: which records are safe when a broker fails, and when the producer can be told so
+moment: Three brokers replicate a topic, and one of them runs your classes. The leader is killed, yours takes over, and no reading is lost.
 
 steps:
   - number: 1
@@ -18,13 +18,13 @@ steps:
     hints:
       - level: question
         text: |
-          The high watermark must be right even if the leader is killed at this very moment. Which replicas could be elected then? The
-          controller knows them better than you: what might it have decided that you do not know yet?
+          The high watermark must be right even if the leader is killed at this very moment. Which replicas could be elected then?
+          The controller knows that better than you do: what might it have decided that you haven't heard about yet?
       - level: idea
         text: |
-          Four fields are enough: the leader's id, a map with the end of each follower's log, the set of in-sync replicas, and a set of
-          the replicas that you have proposed since the last call of changed.
-          The high watermark is the smallest end of all replicas in the two sets. The leader's own end is the parameter.
+          Four fields are enough: the leader's id, a map of each follower's log end offset, the set of in-sync replicas, and the
+          set of replicas you've proposed since the last call to changed(). The high watermark is the smallest end offset among
+          the replicas in either set. The leader's own end offset is passed in as the parameter.
       - level: code
         text: |
           fetched:        ends.put(follower, fetchOffset)
@@ -44,12 +44,12 @@ steps:
     hints:
       - level: question
         text: |
-          A log has two ends: the high watermark, and the log end offset. Which one shows what you have, and which one shows what is
-          safe?
+          A log has two ends: the high watermark and the log end offset. Which one shows what you have, and which one shows what
+          is safe?
       - level: idea
         text: |
-          When there is a new leader, keep only what is safe. Then ask for the first record that you do not have. The high watermark of
-          a log never goes beyond its end, so append before you move it.
+          When there is a new leader, keep only what is safe. Then ask for the first record you don't have. A log's high watermark
+          never moves past its end, so append the batches before you advance it.
       - level: code
         text: |
           begin:        log.truncateTo(log.offsets().highWatermark())
@@ -68,8 +68,9 @@ steps:
           Another broker has become the leader while the producer was waiting. What do you know about this batch now?
       - level: idea
         text: |
-          Ask the questions in this order: do I still lead? Is the batch committed? Are enough replicas in sync? Only after the first
-          question does the high watermark mean anything, because the offset of the batch may hold a different record now.
+          Ask these questions in order: am I still the leader? Is the batch committed? Are enough replicas in sync? The high
+          watermark means something only if you are still the leader, because otherwise the batch's offset may now hold a
+          different record.
       - level: code
         text: |
           !isLeading                        Optional.of(Errors.NOT_LEADER_OR_FOLLOWER)
@@ -86,11 +87,11 @@ steps:
     hints:
       - level: question
         text: |
-          The follower asks for offset 100 now. When did the leader's log end at 100, or before it?
+          The follower is now asking for offset 100. When was the leader's log end offset 100 or less?
       - level: idea
         text: |
-          Remember two things about the last Fetch: when it came, and where the leader's log ended then. If the next one begins there or
-          later, the follower had everything at that earlier time.
+          Remember two things about the previous Fetch: when it arrived, and where the leader's log ended at that time. If the
+          next Fetch starts at or after that offset, the follower has everything the leader had back then.
       - level: code
         text: |
           fetchOffset >= leaderEndOffset:         caughtUpMs = nowMs

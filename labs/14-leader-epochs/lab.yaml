@@ -4,7 +4,7 @@ title: Leader epochs
 packageName: minibroker.epoch
 minutes: 115
 learn: why a committed record was lost, and how a follower finds the records that its leader does not have
-moment: Three brokers copy a topic, and one of them runs your classes. Two leaders are killed one after the other, and no reading is lost.
+moment: Three brokers replicate a topic, and one of them runs your classes. Two leaders are killed one after the other, and no reading is lost.
 
 steps:
   - number: 1
@@ -18,12 +18,12 @@ steps:
     hints:
       - level: question
         text: |
-          You know where epoch 3 begins. What do you know about the epoch before it? And which epoch has none after it?
+          You know where epoch 3 begins. What does that tell you about the epoch before it? And which epoch has no successor?
       - level: idea
         text: |
-          One field is enough: a list with the first batch of each epoch. Nobody tells you when an epoch ends. It ends where the next one
-          in the list begins, and the last one ends where the log ends.
-          To find the end of an epoch, go through the list until an epoch is larger than the one you are looking for.
+          One field is enough: a list of the first batch of each epoch. You're never told when an epoch ends. It ends where the
+          next one in the list begins, and the last one ends where the log ends. So to find an epoch's end, go through the list
+          until you reach a larger epoch.
       - level: code
         text: |
           appended:      add the batch if the list is empty, or if its epoch is larger than that of the last one in the list
@@ -41,12 +41,12 @@ steps:
     hints:
       - level: question
         text: |
-          The follower's last record has the epoch lastEpoch, and the offset fetchOffset - 1. How do you know whether your log has the
+          The follower's last record has epoch lastEpoch and offset fetchOffset - 1. How do you know whether your log contains the
           same record?
       - level: idea
         text: |
-          Your log has this record if two things are true: it has this epoch, and the epoch does not end before fetchOffset. One call of
-          endOf gives you both.
+          Your log contains that record if two things are true: the log has that epoch, and the epoch doesn't end before
+          fetchOffset. One call to endOf() tells you both.
       - level: code
         text: |
           var end = ours.endOf(lastEpoch, logEndOffset);
@@ -61,11 +61,11 @@ steps:
     hints:
       - level: question
         text: |
-          Both logs have the epoch that the leader has sent. In which of them does it end earlier?
+          Both logs contain the epoch that the leader sent. In which log does it end first?
       - level: idea
         text: |
-          Two logs with the same epoch are equal until that epoch ends in either of them. The leader has sent its
-          end. Look up yours.
+          Two logs that share an epoch are identical up to the point where that epoch ends in either of them. The leader has told
+          you where it ends in its log. Look up where it ends in yours.
       - level: code
         text: |
           the smaller of leaders.endOffset() and ours.endOf(leaders.epoch(), logEndOffset).endOffset()

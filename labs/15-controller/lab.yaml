@@ -3,7 +3,7 @@ name: controller
 title: Controller
 packageName: minibroker.controller
 minutes: 115
-learn: how a controller notices a silent broker, and replaces leaders without losing a record
+learn: how a controller notices a silent broker and replaces leaders without losing a record
 moment: The leader of a partition is killed. Your controller elects another one, and stock clients continue.
 
 steps:
@@ -21,9 +21,9 @@ steps:
           What if it is not? What if there are none?
       - level: idea
         text: |
-          In clean(), first compute the in-sync replicas and the leader that the partition should have. Only then compare them
-          with `now`: a new leader needs withLeader(), a new list alone needs withIsr(), and otherwise nothing changes.
-          unclean() can begin with a call of clean().
+          In clean(), first work out which in-sync replicas and which leader the partition should have. Only then compare them
+          with `now`: use withLeader() for a new leader and withIsr() if only the list has changed, and otherwise change nothing.
+          unclean() can start by calling clean().
       - level: code
         text: |
           clean:      candidates = the members of now.isr() that are available
@@ -41,11 +41,11 @@ steps:
     hints:
       - level: question
         text: |
-          Which two kinds of brokers are silent all the time, and must not be in your result?
+          Which two kinds of broker are always silent but must not appear in your result?
       - level: idea
         text: |
-          Skip the controller and the fenced brokers. For each other broker, choose its limit first, and then compare once.
-          Think of a timeout of one second, too.
+          Skip the controller and the fenced brokers. For every other broker, choose its time limit first, and then make a single
+          comparison. Check that this also works with a timeout of one second.
       - level: code
         text: |
           limit = quorum.isConnected(id) ? timeoutMs : Math.min(timeoutMs, LONGEST_RECONNECT_MS)
@@ -60,11 +60,11 @@ steps:
     hints:
       - level: question
         text: |
-          One of the two methods begins a registration, and the other ends it. Which broker epoch does each of them name?
+          One of the two methods begins a registration, and the other ends it. Which broker epoch does each of them use?
       - level: idea
         text: |
-          Each method makes one record about the broker. LeaderElection.after() adds the records about partitions, so you need
-          no loop. At the very first start, image.broker(brokerId) is empty in both methods.
+          Each method creates one record about the broker. LeaderElection.after() adds the partition records, so you don't need a
+          loop. On the very first start, image.broker(brokerId) is empty in both methods.
       - level: code
         text: |
           join:   epoch = image.broker(brokerId).map(earlier -> earlier.epoch() + 1).orElse(0L), in a RegisterBrokerRecord
@@ -81,12 +81,12 @@ steps:
     hints:
       - level: question
         text: |
-          Sort the replicas into three groups: certainly has all committed records, had them before a crash, has missed some.
-          Which event moves a replica from one group to another?
+          Sort the replicas into three groups: those that certainly have all committed records, those that had them before a
+          crash, and those that have missed some. Which events move a replica from one group to another?
       - level: idea
         text: |
-          The first group is the in-sync replicas together with the eligible ones. It loses a member only by a crash, or when
-          records are committed again. Look at logs only if that group is empty, and compare them as in lab 14.
+          The first group consists of the in-sync replicas and the eligible ones. A replica leaves it only when it crashes, or
+          when records start being committed again. Look at the logs only if that group is empty, and compare them as in lab 14.
       - level: code
         text: |
           afterChange:  NONE if isr has minInSyncReplicas members. Else eligible = now.isr() + eligible - isr, lastKnown - isr

@@ -17,13 +17,13 @@ steps:
     hints:
       - level: question
         text: |
-          You read /controller. It is missing, or yours, or somebody else's. What do you do in each case? And what makes you
-          read it again?
+          When you read /controller, it is either missing, yours, or somebody else's. What do you do in each case? And what makes
+          you read it again?
       - level: idea
         text: |
-          Write one method that reads /controller, and is its own watch. Only this method sets your field for the epoch.
-          If the node is missing, read /controller_epoch, and then write both nodes in one transaction. You do not need the
-          result of that write: whoever wins, your watch is called, and you see who owns the node.
+          Write one method that reads /controller and registers itself as the watch. Only this method sets your epoch field. If
+          the node is missing, read /controller_epoch and then write both nodes in one transaction. You don't need the result of
+          that write: whoever wins, your watch fires, and you see who owns the node.
       - level: code
         text: |
           look:   zooKeeper.read(Nodes.CONTROLLER, this::look, node -> ...)
@@ -42,11 +42,11 @@ steps:
     hints:
       - level: question
         text: |
-          Your watch was called, and you have asked for the new list. What do you know until it arrives?
+          Your watch has fired, and you've asked for the new list. What do you know until it arrives?
       - level: idea
         text: |
-          watch() is its own watch. It forgets the old list first, and stores the new one when it arrives.
-          fencings() goes through the brokers of the image. Their ids are numbers, but node names are strings.
+          watch() registers itself as the watch. It first forgets the old list, and stores the new one when it arrives. fencings()
+          goes through the brokers in the image. Note that their ids are numbers, but node names are strings.
       - level: code
         text: |
           watch:     alive = null; zooKeeper.children(Nodes.BROKER_IDS, this::watch, names -> { alive = names; onChange.run(); })
@@ -62,11 +62,11 @@ steps:
     hints:
       - level: question
         text: |
-          A broker can be paused between any two requests. How many requests may your method send, then?
+          A broker can be paused between any two requests. So how many requests can your method safely send?
       - level: idea
         text: |
-          Send one transaction, with a check of /controller_epoch before all other operations. If it is rejected, the failed
-          path tells you whether the check was the reason.
+          Send one transaction whose first operation checks /controller_epoch. If it is rejected, the failed path tells you
+          whether the check was the reason.
       - level: code
         text: |
           Copy ops into an ArrayList, and add Op.check(Nodes.CONTROLLER_EPOCH, epoch) at index 0.

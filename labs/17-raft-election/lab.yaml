@@ -3,7 +3,7 @@ name: raft-election
 title: Raft election
 packageName: minibroker.election
 minutes: 120
-learn: how brokers elect one controller by epochs and votes, even if messages are late and brokers fail
+learn: how brokers use epochs and votes to elect one controller, even when messages are late and brokers fail
 moment: The controller of a three-broker cluster is killed. Your broker takes part in the election of the next one, and stock clients continue.
 
 steps:
@@ -17,14 +17,14 @@ steps:
     hints:
       - level: question
         text: |
-          Take a pen and draw three brokers. Two of them are candidates in epoch 1. Which broker decides who wins? What must it
-          remember, and for how long?
+          Draw three brokers on a piece of paper. Two of them are candidates in epoch 1. Which broker decides who wins? What must
+          it remember, and for how long?
       - level: idea
         text: |
-          Three fields are enough, besides the values that never change: the epoch, the vote of this broker in this epoch, and the
-          set of brokers that have voted for this one in this epoch.
-          All three belong together. When the epoch changes, the other two are reset. So let observeEpoch() be the only method
-          that changes the epoch, and call it from becomeCandidate() and vote(), too.
+          Apart from the values that never change, three fields are enough: the epoch, this broker's vote in that epoch, and the
+          set of brokers that have voted for it in that epoch. They belong together: when the epoch changes, the other two are
+          reset. So make observeEpoch() the only method that changes the epoch, and call it from becomeCandidate() and vote() as
+          well.
       - level: code
         text: |
           observeEpoch:     if the other epoch is higher: epoch = otherEpoch, votedId = NOBODY, votes.clear()
@@ -47,8 +47,8 @@ steps:
           controller, which wrote one. Whose log is longer? Whose log must survive?
       - level: idea
         text: |
-          The epoch of the last record shows who wrote it. The controller of a later epoch had all decisions that counted by then.
-          So compare the epochs first, and the offsets only if the epochs are equal.
+          The last record's epoch shows which controller wrote it. When the controller of a later epoch was elected, it already
+          had every decision that counted. So compare the epochs first, and compare the offsets only if the epochs are equal.
       - level: code
         text: |
           epoch != other.epoch ? Integer.compare(epoch, other.epoch) : Long.compare(offset, other.offset)
@@ -65,7 +65,8 @@ steps:
           Two people meet in a doorway. Both stop, wait one second, and try again. How do they ever get through?
       - level: idea
         text: |
-          Each broker adds a random time. Then one of them asks earlier than the others, and has their votes before they ask.
+          Have each broker add a random delay. Then one of them asks before the others do, and wins their votes before they become
+          candidates.
       - level: code
         text: |
           randomElectionMs: electionMs + random.nextInt(electionMs)

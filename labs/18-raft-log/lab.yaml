@@ -18,13 +18,13 @@ steps:
     hints:
       - level: question
         text: |
-          Five voters end at 20, 18, 15, 9 and UNKNOWN. Which is the largest offset that three of them have reached?
-          Where in this list is it? And with four voters?
+          The logs of five voters end at 20, 18, 15, 9 and UNKNOWN. What is the largest offset that three of them have reached,
+          and where is it in this list? What if there are four voters?
       - level: idea
         text: |
-          Keep a map with an entry for every voter from the beginning, and add no others. Sort their offsets, the largest first,
-          and take the last one that is needed for a majority. Use it only if the first record of this epoch is before it.
-          Keep the high watermark in a field, so that it cannot decrease.
+          Put every voter into a map at the start, and never add anyone else. Sort their offsets from largest to smallest, and
+          take the last one needed for a majority. Use it only if it lies past the first record of this epoch. Keep the high
+          watermark in a field so that you can stop it from decreasing.
       - level: code
         text: |
           onMajority = offsetsLargestFirst.get(voters.size() / 2)
@@ -45,8 +45,8 @@ steps:
           Nothing at all?
       - level: idea
         text: |
-          Decide about the snapshot first. After that, you have the follower's last record if you have its epoch, and this epoch
-          reaches at least as far in your log.
+          First decide whether the follower needs a snapshot. If it doesn't, your log contains the follower's last record as long
+          as you have that record's epoch and the epoch extends at least as far in your log.
       - level: code
         text: |
           ours = log.endOf(followerEnd.epoch())
@@ -63,11 +63,11 @@ steps:
     hints:
       - level: question
         text: |
-          The leader has a1 b1 c1 x3, and you have a1 y2. It answers: epoch 1 ends at 3. Where must your log end?
+          The leader has a1 b1 c1 x3, and you have a1 y2. The leader replies that epoch 1 ends at 3. Where must your log end?
       - level: idea
         text: |
-          An epoch ends in both logs, and they can be equal only up to the earlier end. Even then they may still differ, so
-          commit only after MATCHING. In nextFetch(), remember that force() returns before the disk has finished.
+          The epoch has an end in each log, and the logs can match only up to the earlier one. Even then they may still differ, so
+          commit only after a MATCHING response. In nextFetch(), remember that force() returns before the disk has finished.
       - level: code
         text: |
           MATCHING:   log.replicate(records), log.commit(highWatermark)

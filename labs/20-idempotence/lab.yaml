@@ -17,11 +17,13 @@ steps:
     hints:
       - level: question
         text: |
-          The log has the batches 0 to 9 and 10 to 14 of this producer. Which batch can it send next? And which ones can it send again?
+          The log holds two batches from this producer, with sequence numbers 0 to 9 and 10 to 14. Which batch can it send next?
+          And which ones can it send again?
       - level: idea
         text: |
-          Two fields are enough: the epoch, and a list of the last five batches. Look at the epoch first. Then search the list for a batch
-          with the same two numbers. If there is none, only the batch after the last one in the list can be accepted.
+          Two fields are enough: the epoch and a list of the last five batches. Check the epoch first. Then search the list for a
+          batch with the same first and last sequence numbers. If there is none, accept only the batch that directly follows the
+          last one in the list.
       - level: code
         text: |
           epoch < this.epoch:     new AppendDecision.Refused(Errors.INVALID_PRODUCER_EPOCH, "...")
@@ -40,10 +42,11 @@ steps:
     hints:
       - level: question
         text: |
-          A broker that restarts has an empty map. Which of the two methods is called for the batches that are already in its log?
+          After a restart, the broker's map is empty. Which of the two methods is called for the batches that are already in its
+          log?
       - level: idea
         text: |
-          admit only asks the producer's entry, and changes nothing. appended is the only method that adds to the map.
+          admit() only consults the producer's entry and changes nothing. appended() is the only method that adds to the map.
       - level: code
         text: |
           admit:      AppendDecision.ACCEPT if origin != AppendOrigin.CLIENT, if !batch.isIdempotent(), or if the map has no entry for
@@ -60,11 +63,11 @@ steps:
     hints:
       - level: question
         text: |
-          The log ends at newEndOffset now. How can you tell whether a batch is still in it?
+          The log now ends at newEndOffset. How can you tell whether a batch is still in it?
       - level: idea
         text: |
-          Your class from step 1 cannot remove a batch, but you can start over. Make a new object for the same epoch, and add the batches that
-          are still in the log.
+          Your class from step 1 can't remove a batch, but you can start over: create a new object for the same epoch and add the
+          batches that are still in the log.
       - level: code
         text: |
           var kept = batches.batches().stream().filter(batch -> batch.endOffset() <= newEndOffset).toList();

@@ -3,7 +3,7 @@ name: transactions
 title: Transactions
 packageName: minibroker.transaction
 minutes: 115
-learn: how records in several partitions count together or not at all, and how a zombie is fenced
+learn: how records in several partitions are committed together or not at all, and how a zombie is fenced
 moment: A monitor freezes during a transaction, your broker is killed, and the monitor comes back. Each result is committed once.
 
 steps:
@@ -17,13 +17,13 @@ steps:
     hints:
       - level: question
         text: |
-          For each method, go through three cases. No transaction is open; one is ongoing; one is decided, and its markers are
-          being written. In which of them may the method change something?
+          For each method, consider three cases: no transaction is open, one is ongoing, or one is decided and its markers are
+          being written. In which cases may the method change anything?
       - level: idea
         text: |
-          You need no fields. In add and end, compare the epochs first, and then look at the state. If a request is rejected,
-          return the transaction that you were given. Only start can change the transaction and return an error, too: it does
-          what a timeout does, and makes the new producer wait.
+          You don't need any fields. In add() and end(), compare the epochs first, and then look at the state. When you reject a
+          request, return the transaction unchanged. Only start() can both change the transaction and return an error: it does the
+          same as a timeout, and makes the new producer wait.
       - level: code
         text: |
           start:           ONGOING or prepared: timedOut(now), CONCURRENT_TRANSACTIONS. Otherwise the next epoch, EMPTY, NONE
@@ -43,11 +43,12 @@ steps:
     hints:
       - level: question
         text: |
-          Each of a marker's two epochs can be smaller than the log's, equal, or larger. Which of these cases are late?
+          Each of a marker's two epochs can be smaller than, equal to, or larger than the log's. In which cases is the marker
+          late?
       - level: idea
         text: |
-          Compare the two epochs of the marker with those that the log has. Smaller is late, and larger is fine. Equal is fine,
-          too, with one exception: the marker should be one epoch ahead of the open transaction, and is not.
+          Compare the marker's two epochs with the log's. A smaller epoch means the marker is late, and a larger one is fine. An
+          equal epoch is fine too, except when the marker should be one epoch ahead of the open transaction and isn't.
       - level: code
         text: |
           markerEpoch < epoch                           INVALID_PRODUCER_EPOCH
@@ -64,8 +65,8 @@ steps:
     hints:
       - level: question
         text: |
-          The list has offsets of A, B and C, in this order. Which of them can still count after B has committed? And after B
-          has aborted?
+          The list holds offsets from A, B and C, in that order. Which of them can still take effect after B commits? And after B
+          aborts?
       - level: idea
         text: |
           Find the position of the producer's entry; there is at most one. An abort removes this entry. A commit also removes

@@ -18,13 +18,13 @@ steps:
     hints:
       - level: question
         text: |
-          A transaction is open, then it has a marker that is not replicated, and then it is stable. What must you know about it
-          in each of these phases? How many transactions of one producer can be in each?
+          A transaction is first open, then has a marker that isn't replicated yet, and finally becomes stable. What must you know
+          about it in each phase? How many of one producer's transactions can be in each phase?
       - level: idea
         text: |
-          Use three fields: the first offset of each open transaction by producer id, a list of the transactions that have ended
-          and may still wait for the high watermark, and an AbortedTransactions. The last stable offset is a minimum over the
-          first two and the high watermark.
+          Use three fields: a map from producer id to the first offset of its open transaction, a list of ended transactions that
+          may still be waiting for the high watermark, and an AbortedTransactions. The last stable offset is the minimum of the
+          high watermark and the first offsets in the map and the list.
       - level: code
         text: |
           appended:           open.putIfAbsent(producerId, baseOffset)
@@ -43,11 +43,11 @@ steps:
     hints:
       - level: question
         text: |
-          Two ranges can overlap in many ways, but there are only two ways to miss each other. Which?
+          Two ranges can overlap in many ways, but there are only two ways for them not to overlap. What are they?
       - level: idea
         text: |
-          Leave out a transaction if its marker is before from, or if it begins at to or later. Most consumers read near the end
-          of the log, so with the marker offset as the key, tailMap leaves out nearly everything without looking at it.
+          Leave out a transaction if its marker is before `from`, or if it begins at or after `to`. Most consumers read near the
+          end of the log, so if you use the marker offset as the key, tailMap() skips nearly everything without looking at it.
       - level: code
         text: |
           add:           byOffset.put(range.markerOffset(), range)
@@ -66,8 +66,8 @@ steps:
           Which calls did the old index get for these transactions, and in which order?
       - level: idea
         text: |
-          An aborted transaction is two calls, and an open one is one call. Each call has an offset, and no two have the same.
-          Collect them, sort them by this offset, and then make them.
+          An aborted transaction takes two calls, and an open one takes one. Each call has its own unique offset. Collect the
+          calls, sort them by offset, and then make them in that order.
       - level: code
         text: |
           var events = new TreeMap<Long, Runnable>();

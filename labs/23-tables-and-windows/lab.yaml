@@ -4,7 +4,7 @@ title: Tables and windows
 packageName: workbook.tables
 minutes: 120
 learn: average by the hour with late readings, join them with a table, and process them again
-moment: Your program runs on a broker, and misses a warm hour. With a longer grace period, it processes the same readings again, and finds it.
+moment: Your program runs on a broker and misses a warm hour. With a longer grace period, it processes the same readings again and finds that hour.
 
 steps:
   - number: 1
@@ -17,13 +17,13 @@ steps:
     hints:
       - level: question
         text: |
-          Look at the chain for the warmest reading of a day. What is your row, and what is an empty one? What must your
-          function return for a reading that is already in the row?
+          Look at the chain of calls that finds a day's warmest reading. What does a row hold in your case, and what does an empty
+          row look like? What must your function return for a reading that is already in the row?
       - level: idea
         text: |
-          Write two statements. The first makes the table: groupByKey, windowedBy, aggregate. Your function returns the same
-          hour if its times contain the time of the reading. The second turns the table into a stream of strings, and writes it.
-          Then return the table.
+          Write two statements. The first builds the table with groupByKey(), windowedBy() and aggregate(). Your function returns
+          the hour unchanged if its times already include the reading's time. The second statement turns the table into a stream
+          of strings and writes it out. Then return the table.
       - level: code
         text: |
           .aggregate(() -> Hour.EMPTY,
@@ -41,11 +41,11 @@ steps:
     hints:
       - level: question
         text: |
-          When can an average no longer change? Which of the two rules knows this time?
+          At what point can an average no longer change? Which of the two rules knows when that is?
       - level: idea
         text: |
-          Call suppress on the table, with untilWindowCloses. Continue as in step 1, but let mapValues look at the number of
-          times in the hour.
+          Call suppress() on the table with untilWindowCloses(). Continue as in step 1, but have mapValues() check the size of
+          hour.times().
       - level: code
         text: |
           hours.suppress(Suppressed.untilWindowCloses(BufferConfig.unbounded()).withName("open-hours"))
@@ -62,11 +62,11 @@ steps:
     hints:
       - level: question
         text: |
-          There are three cases: too warm, fine, and no row. Which join calls your function for all three? How do you remove
-          those that are fine?
+          There are three cases: too warm, fine, and no row. Which join calls your function for all three? How do you remove the
+          readings that are fine?
       - level: idea
         text: |
-          Use leftJoin. Your function returns NO_LIMIT if the container is null, the alarm if it is too warm, and null
+          Use leftJoin(). Your function returns NO_LIMIT if the container is null, the alarm if it is too warm, and null
           otherwise. A filter then removes the nulls.
       - level: code
         text: |

@@ -4,7 +4,7 @@ title: A stream engine
 packageName: ministreams
 minutes: 115
 learn: build a small Kafka Streams, with a task and a store for each partition
-moment: Your engine counts words, and is killed. Another process restores its stores and continues. Kafka Streams gets the same counts.
+moment: Your engine counts words until it is killed. Another process restores its stores and continues. Kafka Streams gets the same counts.
 
 steps:
   - number: 1
@@ -18,12 +18,13 @@ steps:
     hints:
       - level: question
         text: |
-          The first node returns three records. How often is the second node called, and with what? And if the record at offset
-          7 is processed, which one does the next instance need?
+          The first node returns three records. How many times is the second node called, and with what? And once the record at
+          offset 7 has been processed, which record does the next instance need?
       - level: idea
         text: |
-          Keep the sub-topology, the delivery, the store and the next offset in fields. In process, begin with a list that has
-          one KeyValue. For each node, replace the list with all results for its elements. Send what is left at the end.
+          Keep the sub-topology, the delivery, the store and the next offset in fields. In process(), start with a list containing
+          one KeyValue. For each node, pass it every element and replace the list with the results. Send whatever is in the list
+          at the end.
       - level: code
         text: |
           var records = List.of(new KeyValue(input.key(), input.value()));
@@ -44,11 +45,11 @@ steps:
     hints:
       - level: question
         text: |
-          Both methods change rows. What does only one of them do?
+          Both methods change rows. What does one of them do that the other doesn't?
       - level: idea
         text: |
-          Write a private method that puts a row into the map, or removes it. put calls it, and sends a record with the
-          partition number. restore passes it to replay.
+          Write a private method that puts a row into the map or removes it. put() calls that method and then sends a record with
+          the partition number. restore() passes the method to replay().
       - level: code
         text: |
           put:      apply(key, value);
@@ -64,12 +65,12 @@ steps:
     hints:
       - level: question
         text: |
-          After which line of commit can you be sure that all callbacks have run? What is in your field if one record fails,
+          After which line of commit() can you be sure that all callbacks have run? What does your field hold if one record fails
           and the next one is stored?
       - level: idea
         text: |
-          The callback sets failure only if it gets an exception. commit flushes, then looks at failure, and then calls
-          commitSync, where it catches the two exceptions of a rebalance.
+          The callback sets `failure` only if it gets an exception. commit() flushes, checks `failure`, and then calls
+          commitSync(), catching the two exceptions that a rebalance can cause.
       - level: code
         text: |
           producer.send(record, (stored, exception) -> { if (exception != null) failure = exception; });

@@ -4,7 +4,7 @@ title: Exactly once
 packageName: ministreams.eos
 minutes: 120
 learn: commit output, state and offsets together, so that no crash changes a total
-moment: Your program adds up readings. It is killed three times, each time at another point of a turn, and its totals are exact.
+moment: Your program adds up readings. It is killed three times, each time at a different point in a turn, and its totals are exact.
 
 steps:
   - number: 1
@@ -17,11 +17,11 @@ steps:
     hints:
       - level: question
         text: |
-          Which call can be the first of a turn? How does your class know whether a transaction is open then?
+          Which calls can come first in a turn? How does your class know whether a transaction is open at that point?
       - level: idea
         text: |
-          Keep a boolean. Both send and commit begin a transaction if none is open. commit gives the offsets to the producer,
-          not to the consumer, then commits, and resets the boolean.
+          Keep a boolean flag. Both send() and commit() begin a transaction if none is open. commit() passes the offsets to the
+          producer rather than the consumer, commits the transaction, and resets the flag.
       - level: code
         text: |
           beginIfNeeded();        // a method of your own, which send calls, too
@@ -41,8 +41,8 @@ steps:
           Which consumer skips aborted records? Which one knows that there are records after the last stable offset?
       - level: idea
         text: |
-          Ask uncommitted for the end. Read with committed until its position is there. It cannot pass an open transaction, so
-          this loop also waits.
+          Ask the `uncommitted` consumer for the end offset. Then read with `committed` until its position reaches that offset. It
+          can't get past an open transaction, so the same loop also does the waiting.
       - level: code
         text: |
           var end = uncommitted.endOffsets(List.of(changelog)).get(changelog);
@@ -61,12 +61,12 @@ steps:
     hints:
       - level: question
         text: |
-          A result is too large for the broker. Each new engine has a few empty turns, and then fails at the same record. When
-          may you set the count back to zero?
+          A result is too large for the broker. Each new engine takes a few empty turns and then fails on the same record. When is
+          it safe to reset the count to zero?
       - level: idea
         text: |
-          Put engine().turn() into a try block, and reset failures if it returns more than 0. In the catch block, close the
-          engine, count the failure, and decide whether to throw it.
+          Call engine().turn() in a try block, and reset `failures` if it returns more than 0. In the catch block, close the
+          engine, count the failure, and decide whether to rethrow the exception.
       - level: code
         text: |
           } catch (KafkaException e) {

@@ -4,7 +4,7 @@ title: Kubernetes
 packageName: kubernetes
 minutes: 110
 learn: run three brokers on Kubernetes, so that each keeps its name, its disk and its clients, and nobody notices a restart
-moment: All three brokers are restarted, one after the other, as your manifest says. A Kafka client writes all the time, and notices nothing.
+moment: All three brokers are restarted, one after the other, as your manifest says. A Kafka client keeps writing and notices nothing.
 
 steps:
   - number: 1
@@ -15,13 +15,13 @@ steps:
     hints:
       - level: question
         text: |
-          A pod is deleted, and a new one takes its place. What must the new one have in common with the old one, so that the other
-          brokers and the records on its disk fit?
+          A pod is deleted, and a new one takes its place. What must the new pod share with the old one so that the other brokers
+          recognize it and the records on its disk still belong to it?
       - level: idea
         text: |
-          There are four places. Two lines name the service and let all pods start together. KAFKA_NODE_ID comes from a label of the pod,
-          as POD_NAME comes from its name. volumeClaimTemplates describes a disk, and volumeMounts says where the container sees it; both
-          use the same name.
+          You need to edit four places. Two lines name the service and let all pods start together. KAFKA_NODE_ID comes from one
+          of the pod's labels, just as POD_NAME comes from its name. volumeClaimTemplates describes a disk, and volumeMounts says
+          where the container sees it; both use the same name.
       - level: code
         text: |
           volumeMounts:
@@ -44,7 +44,7 @@ steps:
     hints:
       - level: question
         text: |
-          A client asks any broker, and gets the addresses of all three. Which address leads to mini-broker-2, and to no other?
+          A client can ask any broker for the addresses of all three. Which address leads to mini-broker-2 and no other broker?
       - level: idea
         text: |
           A pod's DNS name is POD.SERVICE. All pods share one template, so the name of the pod must come from a variable.
@@ -61,8 +61,8 @@ steps:
     hints:
       - level: question
         text: |
-          A broker waits for the others. Should Kubernetes kill it? Should Kubernetes go on and restart the next one? Which port gives the
-          answer to each question?
+          A broker is waiting for the others. Should Kubernetes kill it? Should Kubernetes go ahead and restart the next one?
+          Which port answers each question?
       - level: idea
         text: |
           The liveness probe uses port 9093, and the readiness probe port 9092. The budget limits how many brokers may be down.

@@ -18,12 +18,13 @@ steps:
     hints:
       - level: question
         text: |
-          You have found an ACL that allows the action. Can you return? And if no ACL matches this user, what else must you know
-          before allowIfNoAcl is the answer?
+          You've found an ACL that allows the action. Can you return yet? And if no ACL matches this user, what else must you know
+          before you fall back on allowIfNoAcl?
       - level: idea
         text: |
-          Ask two questions about an ACL, in two methods. Is it about this resource (type, pattern and name)? Does it apply to
-          this client (user, host and operation)? allowIfNoAcl depends on the first question alone. A list of all ACLs is enough.
+          Ask two questions about each ACL, and give each question its own method. Does the ACL match this resource (type, pattern
+          and name)? Does it apply to this client (user, host and operation)? allowIfNoAcl depends on the first question alone. A
+          list of all ACLs is enough.
       - level: code
         text: |
           isAbout(acl):  the same type, and if PREFIXED: the action's name starts with acl.name()
@@ -42,7 +43,8 @@ steps:
     hints:
       - level: question
         text: |
-          The ships may write readings, and are denied READ on it. What must the answer be when their producer asks to DESCRIBE it?
+          The ships may write to the readings topic but are denied READ on it. What must the answer be when their producer asks to
+          DESCRIBE the topic?
       - level: idea
         text: |
           The first requirement holds for both kinds of ACLs. The second holds only if acl.permission() is ALLOW, and only in one
@@ -66,8 +68,8 @@ steps:
           A bucket holds at most 10,000 bytes. After an hour of silence, a request takes 4,000. How many are left?
       - level: idea
         text: |
-          6,000. So the order matters: first fill the bucket for the time that has passed, then cut it to its capacity, and only
-          then take the request. Compute with doubles, because the time is often a few milliseconds.
+          6,000 bytes are left, so the order matters. First refill the bucket for the time that has passed, then cap it at its
+          capacity, and only then subtract the request. Use doubles, because the elapsed time is often only a few milliseconds.
       - level: code
         text: |
           refilled = min(capacity, bytes + bytesPerSecond * ((nowMs - atMs) / 1000.0))

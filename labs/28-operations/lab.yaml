@@ -4,7 +4,7 @@ title: Operations
 packageName: workbook.operations
 minutes: 120
 learn: size a cluster, find where the milliseconds go, tell a stuck consumer from a busy one, and repair a first incident
-moment: Three brokers carry two hours of readings, and your predictions stand beside what their metrics have measured.
+moment: Three brokers carry two hours of readings, and you see your predictions next to what their metrics measured.
 
 steps:
   - number: 1
@@ -21,9 +21,9 @@ steps:
           do the producers do?
       - level: idea
         text: |
-          Partitions: the records of the outage and of the time to catch up, divided by what one consumer processes in the time
-          to catch up. Disk: first one replica, with one more segment; then the replicas of the fullest broker. Compute with
-          long, divide last, and round up.
+          For the partitions, count the records that arrive during the outage and the catch-up time, and divide by the number that
+          one consumer can process in the catch-up time. For the disk, first size one replica, allowing for one extra segment, and
+          then multiply by the number of replicas on the fullest broker. Use longs, divide last, and round up.
       - level: code
         text: |
           long bytesPerSecond = (long) load.recordsPerSecond() * load.bytesPerRecord();
@@ -39,12 +39,12 @@ steps:
     hints:
       - level: question
         text: |
-          Somebody waits for a reading from the moment the sensor has it. Which two fields of a trip are their wait?
-          How long do they wait for one that is lost?
+          Somebody is waiting for a reading from the moment the sensor takes it. Which two fields of a trip mark the start and end
+          of that wait? How long is the wait for a lost reading?
       - level: idea
         text: |
-          Turn each trip into a time, with infinity for a lost one, and sort the times. Find how many readings make up the share,
-          rounded up, and return the last of these. For the mean, turn both timers into sums.
+          Turn each trip into a duration, using infinity for a lost reading, and sort the durations. Work out how many readings
+          the percentile covers, rounding up, and return the last of those. For the mean, convert both timers into sums.
       - level: code
         text: |
           var needed = (int) Math.ceil(sorted.length * (double) percent / 100);
@@ -62,8 +62,8 @@ steps:
           The committed offset has not moved for three minutes. What else must you know before you wake somebody?
       - level: idea
         text: |
-          Go from the worst verdict to the best. The last look is enough for LOSING, and the first and the last for STUCK. For
-          FALLING_BEHIND, a lag that has grown is not enough: also ask whether records from the previous look are still waiting.
+          Check the verdicts from worst to best. LOSING needs only the last look, and STUCK needs the first and the last. For
+          FALLING_BEHIND, a growing lag isn't enough: also check whether records from the previous look are still waiting.
       - level: code
         text: |
           var hasOldRecordsLeft = last.committed() < looks.get(looks.size() - 2).logEnd();

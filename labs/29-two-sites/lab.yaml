@@ -3,8 +3,8 @@ name: two-sites
 title: Two sites
 packageName: workbook.twosites
 minutes: 120
-learn: change to another site without losing a reading, translate offsets, and count what arrives twice only once
-moment: Two ships send, and one of two sites is lost and comes back. No reading is missing, and the monitor counts each one once.
+learn: switch to another site without losing a reading, translate offsets, and count duplicates only once
+moment: Two ships send readings while one of two sites goes down and comes back. No reading is missing, and the monitor counts each one once.
 
 steps:
   - number: 1
@@ -17,13 +17,14 @@ steps:
     hints:
       - level: question
         text: |
-          East has acknowledged a1, and west does not have it. What must the next upload do with a1 while east works? And after
-          a change to west? What do you have to remember about a1 to tell the two cases apart?
+          East has acknowledged a1, but west doesn't have it. What must the next upload do with a1 while east is working? And
+          after a switch to west? What do you have to remember about a1 to tell the two cases apart?
       - level: idea
         text: |
-          Remember for each reading which sites are known to have it. You learn that from a send that returns, and from has. An
-          upload asks the other site, sends what the site in use lacks, and forgets what both have. Give has and send a try
-          block each. For the change, remember when the current run of failures began.
+          For each reading, remember which sites are known to have it. You find that out when send() returns, or by calling has().
+          An upload asks the other site what it has, sends the current site whatever it lacks, and forgets the readings that both
+          have. Put has() and send() in separate try blocks. To know when to switch sites, remember when the current run of
+          failures began.
       - level: code
         text: |
           private final Map<Reading, Set<Uplink>> kept = new LinkedHashMap<>();
@@ -45,13 +46,14 @@ steps:
     hints:
       - level: question
         text: |
-          The consumer's offset is 490, and you know 350→100 and 500→200. Which record in the copy can you be sure
-          it has read? And under which name did it read, at east, the records that west has in its own topic readings?
+          The consumer's offset is 490, and you know 350→100 and 500→200. Which record in the copy can you be sure it has read?
+          And when the consumer was at east, under which topic name did it read the records in west's own `readings` topic?
       - level: idea
         text: |
-          translate: take the last sync that is not after the offset. If the consumer has read the record of this sync, continue
-          after it, and otherwise at it. resume: FROM.readings was called readings, and its syncs have the site FROM. readings
-          was called TO.readings, and its syncs have the site TO and must be reversed. Never seek before the beginning.
+          In translate(), take the last sync that isn't after the offset. If the consumer has read that sync's record, continue
+          after the record; otherwise, start with it. In resume(), there are two cases. FROM.readings used to be called
+          `readings`, and its syncs have the site FROM. `readings` used to be called TO.readings, and its syncs have the site TO
+          and must be reversed. Never seek to before the beginning.
       - level: code
         text: |
           var isCopy = !partition.topic().equals(Reading.TOPIC);
@@ -71,13 +73,13 @@ steps:
     hints:
       - level: question
         text: |
-          The numbers 1 to 6 and 8 to 200,000 have arrived. This sentence says so with four numbers. How can your fields do the
-          same, and what changes when 7 arrives?
+          The numbers 1 to 6 and 8 to 200,000 have arrived. That sentence needs only four numbers to say so. How can your fields
+          do the same, and what changes when 7 arrives?
       - level: idea
         text: |
-          For each container, keep ranges of numbers in a TreeMap, from the first number to the last. A new number can extend the
-          range below it, the one above it, or join both. Or keep the lowest number, the highest one, and those that are missing
-          in between.
+          For each container, keep the ranges in a TreeMap that maps each range's first number to its last. A new number can
+          extend the range below it, extend the one above it, or join the two. Alternatively, keep the lowest number, the highest
+          number, and the numbers missing in between.
       - level: code
         text: |
           var below = ranges.floorEntry(number);                  // null if there is none

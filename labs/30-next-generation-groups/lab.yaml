@@ -17,8 +17,8 @@ steps:
     hints:
       - level: question
         text: |
-          Take one partition that must go from m1 to m3. When may m3 read it? Who can know that, and in which
-          of the four arguments does it arrive?
+          Consider one partition that must move from m1 to m3. When may m3 start reading it? Who knows that, and which of the four
+          arguments tells you?
       - level: idea
         text: |
           There are three outcomes: nothing changes, the member is told to give something up, or it moves to the target's epoch.
@@ -41,11 +41,11 @@ steps:
     hints:
       - level: question
         text: |
-          A member comes with an old epoch. What harm could it do, and what in its heartbeat shows that it does not?
+          A member sends a heartbeat with an old epoch. What harm could it do, and what in the heartbeat shows that it's harmless?
       - level: idea
         text: |
-          The harm is that it reads a partition that belongs to somebody else by now. So every partition in its report must be
-          assigned to it. It may well have fewer, because the lost response may have brought new ones.
+          The danger is that the member is reading a partition that now belongs to somebody else. So every partition it reports
+          must be assigned to it. It may well report fewer than are assigned, because the lost response may have added new ones.
       - level: code
         text: |
           epoch == current.epoch():                                                              NONE
@@ -64,8 +64,8 @@ steps:
           The member owned partition 1 in epoch 5, and owns it now, in epoch 9. Is that enough to accept a commit from epoch 5?
       - level: idea
         text: |
-          No: another member may have had it in epoch 7. Then ownedSince has 9 for it. Compare that number with the epoch of the
-          commit, for each partition.
+          No, because another member may have owned the partition in epoch 7. In that case, its value in ownedSince is 9. For each
+          partition, compare that value with the commit's epoch.
       - level: code
         text: |
           epoch == memberEpoch:   NONE

@@ -4,7 +4,7 @@ title: Queues
 packageName: minibroker.share
 minutes: 120
 learn: what a leader remembers about each record, so that many workers can take jobs from one partition
-moment: A consumer group and your share group do the same uneven jobs, and a worker of each is killed.
+moment: A consumer group and your share group do the same uneven jobs, and one worker in each is killed.
 
 steps:
   - number: 1
@@ -17,13 +17,14 @@ steps:
     hints:
       - level: question
         text: |
-          Draw the offsets 0 to 9 after ann has received 0 to 5, and has accepted 2 and 3. What is the shortest description of your
+          Draw offsets 0 to 9 after ann has received 0 to 5 and accepted 2 and 3. What is the shortest description of your
           drawing? How must it change if she releases 4? Does it get longer if offsets 10 to 5,000,000,000 are archived?
       - level: idea
         text: |
-          Keep the start offset, and ranges in offset order. Let the last one be untouched and endless, so that each
-          offset is in exactly one range. Two private methods then do the work for all others. One returns the parts of the ranges
-          between two offsets. The other replaces what is known about one range, and then drops the finished ranges at the front.
+          Keep the start offset and a list of ranges in offset order. Make the last range an untouched one with no end, so that
+          every offset is in exactly one range. Two private methods can then do the work for all the others. One returns the parts
+          of the ranges that lie between two offsets. The other replaces the state of one range and then drops any finished ranges
+          at the front.
       - level: code
         text: |
           between(first, end):  each range cut to first..end, without the empty ones
@@ -44,11 +45,12 @@ steps:
     hints:
       - level: question
         text: |
-          A record is acquired, and its count is 3. What were its state and its count just before acquire?
+          A record has been acquired, and its delivery count is 3. What were its state and count just before the call to
+          acquire()?
       - level: idea
         text: |
-          Undo what acquire did, range by range, but only where there is a lock and it is lost. An available record with the
-          count 0 needs no special case, because the constructor of ShareState leaves it out.
+          Undo what acquire() did, range by range, but only for ranges whose lock has been lost. An available record with a count
+          of 0 needs no special case, because ShareState's constructor leaves it out.
       - level: code
         text: |
           for each range:
@@ -65,13 +67,13 @@ steps:
     hints:
       - level: question
         text: |
-          Follow one record through two releases and an acceptance, and let one of its deliveries be taken back. Which number
-          about it never gets smaller?
+          Follow one record through two releases and an acceptance, with one of its deliveries taken back along the way. What can
+          you count about the record that never decreases?
       - level: idea
         text: |
-          The number of its deliveries that have ended, if a finished record counts as more than any other. No record ever goes
-          back, so the sum over all records tells which state is older. Compare the start offsets first, because the records
-          before them are not in the list.
+          Count the record's deliveries that have ended, and give a finished record a higher count than any other. That count
+          never decreases, so its sum over all records tells you which state is older. Compare the start offsets first, because
+          the records before them aren't in the list.
       - level: code
         text: |
           progress(state):  the sum over its ranges of size times

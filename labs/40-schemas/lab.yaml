@@ -4,7 +4,7 @@ title: Schemas
 packageName: workbook.schemas
 minutes: 120
 learn: put a schema's id before each value, decide which changes are safe, and keep a registry in a topic
-moment: A ship gets new software, and the old monitor keeps reading. Two instances of your registry compete, and agree on each id.
+moment: A ship gets new software, and the old monitor keeps reading. Two instances of your registry compete but agree on each id.
 
 steps:
   - number: 1
@@ -16,13 +16,13 @@ steps:
     hints:
       - level: question
         text: |
-          Avro's bytes have no names. Which of the two schemas knows the order in which they were written? And what is the id
-          in a value that is JSON, or has only three bytes?
+          Avro's bytes contain no field names. Which of the two schemas tells you the order in which the fields were written? And
+          what is the id of a value that is JSON, or is only three bytes long?
       - level: idea
         text: |
-          Both methods return null for null. write: the byte 0, the id in four bytes, and then Avro's bytes. read: throw if
-          there are fewer than five bytes, or the first is not 0. Only then get the writer's schema for the int at position 1,
-          and decode the rest with both schemas.
+          Both methods return null for null. write() produces a zero byte, the id in four bytes, and then Avro's bytes. read()
+          throws if there are fewer than five bytes or the first one isn't 0. Only after that check does it look up the writer's
+          schema by the int at position 1 and decode the rest with both schemas.
       - level: code
         text: |
           ByteBuffer.allocate(5 + avro.length).put((byte) 0).putInt(schemaId).put(avro).array()
@@ -43,9 +43,9 @@ steps:
           they find in the topic?
       - level: idea
         text: |
-          A level makes two independent choices. One is the versions: all, or only the last one, if there is any. The other is
-          the direction: the candidate reads (BACKWARD), the old version reads (FORWARD), both (FULL), or neither (NONE).
-          Collect all problems.
+          A level combines two independent choices. One is which versions to check: all of them, or only the latest, if there is
+          one. The other is the direction: the candidate is the reader (BACKWARD), the old version is the reader (FORWARD), both
+          (FULL), or neither (NONE). Collect all the problems you find.
       - level: code
         text: |
           var first = level.isTransitive() ? 0 : Math.max(0, history.size() - 1);
@@ -64,12 +64,12 @@ steps:
     hints:
       - level: question
         text: |
-          A proposal was right when it was made. Which two things can another record have taken since then? Which of your
-          methods already knows what would be right now?
+          A proposal was valid when it was made. Which two things might another record have claimed since then? Which of your
+          methods already works out what would be valid now?
       - level: idea
         text: |
-          Keep the versions of each subject, the schema of each id, and the id of each schema. propose only reads them. replay
-          makes the same proposal again: if the result is equal, nothing that matters has happened in between, and it counts.
+          Keep each subject's versions, each id's schema, and each schema's id. propose() only reads them. replay() makes the same
+          proposal again. If the result is equal, nothing relevant has happened in between, so the proposal takes effect.
       - level: code
         text: |
           private final Map<String, List<Version>> bySubject = new HashMap<>();

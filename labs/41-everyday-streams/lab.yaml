@@ -4,7 +4,7 @@ title: Everyday stream processing
 packageName: workbook.everyday
 minutes: 120
 learn: read JSON, keep bad records in a dead-letter topic, and report silent containers with a store and a timer
-moment: Your watchdog runs on a broker, and is restarted without its disk. It reports each silent container once, and loses no bad record.
+moment: Your watchdog runs on a broker and is restarted without its disk. It reports each silent container once, and loses no bad record.
 
 steps:
   - number: 1
@@ -21,7 +21,7 @@ steps:
       - level: idea
         text: |
           Both functions of the serde return null for null, and wrap Jackson's IOException in a SerializationException. The
-          extractor falls back on the timestamp of the record, which can be -1. After selectKey, call repartition with your serde.
+          extractor falls back on the record's timestamp, which can be -1. After selectKey(), call repartition() with your serde.
       - level: code
         text: |
           .withTimestampExtractor((record, partitionTime) ->
@@ -40,12 +40,12 @@ steps:
     hints:
       - level: question
         text: |
-          Only a handler gets the original bytes. What must your check do, so that the handler is called? And how can the
-          handler know that it was your check, and not a bug somewhere else?
+          Only a handler gets the original bytes. What must your check do to get the handler called? And how can the handler tell
+          that the cause was your check and not a bug somewhere else?
       - level: idea
         text: |
-          You need all three settings. In check, throw an exception of a class of your own, for example in peek. The handler
-          asks for a dead letter only if the exception has that class.
+          You need all three settings. In check(), throw an exception of your own class, for example from peek(). The handler asks
+          for a dead letter only for exceptions of that class.
       - level: code
         text: |
           settings.put("processing.exception.handler", Handler.class);
@@ -65,12 +65,12 @@ steps:
     hints:
       - level: question
         text: |
-          The timer sees only the store. What must a row contain, so that the timer can decide whether to report the container,
-          and with which text? Which clock moves when nobody sends?
+          The timer sees only the store. What must a row contain for the timer to decide whether to report the container, and with
+          what text? Which clock keeps moving when nobody sends anything?
       - level: idea
         text: |
-          A row has three fields: when the last reading arrived by the wall clock, the largest time of a measurement, and whether
-          the silence is reported. process writes the row. A timer on the wall clock goes through all rows in each tick.
+          A row has three fields: the wall-clock time when the last reading arrived, the latest measurement time, and whether the
+          silence has been reported. process() writes the row. A wall-clock timer goes through all the rows on every tick.
       - level: code
         text: |
           record LastSeen(long arrivedMs, Instant measured, boolean reported) {}
@@ -95,7 +95,7 @@ steps:
     hints:
       - level: question
         text: |
-          For each of the four bugs: at which minute does its output first differ from the right one?
+          For each of the four bugs, at which minute does the output first differ from the correct output?
       - level: idea
         text: |
           Send a reading, and look at the output three times: just before the 30 minutes are over, just after, and much later.

@@ -4,8 +4,8 @@ title: A socket, and topics
 packageName: ownbroker
 minutes: 180
 taskMinutes: 55
-learn: "open a socket, and answer the first requests of a Kafka client"
-moment: "An unmodified Admin creates two topics on your broker, and lists them."
+learn: open a socket and answer a Kafka client's first requests
+moment: An unmodified Admin client creates two topics on your broker and lists them.
 
 steps:
   - number: 1
@@ -17,11 +17,13 @@ steps:
     hints:
       - level: question
         text: |
-          How do you know where one request ends and the next begins? And who serves a second client while you wait for the next request of the first?
+          How do you know where one request ends and the next begins? And while you wait for one client's next request, who serves
+          a second client?
       - level: idea
         text: |
-          Give each accepted socket a thread. It loops: read an int, read exactly that many bytes, parse them, make the response, write its length and its bytes,
-          and flush. At an EOFException, or if a length is absurd, close only that connection. The settings are a java.util.Properties.
+          Give each accepted socket its own thread, which runs a loop: read an int, read exactly that many bytes, parse them,
+          build the response, write its length and its bytes, and flush. On an EOFException or an absurd length, close only that
+          connection. Load the settings into a java.util.Properties.
       - level: code
         text: |
           var bytes = new byte[in.readInt()];  in.readFully(bytes);              // in is a DataInputStream
@@ -42,11 +44,12 @@ steps:
     hints:
       - level: question
         text: |
-          Your settings have two addresses. Which one do you listen on, and which one must a client use for its next connection?
+          Your settings contain two addresses. Which one do you listen on, and which one must a client use for its next
+          connection?
       - level: idea
         text: |
-          Metadata has one broker: your node.id, with host and port from advertised.listeners. The same id is the controller. Each topic that the request names
-          gets an entry, for now with an error.
+          The Metadata response lists one broker: your node.id, with the host and port from advertised.listeners. Use the same id
+          for the controller. Add an entry for each topic in the request; for now, every entry carries an error.
       - level: code
         text: |
           var response = new MetadataResponseData().setClusterId("mine").setControllerId(id);
@@ -63,11 +66,12 @@ steps:
     hints:
       - level: question
         text: |
-          Two clients create the same topic at the same moment, in two threads. What keeps both from succeeding?
+          Two clients create the same topic at the same moment, on different threads. What keeps them from both succeeding?
       - level: idea
         text: |
-          A map from the name to the partitions is enough, with one lock around each request. Decide separately for each topic: a bad name, a name
-          that exists, a bad number of partitions, or else create it, unless the request says validateOnly. -1 partitions means one.
+          A map from topic names to partitions is enough, with one lock held during each request. Handle each topic separately:
+          reject an invalid name, a name that already exists, or an invalid number of partitions. Otherwise create the topic,
+          unless validateOnly is set. A partition count of -1 means one partition.
       - level: code
         text: |
           for (var topic : request.data().topics())

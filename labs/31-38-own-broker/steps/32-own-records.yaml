@@ -4,7 +4,7 @@ title: Records in, records out
 packageName: ownbroker
 minutes: 170
 taskMinutes: 85
-learn: "store batches in partitions, and give them to consumers"
+learn: store batches in partitions and serve them to consumers
 moment: "An unmodified producer and consumer exchange 3000 readings through your broker."
 
 steps:
@@ -17,11 +17,12 @@ steps:
     hints:
       - level: question
         text: |
-          Each batch arrives with the base offset 0. Who knows the real one, and where must it be written so that a consumer sees it?
+          Every batch arrives with a base offset of 0. Who knows the real offset, and where must it be written so that a consumer
+          sees it?
       - level: idea
         text: |
-          A partition is a list of batches and the next offset. Check the CRC, write the offset into the batch, and keep the bytes as they are. Catch errors for
-          each partition separately. With acks=0, do all that, and write no response.
+          A partition is a list of batches plus the next offset. Check the CRC, write the offset into the batch, and leave the
+          other bytes as they are. Catch errors separately for each partition. With acks=0, do all of that but send no response.
       - level: code
         text: |
           var records = (MemoryRecords) partitionData.records();
@@ -41,11 +42,12 @@ steps:
     hints:
       - level: question
         text: |
-          A consumer asks for offset 3, and the batch with the offsets 2 to 4 is compressed. What do you send?
+          A consumer asks for offset 3, which is inside a compressed batch that holds offsets 2 to 4. What do you send?
       - level: idea
         text: |
-          Find the first batch whose last offset is not below the requested offset. Copy it and the following ones into one buffer. The high watermark
-          is the end offset of the partition. ListOffsets has three cases: the beginning, the end, and a search by time, which you may refuse.
+          Find the first batch whose last offset is at least the requested offset. Copy that batch and the ones after it into one
+          buffer. The high watermark is the partition's end offset. ListOffsets has three cases: the beginning, the end, and a
+          search by time, which you may reject.
       - level: code
         text: |
           var bytes = ByteBuffer.allocate(sumOfSizes);
@@ -64,11 +66,11 @@ steps:
     hints:
       - level: question
         text: |
-          A consumer has room for 100 bytes, and the next batch has 1,000. What happens if you send nothing?
+          A consumer has room for 100 bytes, but the next batch is 1,000 bytes long. What happens if you send nothing?
       - level: idea
         text: |
-          Count the bytes of the response so far. A partition may use the smaller of its own limit and what is left of the response. As long as the response is
-          empty, the next batch goes in whatever its size.
+          Keep count of the bytes in the response so far. Each partition may use its own limit or the space left in the response,
+          whichever is smaller. While the response is still empty, add the next batch no matter how large it is.
       - level: code
         text: |
           var room = Math.min(partition.partitionMaxBytes(), request.maxBytes() - sizeSoFar);

@@ -4,8 +4,8 @@ title: Records that survive
 packageName: ownbroker
 minutes: 210
 taskMinutes: 115
-learn: "keep records through a kill and a torn file, store a retry once, and let a Fetch wait"
-moment: "Your broker is killed twice under load, and each acknowledged reading is there once."
+learn: keep records despite a kill or a torn file, store a retried batch only once, and let a Fetch wait
+moment: Your broker is killed twice under load, and every acknowledged reading is stored exactly once.
 
 steps:
   - number: 1
@@ -17,11 +17,12 @@ steps:
     hints:
       - level: question
         text: |
-          Which requests change anything in your broker? If you had all of them again, in order, would you get the same state?
+          Which requests change your broker's state? If you received them all again in the same order, would you end up in the
+          same state?
       - level: idea
         text: |
-          One file is enough: append the bytes of each CreateTopics and Produce before you carry it out, with their length before them. At the start, read the
-          file, and pass each request to the same code, but throw the responses away.
+          One file is enough. Before you carry out a CreateTopics or Produce request, append its length and its bytes to the file.
+          At startup, read the file and pass each request to the same code, but discard the responses.
       - level: code
         text: |
           a change:   file.write(length and bytes);  file.getChannel().force(false);  response = apply(request);
@@ -36,11 +37,12 @@ steps:
     hints:
       - level: question
         text: |
-          Recovery has found half an entry at the end, and has stopped reading. Where does the next entry go, and what does the next start find?
+          Recovery finds half an entry at the end of the file and stops reading. Where does the next entry go, and what will the
+          broker find the next time it starts?
       - level: idea
         text: |
-          Put a CRC before each entry, which covers its length and its bytes. At the start, stop at the first entry that is too short or has a wrong CRC, and
-          make the file end there.
+          Start each entry with a CRC that covers its length and its bytes. At startup, stop at the first entry that is too short
+          or has the wrong CRC, and truncate the file there.
       - level: code
         text: |
           while (true) {
@@ -58,11 +60,13 @@ steps:
     hints:
       - level: question
         text: |
-          A batch has a producer id and the sequence number of its first record. What must a partition remember to tell "again" from "next" from "too early"?
+          A batch carries a producer id and the sequence number of its first record. What must a partition remember to tell
+          whether a batch is a retry, is the next one, or has come too early?
       - level: idea
         text: |
-          For each partition, producer id and epoch, keep the first sequence number and the offset of the last five batches. If this is part of appending, the replay
-          rebuilds it for free. Use random producer ids, because a counter begins again after a restart.
+          For each partition, producer id and epoch, keep the first sequence number and the offset of each of the last five
+          batches. If you record them as part of appending, replaying the file rebuilds them for free. Use random producer ids,
+          because a counter would start over after a restart.
       - level: code
         text: |
           if (batch.hasProducerId()) {
@@ -81,11 +85,13 @@ steps:
     hints:
       - level: question
         text: |
-          The thread of a Fetch holds your lock, and wants to wait for a Produce, which needs the same lock. Which method of Object is made for this?
+          The thread that handles a Fetch holds your lock and has to wait for a Produce, which needs the same lock. Which method
+          of Object is made for this?
       - level: idea
         text: |
-          wait(ms) releases the lock while it sleeps, and notifyAll() wakes it. Read; if that is not enough and there is time left, wait, and read again. Each
-          append calls notifyAll. Note that wait(0) waits forever.
+          wait(ms) releases the lock while the thread sleeps, and notifyAll() wakes the thread up. Read first. If there isn't
+          enough data and there is still time, wait and then read again. Call notifyAll() after every append. Be careful: wait(0)
+          waits forever.
       - level: code
         text: |
           var deadline = now() + request.maxWaitMs();

@@ -4,8 +4,8 @@ title: A group of one
 packageName: ownbroker
 minutes: 150
 taskMinutes: 85
-learn: "keep the offsets of a group, and let one consumer join it"
-moment: "An unmodified consumer commits, your broker is killed, and the next consumer continues there."
+learn: store a group's offsets and let one consumer join the group
+moment: An unmodified consumer commits, your broker is killed, and the next consumer resumes from that commit.
 
 steps:
   - number: 1
@@ -20,8 +20,9 @@ steps:
           A commit must survive a kill. What do you already have that survives one?
       - level: idea
         text: |
-          A commit is a third kind of change, beside CreateTopics and Produce, and takes the same path through your file. Its state is a map from group, topic
-          and partition to the offset. OffsetFetch without a list of topics asks for all keys of its group. FindCoordinator names your own broker.
+          A commit is a third kind of change, alongside CreateTopics and Produce, so it goes through your file in the same way.
+          Keep the offsets in a map keyed by group, topic and partition. An OffsetFetch without a list of topics asks for all of
+          its group's offsets. FindCoordinator returns your broker itself.
       - level: code
         text: |
           FindCoordinator:  new FindCoordinatorResponseData().setNodeId(id).setHost(host).setPort(port)
@@ -38,12 +39,14 @@ steps:
     hints:
       - level: question
         text: |
-          JoinGroup and SyncGroup carry bytes that you need not understand. Who writes them, and who must get them?
+          JoinGroup and SyncGroup carry bytes that you don't need to understand. Who writes those bytes, and who needs to receive
+          them?
       - level: idea
         text: |
-          In JoinGroup, give a member without an id a new one, and refuse an id that you do not know. Make it the leader, choose one of its protocols, and send it
-          the metadata of that one back as the list of members. Keep all its protocols: in lab 35, you need one that each member has.
-          Its SyncGroup then has one assignment for each member id. Return the one for its own id.
+          In JoinGroup, assign an id to a member that has none, and reject an id you don't know. Make the member the leader,
+          choose one of its protocols, and return that protocol's metadata in the list of members. Keep all of its protocols,
+          because in lab 35 you'll need one that every member supports. The member's SyncGroup then contains one assignment per
+          member id. Return the one for its own id.
       - level: code
         text: |
           var protocol = the first of request.protocols() for which each member has protocols().find(name) != null;
@@ -60,11 +63,12 @@ steps:
     hints:
       - level: question
         text: |
-          Your broker has restarted, and a consumer sends a heartbeat with the id that it got before. What should it learn from your response?
+          Your broker has restarted, and a consumer sends a heartbeat with the id it was given before the restart. What should it
+          learn from your response?
       - level: idea
         text: |
-          Keep a map of groups, each with its members. A known member's heartbeat gets no error, and anybody else's gets UNKNOWN_MEMBER_ID. LeaveGroup removes
-          the member. Random ids are never used twice.
+          Keep a map of groups, each with its members. A heartbeat from a known member succeeds, and any other heartbeat gets
+          UNKNOWN_MEMBER_ID. LeaveGroup removes the member. Use random ids, so that no id is ever used twice.
       - level: code
         text: |
           Heartbeat:   if (!group.members.containsKey(request.memberId())) throw Errors.UNKNOWN_MEMBER_ID.exception();

@@ -4,8 +4,8 @@ title: Consumers that share
 packageName: ownbroker
 minutes: 200
 taskMinutes: 105
-learn: "rebalance a group, notice members that die, and run Kafka Streams"
-moment: "The word count of lab 12 runs on your broker."
+learn: rebalance a group, detect dead members, and run Kafka Streams
+moment: The word count from lab 12 runs on your broker.
 
 steps:
   - number: 1
@@ -17,12 +17,14 @@ steps:
     hints:
       - level: question
         text: |
-          A new member has sent JoinGroup. You cannot call the old members, because a broker only answers. How do they find out?
+          A new member has sent JoinGroup. You can't contact the existing members, because a broker only answers requests. How do
+          they find out?
       - level: idea
         text: |
-          A group is in one of three phases. JOINING: heartbeats get REBALANCE_IN_PROGRESS, and each JoinGroup waits until all members have sent one. SYNCING:
-          each SyncGroup waits until the leader has sent the plan. STABLE. Both waits work like the one in your Fetch.
-          The protocol of a generation is one that all members have, so refuse a member that shares none with the others.
+          A group is in one of three phases. In JOINING, heartbeats get REBALANCE_IN_PROGRESS, and each JoinGroup waits until
+          every member has sent one. In SYNCING, each SyncGroup waits until the leader has sent the plan. After that, the group is
+          STABLE. Both waits work like the one in your Fetch. A generation uses a protocol that all members support, so reject a
+          member that has none in common with the others.
       - level: code
         text: |
           join:   if (no protocol of the request is known to all other members) throw INCONSISTENT_GROUP_PROTOCOL
@@ -45,11 +47,12 @@ steps:
     hints:
       - level: question
         text: |
-          A member has died, and all others wait in JoinGroup. No request will come. Which thread notices?
+          A member has died, and all the others are waiting in JoinGroup, so no more requests will arrive. Which thread notices?
       - level: idea
         text: |
-          Let a timer look at all members ten times a second. Remove one if it has been silent for its session timeout, or if a rebalance has waited for it
-          longer than the rebalance timeout, but never one whose request you hold. Removing is the same as LeaveGroup.
+          Have a timer check all members ten times a second. Remove a member if it has been silent for its session timeout, or if
+          a rebalance has waited for it longer than the rebalance timeout. Never remove a member while you are holding its
+          request. Removal works just like LeaveGroup.
       - level: code
         text: |
           each request of a member, and the end of each wait:   member.sessionEndsAtMs = now() + sessionTimeoutMs;
@@ -65,11 +68,12 @@ steps:
     hints:
       - level: question
         text: |
-          A consumer has paused for a minute, and its partition has a new owner. Now it commits. What in its request gives it away?
+          A consumer was paused for a minute, and its partition has a new owner. Now it commits. What in its request gives it
+          away?
       - level: idea
         text: |
-          Compare member id and generation before the commit goes into your file, not while you replay it. A generation of -1 is a consumer without a group
-          membership: let it commit if the group has no members.
+          Check the member id and the generation before you write the commit to your file, not when you replay it. Generation -1
+          means that the consumer isn't a member of the group; let it commit if the group has no members.
       - level: code
         text: |
           if (generation >= 0 || !members.isEmpty()) {

@@ -4,8 +4,8 @@ title: Three processes, one leader
 packageName: ownbroker
 minutes: 210
 taskMinutes: 90
-learn: "let three processes find each other, and elect one leader"
-moment: "An unmodified Admin sees a leader, and another one after it is killed."
+learn: let three processes find each other and elect a leader
+moment: An unmodified Admin client sees a leader, and then a new one after the first is killed.
 
 steps:
   - number: 1
@@ -17,11 +17,12 @@ steps:
     hints:
       - level: question
         text: |
-          Node 1 must tell clients the address of node 2. Its settings have an address for node 2, but which one?
+          Node 1 must tell clients the address of node 2. Its settings do contain an address for node 2, but which one is it?
       - level: idea
         text: |
-          Listen on your own address in controller.quorum.voters, with the code that you have for clients. Start a thread for each other node, which connects,
-          sends a message ten times a second, and reads the answer. Each message has the id and the advertised address of its sender.
+          Listen on your own address from controller.quorum.voters, reusing the code that serves clients. Start one thread for
+          each of the other nodes. That thread connects, sends a message ten times a second, and reads each response. Every
+          message carries its sender's id and advertised address.
       - level: code
         text: |
           while (true) {
@@ -40,11 +41,13 @@ steps:
     hints:
       - level: question
         text: |
-          All three nodes start together, and none hears from a leader. What keeps them from voting for themselves, again and again?
+          All three nodes start together, and none of them hears from a leader. What keeps them from all voting for themselves
+          over and over?
       - level: idea
         text: |
-          A node has a term, a role, and its vote in this term. After a random time without a heartbeat, it raises the term, votes for itself, and asks the
-          others. Two votes make it the leader, which sends heartbeats. Any message with a higher term makes a node a follower in that term.
+          Each node keeps a term, a role, and its vote in that term. After a random time without a heartbeat, it increments the
+          term, votes for itself, and asks the others for their votes. With two votes, it becomes the leader and starts sending
+          heartbeats. Any message with a higher term turns a node into a follower in that term.
       - level: code
         text: |
           any message or answer:  if (its term > term) { term = its term;  votedFor = nobody;  role = FOLLOWER;  leader = nobody; }
@@ -61,11 +64,13 @@ steps:
     hints:
       - level: question
         text: |
-          A node votes, crashes, and is back within the same term. What does it answer to a second candidate? And how does a leader learn that it is alone?
+          A node votes, crashes, and restarts within the same term. How does it answer a second candidate? And how does a leader
+          find out that it is alone?
       - level: idea
         text: |
-          Write the term and the vote to a file before you send anything that depends on them, and read the file at the start. A leader notes when each node last answered.
-          Without a majority in the last three seconds, it becomes a follower.
+          Write the term and the vote to a file before you send anything that depends on them, and read that file at startup. A
+          leader records when each node last responded. If it hasn't heard from a majority in the last three seconds, it becomes a
+          follower.
       - level: code
         text: |
           save:   Files.writeString(fresh, term + " " + votedFor, CREATE, TRUNCATE_EXISTING, SYNC);  Files.move(fresh, file, ATOMIC_MOVE);

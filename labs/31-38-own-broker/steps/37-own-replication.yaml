@@ -4,7 +4,7 @@ title: A majority has it
 packageName: ownbroker
 minutes: 210
 taskMinutes: 120
-learn: "copy the journal to the followers, and acknowledge what a majority has"
+learn: copy the journal to the followers and acknowledge a write once a majority has it
 moment: "A producer writes while the followers are killed in turn, and nothing is lost."
 
 steps:
@@ -17,12 +17,13 @@ steps:
     hints:
       - level: question
         text: |
-          A follower was away, and the leader does not know for how long. How can the follower tell whether new entries continue its own journal?
+          A follower has been offline, and the leader doesn't know for how long. How can the follower tell whether the new entries
+          follow on from its own journal?
       - level: idea
         text: |
-          Each entry gets the term of its leader. A heartbeat carries entries, the index of the first one, the term of the entry before that, and how many
-          entries are committed. A follower refuses if it has no such entry before, and the leader tries further back. Each node applies an entry when it is
-          committed, and only then.
+          Tag each entry with its leader's term. A heartbeat carries entries, the index of the first one, the term of the entry
+          before it, and the number of committed entries. If the follower doesn't have that preceding entry, it refuses, and the
+          leader tries again from further back. Every node applies an entry once it is committed, and never earlier.
       - level: code
         text: |
           follower:  if (start > size || termAt(start - 1) != message.termBefore) return NO, with its size;
@@ -40,11 +41,13 @@ steps:
     hints:
       - level: question
         text: |
-          A producer, a consumer and an Admin reach a follower. Each must ask again where the leader is. Do they all react to the same error?
+          A producer, a consumer and an Admin client all connect to a follower. Each of them needs to look up the leader again. Do
+          they all react to the same error?
       - level: idea
         text: |
-          Metadata and FindCoordinator name the leader. On a follower, Produce, Fetch and ListOffsets get NOT_LEADER_OR_FOLLOWER, CreateTopics gets
-          NOT_CONTROLLER, and group requests get NOT_COORDINATOR. InitProducerId is served by each node.
+          Metadata and FindCoordinator point clients to the leader. A follower answers Produce, Fetch and ListOffsets with
+          NOT_LEADER_OR_FOLLOWER, CreateTopics with NOT_CONTROLLER, and group requests with NOT_COORDINATOR. Any node can serve
+          InitProducerId.
       - level: code
         text: |
           var response = request.getErrorResponse(errorFor(api).exception());
@@ -59,11 +62,13 @@ steps:
     hints:
       - level: question
         text: |
-          Both followers are dead, and a Produce waits. What ends its wait? And what may a consumer see of it meanwhile?
+          Both followers are dead, and a Produce request is waiting. What ends the wait? And how much of that request may a
+          consumer see in the meantime?
       - level: idea
         text: |
-          The thread waits until its entry is applied, or until this node is no longer the leader of the same term. In the second case it answers with the error
-          for "ask another node". If consumers read only the applied state, they see nothing too early.
+          The thread waits until its entry is applied, or until this node is no longer the leader in the same term. In the second
+          case, it returns the error that tells the client to ask another node. As long as consumers read only the applied state,
+          they can't see anything too early.
       - level: code
         text: |
           var term = this.term;

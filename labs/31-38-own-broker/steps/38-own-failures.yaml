@@ -5,7 +5,7 @@ packageName: ownbroker
 minutes: 190
 taskMinutes: 115
 learn: "keep every acknowledged record when leaders die, pause and return"
-moment: "Leaders are killed and paused while clients write and read, and nothing is lost or doubled."
+moment: Leaders are killed and paused while clients write and read, and nothing is lost or duplicated.
 
 steps:
   - number: 1
@@ -17,11 +17,13 @@ steps:
     hints:
       - level: question
         text: |
-          All nodes have restarted, and no producer runs. The journals are full. Who says that anything in them is committed?
+          All nodes have restarted, and no producer is running. The journals are full of entries. How does anyone find out that
+          those entries are committed?
       - level: idea
         text: |
-          A new leader appends an empty entry in its own term. It commits by counting copies only for entries of its own term, and that commits all before them.
-          Until then it serves no client, and Metadata says LEADER_NOT_AVAILABLE.
+          A new leader appends an empty entry in its own term. It counts copies only for entries from that term, and committing
+          one of them also commits everything before it. Until that happens, the leader serves no clients, and Metadata returns
+          LEADER_NOT_AVAILABLE.
       - level: code
         text: |
           on winning:   append(new Entry(term, new byte[0]));
@@ -40,8 +42,9 @@ steps:
           A record is on two of three nodes, and a candidate needs two of three votes. Which node is in both of these majorities, and what can it do?
       - level: idea
         text: |
-          A request for a vote has the length of the journal and the term of its last entry. Refuse it if your own last term is higher, or is the same and your
-          journal is longer. And where an entry from the leader has a different term from yours at that index, cut your journal there.
+          A vote request carries the length of the candidate's journal and the term of its last entry. Refuse the vote if your own
+          last term is higher, or if the terms are equal and your journal is longer. Also, if an entry from the leader has a
+          different term from your entry at the same index, truncate your journal there.
       - level: code
         text: |
           vote:    if (myLastTerm > itsLastTerm || myLastTerm == itsLastTerm && mySize > itsSize) return NO;
@@ -57,11 +60,13 @@ steps:
     hints:
       - level: question
         text: |
-          A Produce waits for index 17. The node is paused, another leader commits something else at 17, and the node continues. What does that Produce get?
+          A Produce request is waiting for index 17. The node is paused, another leader commits something else at index 17, and
+          then the node resumes. What response does that request get?
       - level: idea
         text: |
-          A waiting request belongs to an index and a term. When a node follows another leader, all its waiting requests get an error. And never hold your lock,
-          or wait without a timeout, while you talk to another node: a paused one accepts connections and says nothing.
+          A waiting request is tied to both an index and a term. When a node starts following another leader, fail all its waiting
+          requests. Also, never hold your lock or wait without a timeout while you talk to another node, because a paused node
+          accepts connections but never responds.
       - level: code
         text: |
           when entries of another leader arrive:   waiting.clear();          // before anything is applied
