@@ -5,5 +5,5 @@ replace: "mailbox.isEmpty() && !stopping ? timers.nanosToNext() : 0"
 with: "stopping ? 0 : timers.nanosToNext()"
 caughtBy: TurnCheck.eventsWait
 message: "does not depend on the mailbox"
-breaks: "Awake when needed. The loop waits only if there is nothing to do, and each new event wakes it."
+breaks: "Awake when needed. The loop waits only when it has nothing to do, and each new event wakes it."
 evidence: null

@@ -9,5 +9,5 @@ with: |
           events.add(event);
 caughtBy: MailboxCheck.wakes
 message: "wakeup runs before the event is added"
-breaks: "Awake when needed. The loop waits only if there is nothing to do, and each new event wakes it."
+breaks: "Awake when needed. The loop waits only when it has nothing to do, and each new event wakes it."
 evidence: null

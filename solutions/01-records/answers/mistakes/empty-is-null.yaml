@@ -5,6 +5,6 @@ replace: "return length == -1 ? null"
 with: "return length <= 0 ? null"
 caughtBy: RecordCheck.nulls
 message: "the length 0 is treated as null"
-breaks: "Same bytes. A value has the same bytes as in Kafka, and is read as it was written. Null is not empty."
+breaks: "Same bytes. A value is encoded exactly as in Kafka and reads back unchanged. Null and empty are different values."
 evidence: |
   The producer has written an empty value for c-2, and the code reads null. These are different things: the length 0 means empty, and -1 means null.

@@ -10,5 +10,5 @@ with: |-
                   Math.max(timestampMs, buffer.getLong(position + BatchFormat.MAX_TIMESTAMP)));
 caughtBy: StampCheck.time
 message: "even if it was later before"
-breaks: "Same bytes. A value has the same bytes as in Kafka, and is read as it was written. Null is not empty."
+breaks: "Same bytes. A value is encoded exactly as in Kafka and reads back unchanged. Null and empty are different values."
 evidence: null

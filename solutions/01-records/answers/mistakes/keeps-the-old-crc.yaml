@@ -10,6 +10,6 @@ with: |-
           buffer.putLong(position + BatchFormat.MAX_TIMESTAMP, timestampMs);
 caughtBy: StampCheck.crc
 message: "Recompute it after the last change"
-breaks: "The CRC fits. If the broker changes a field that the CRC covers, it recomputes the CRC."
+breaks: "The CRC matches. If the broker changes a field that the CRC covers, it recomputes the CRC."
 evidence: |
   The attributes and maxTimestamp have changed, and the CRC covers both. But the CRC is the same as before, so a consumer would reject this batch.

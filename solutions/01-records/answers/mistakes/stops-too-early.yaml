@@ -5,5 +5,5 @@ replace: "(bits & ~LOWEST_7_BITS) != 0"
 with: "bits > LOWEST_7_BITS"
 caughtBy: VarintCheck.writes
 message: "Java treats it as a negative number"
-breaks: "Same bytes. A value has the same bytes as in Kafka, and is read as it was written. Null is not empty."
+breaks: "Same bytes. A value is encoded exactly as in Kafka and reads back unchanged. Null and empty are different values."
 evidence: null

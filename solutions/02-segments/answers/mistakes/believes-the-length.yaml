@@ -5,7 +5,7 @@ replace: "BatchValidator.frame(candidate, left)"
 with: "BatchValidator.frame(candidate, Integer.MAX_VALUE)"
 caughtBy: ScanCheck.tornBatch
 message: "BatchValidator.frame compares the two"
-breaks: "Complete. The log contains complete batches."
+breaks: "Complete. The log contains only complete batches."
 evidence: |
   The broker does not start again after a crash. Its log says that a file ends before some position: it tried to compute the CRC of
   bytes that are not there. Compare the length in the last header with the size of the file.

@@ -13,5 +13,5 @@ with: |
           }
 caughtBy: RecoverCheck.nothingAfterAGap
 message: "the loop skips a bad batch"
-breaks: "Nothing is missing in between. Recovery keeps the batches from the start to the first bad one."
+breaks: "No holes. Recovery keeps every batch before the first bad one, and nothing else."
 evidence: null

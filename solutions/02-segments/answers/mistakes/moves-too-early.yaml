@@ -14,5 +14,5 @@ with: |-
           }
 caughtBy: ScanCheck.staysWhereItWas
 message: "Use a local variable until you know"
-breaks: "Complete. The log contains complete batches."
+breaks: "Complete. The log contains only complete batches."
 evidence: null

@@ -11,4 +11,4 @@ with: |-
           }
 caughtBy: ScanCheck.diskError
 message: "catches the exception of headerAt"
-breaks: "Complete. The log contains complete batches."
+breaks: "Complete. The log contains only complete batches."

@@ -5,4 +5,4 @@ replace: "while (scan.next() && batches.isSound(scan.header(), reader.crcOf(scan
 with: "while (scan.next()) {\n            var sound = batches.isSound(scan.header(), reader.crcOf(scan.header(), scan.position()));\n            each.visit(scan.header(), scan.position());\n            if (!sound) { break; }"
 caughtBy: RecoverCheck.changedBit
 message: "the damaged batch is visited before"
-breaks: "Nothing is missing in between. Recovery keeps the batches from the start to the first bad one."
+breaks: "No holes. Recovery keeps every batch before the first bad one, and nothing else."

@@ -24,5 +24,5 @@ with: |-
           return count;
 caughtBy: RetentionCheck.onlyFromTheFront
 message: "The second segment stays, so the ones after it stay, too"
-breaks: "The oldest first. Only the oldest segments are deleted, and always in full."
+breaks: "Oldest first. Only the oldest segments are deleted, and always in full."
 evidence: null

@@ -5,5 +5,5 @@ replace: "if (!isCommitted || !(isTooOld"
 with: "if (!(isTooOld"
 caughtBy: RetentionCheck.uncommitted
 message: "a follower has not copied it yet"
-breaks: "Kept as promised. What the settings keep is not deleted, and neither is an uncommitted record."
+breaks: "Kept as promised. A record is never deleted while the retention settings cover it, or while it is uncommitted."
 evidence: null

@@ -5,5 +5,5 @@ replace: "|| !active.hasRoomFor(batches.sizeInBytes(), batches.nextOffset() - 1)
 with: ""
 caughtBy: RollRuleCheck.room
 message: "nobody could find the batch"
-breaks: "Closed in time. A segment is closed before it is full or too old. Its age comes from its records, not from the clock. An empty one stays open."
+breaks: "Closed in time. A segment is closed before it is full or too old. Its age comes from its records, not from the clock. An empty segment stays open."
 evidence: null

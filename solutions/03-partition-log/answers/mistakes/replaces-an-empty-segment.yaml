@@ -8,5 +8,5 @@ replace: |-
 with: ""
 caughtBy: RollRuleCheck.empty
 message: "The new segment would begin at the same offset"
-breaks: "Closed in time. A segment is closed before it is full or too old. Its age comes from its records, not from the clock. An empty one stays open."
+breaks: "Closed in time. A segment is closed before it is full or too old. Its age comes from its records, not from the clock. An empty segment stays open."
 evidence: null

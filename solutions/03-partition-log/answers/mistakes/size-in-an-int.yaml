@@ -5,5 +5,5 @@ replace: "var restBytes = segments.sizeBytes();"
 with: "var restBytes = (int) segments.sizeBytes();"
 caughtBy: RetentionCheck.randomCalls
 message: "Retention.expired(segments: segmentList"
-breaks: "Kept as promised. What the settings keep is not deleted, and neither is an uncommitted record."
+breaks: "Kept as promised. A record is never deleted while the retention settings cover it, or while it is uncommitted."
 evidence: null

@@ -5,5 +5,5 @@ replace: "settings.retentionMs() >= 0 && segment.maxTimestamp() >= 0"
 with: "segment.maxTimestamp() >= 0"
 caughtBy: RetentionCheck.noLimit
 message: "As a number, it is smaller than any age"
-breaks: "Kept as promised. What the settings keep is not deleted, and neither is an uncommitted record."
+breaks: "Kept as promised. A record is never deleted while the retention settings cover it, or while it is uncommitted."
 evidence: null

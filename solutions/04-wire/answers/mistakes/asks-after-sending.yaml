@@ -9,7 +9,7 @@ with: |-
           response.whenSent(connection::resume);
 caughtBy: ExchangeCheck.fastClient
 message: "An action that you add after that never runs"
-breaks: "One at a time. As soon as a request is finished, and not earlier, the broker handles the connection's next one."
+breaks: "One at a time. The broker handles a connection's next request as soon as the previous one is finished, and no earlier."
 evidence: |
   An Admin created the topic history, and got its response. Its next request over the same connection had no response, and timed out. The broker's log has no error: the broker has never read this request. Creating a topic takes a moment, because it
   is forced to disk. So its response was sent later than others, and after that, nothing asked for the next request.

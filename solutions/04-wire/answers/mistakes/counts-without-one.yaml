@@ -5,5 +5,5 @@ replace: "answer.apiKeys().size() + 1, frame"
 with: "answer.apiKeys().size(), frame"
 caughtBy: EncoderCheck.compactLayout
 message: "without adding one"
-breaks: "The client's version. The broker reads a request and writes its response in the version that the client chose. If it does not know the version of ApiVersions, it answers in version 0."
+breaks: "The client's version. The broker reads a request and writes its response in the version that the client chose. It answers an unknown version of ApiVersions in version 0."
 evidence: null

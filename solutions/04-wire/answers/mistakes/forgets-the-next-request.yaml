@@ -8,5 +8,5 @@ with: |-
   answer();
 caughtBy: ExchangeCheck.nothing
 message: "the broker never reads the second one"
-breaks: "One at a time. As soon as a request is finished, and not earlier, the broker handles the connection's next one."
+breaks: "One at a time. The broker handles a connection's next request as soon as the previous one is finished, and no earlier."
 evidence: null

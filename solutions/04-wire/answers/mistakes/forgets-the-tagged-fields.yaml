@@ -8,7 +8,7 @@ replace: |-
 with: ""
 caughtBy: HeadCheck.fields
 message: "tagged fields of a flexible version are not skipped"
-breaks: "The client's version. The broker reads a request and writes its response in the version that the client chose. If it does not know the version of ApiVersions, it answers in version 0."
+breaks: "The client's version. The broker reads a request and writes its response in the version that the client chose. It answers an unknown version of ApiVersions in version 0."
 evidence: |
   No client can connect. The broker's log says for each of them that it could not read a request of the type API_VERSIONS in version 5. This version is flexible, so one byte belongs to the tagged fields of the header. The broker took it for the
   first byte of the body.

@@ -9,5 +9,5 @@ with: |-
           connection.resume();
 caughtBy: ExchangeCheck.slowClient
 message: "resume() is called in send"
-breaks: "One at a time. As soon as a request is finished, and not earlier, the broker handles the connection's next one."
+breaks: "One at a time. The broker handles a connection's next request as soon as the previous one is finished, and no earlier."
 evidence: null

@@ -5,5 +5,5 @@ replace: "if (results.size() < partitions) {"
 with: "if (results.size() < partitions && result.error() == Errors.NONE) {"
 caughtBy: ResultsCheck.ownResult
 message: "Wait for all results, good or bad"
-breaks: "One response. A request gets one response, when each of its partitions has a result."
+breaks: "One response. A request gets one response, after all its partitions have a result."
 evidence: null

@@ -5,5 +5,5 @@ replace: "results.values().stream().allMatch(each -> each.error() == Errors.NONE
 with: "result.error() == Errors.NONE"
 caughtBy: ResultsCheck.close
 message: "Look at all of them"
-breaks: "Own result. What happens to one partition does not change the result of another."
+breaks: "Independent results. What happens to one partition does not affect the result for another."
 evidence: null

@@ -9,6 +9,6 @@ with: |-
           if (acks != 0) {
 caughtBy: ResultsCheck.ownResult
 message: "each partition keeps its own"
-breaks: "Own result. What happens to one partition does not change the result of another."
+breaks: "Independent results. What happens to one partition does not affect the result for another."
 evidence: |
   The producer gets the same error for all records of its first request, even those with a key. But the broker has stored the two readings. A producer that sends them again stores them twice.

@@ -5,5 +5,5 @@ replace: "header.recordCount() < 1 || header.recordCount()"
 with: "header.recordCount()"
 caughtBy: RulesCheck.lastOffset
 message: "only compared with each other"
-breaks: "Checked first. The broker checks the header and the keys of a batch before it stores it."
+breaks: "Checked first. The broker checks a batch's header and keys before storing it."
 evidence: null

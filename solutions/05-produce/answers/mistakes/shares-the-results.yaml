@@ -5,5 +5,5 @@ replace: "private final Map<TopicIdPartition, AppendOutcome> results = new Linke
 with: "private static Map<TopicIdPartition, AppendOutcome> results;\n    {\n        results = new LinkedHashMap<>();\n    }"
 caughtBy: ResultsCheck.randomCalls
 message: "objects share some state"
-breaks: "Own result. What happens to one partition does not change the result of another."
+breaks: "Independent results. What happens to one partition does not affect the result for another."
 evidence: null

@@ -5,5 +5,5 @@ replace: "header.recordCount() < 1 || header.recordCount() != header.lastOffsetD
 with: "header.recordCount() < 1"
 caughtBy: RulesCheck.lastOffset
 message: "is not compared with the number of records"
-breaks: "Checked first. The broker checks the header and the keys of a batch before it stores it."
+breaks: "Checked first. The broker checks a batch's header and keys before storing it."
 evidence: null

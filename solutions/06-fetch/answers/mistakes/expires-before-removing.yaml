@@ -9,5 +9,5 @@ with: |-
               forget(parked);
 caughtBy: PurgatoryCheck.wakesWhileExpiring
 message: "Remove it first"
-breaks: "Nothing is left. Each request is answered once, or its client is gone. Then it no longer has a key, a timer or an open file."
+breaks: "Nothing left behind. Each request is answered once, unless its client disconnects. Either way, it leaves no key, timer or open file behind."
 evidence: null

@@ -5,5 +5,5 @@ replace: "case FOLLOWER -> offsets.logEndOffset();"
 with: "case FOLLOWER -> offsets.highWatermark();"
 caughtBy: RoleCheck.follower
 message: "they would never get a new one"
-breaks: "Always progress. If there are records to read, a response has at least one complete batch, whatever the limits are."
+breaks: "Guaranteed progress. If there are records to read, the response contains at least one complete batch, regardless of the limits."
 evidence: null

@@ -5,5 +5,5 @@ replace: "waiting.parked(() -> forget(parked));"
 with: ""
 caughtBy: PurgatoryCheck.waits
 message: "so that it can be forgotten when its client has gone"
-breaks: "Nothing is left. Each request is answered once, or its client is gone. Then it no longer has a key, a timer or an open file."
+breaks: "Nothing left behind. Each request is answered once, unless its client disconnects. Either way, it leaves no key, timer or open file behind."
 evidence: null

@@ -8,5 +8,5 @@ with: |-
           loop.schedule(10, () -> keys.forEach(this::wake));
 caughtBy: PurgatoryCheck.waits
 message: "thousands of them keep the broker busy"
-breaks: "No work while it waits. A waiting request is tried again only if one of its partitions has changed."
+breaks: "No work while waiting. A waiting request is retried only when one of its partitions has changed."
 evidence: null

@@ -5,5 +5,5 @@ replace: "for (var key : parked.keys) {"
 with: "for (var key : parked.keys.stream().limit(1).toList()) {"
 caughtBy: PurgatoryCheck.nothingLeftAfterAnswer
 message: "remove it from all of them"
-breaks: "Nothing is left. Each request is answered once, or its client is gone. Then it no longer has a key, a timer or an open file."
+breaks: "Nothing left behind. Each request is answered once, unless its client disconnects. Either way, it leaves no key, timer or open file behind."
 evidence: null

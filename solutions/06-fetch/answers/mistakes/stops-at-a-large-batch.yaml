@@ -5,6 +5,6 @@ replace: "maxBytes - bytes, bytes == 0);"
 with: "maxBytes - bytes, false);"
 caughtBy: LimitsCheck.first
 message: "the client asks for it again, for ever"
-breaks: "Always progress. If there are records to read, a response has at least one complete batch, whatever the limits are."
+breaks: "Guaranteed progress. If there are records to read, the response contains at least one complete batch, regardless of the limits."
 evidence: |
   A consumer that fetches 100 bytes at a time gets nothing from history, whose batches are larger. With the default settings, a consumer reads all of it.

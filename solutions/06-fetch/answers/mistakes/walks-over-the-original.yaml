@@ -5,5 +5,5 @@ replace: "for (var parked : List.copyOf(waiting)) {"
 with: "for (var parked : waiting) {"
 caughtBy: PurgatoryCheck.changesMeanwhile
 message: "Go through a copy"
-breaks: "In time. A request is answered when there is enough data or an error, and otherwise when it times out."
+breaks: "On time. A request is answered as soon as there is enough data or an error, or else when it times out."
 evidence: null

@@ -9,6 +9,6 @@ with: |
           return error == Errors.NONE && group.state() == State.COMPLETING_REBALANCE ? Errors.REBALANCE_IN_PROGRESS : error;
 caughtBy: FencingCheck.lateCommits
 message: "does not look at the generation"
-breaks: "Old requests change nothing. A request that names an old generation is rejected."
+breaks: "Old requests change nothing. A request from an old generation is rejected."
 evidence: |
   The last request names an old generation, and the broker answers NONE: it has stored the offset. Compare --offsets.

@@ -13,4 +13,4 @@ with: |
           return group.members().containsKey(memberId) ? Errors.NONE : Errors.UNKNOWN_MEMBER_ID;
 caughtBy: FencingCheck.unknown
 message: "the generation is compared first"
-breaks: "Old requests change nothing. A request that names an old generation is rejected."
+breaks: "Old requests change nothing. A request from an old generation is rejected."

@@ -11,7 +11,7 @@ with: |
           return prepareRebalance();
 caughtBy: GenerationCheck.removed
 message: "remove must check, too"
-breaks: "Nobody waits for the dead. When a member is removed, the others continue without it."
+breaks: "Nobody waits for a dead member. When a member is removed, the others continue without it."
 evidence: |
   After m1 was killed, the others join, but they are not answered: the group stays in the state PreparingRebalance, although m1 is
   no longer one of its members.

@@ -5,4 +5,4 @@ replace: "leader = waiting.contains(leader) ? leader : waiting.iterator().next()
 with: "leader = members.keySet().iterator().next();"
 caughtBy: GenerationCheck.leaderHasJoined
 message: "A leader that has not joined will not send assignments"
-breaks: "Nobody waits for the dead. When a member is removed, the others continue without it."
+breaks: "Nobody waits for a dead member. When a member is removed, the others continue without it."

@@ -8,5 +8,5 @@ with: |-
               java.util.Collections.rotate(readers, assignment.values().stream().mapToInt(List::size).sum());
 caughtBy: RangeCheck.together
 message: "Begin with the first member for each topic"
-breaks: "Together. With RangeAssignment, partitions with the same number have the same reader, if their topics have the same size and the same subscribers."
+breaks: "Together. With RangeAssignment, partitions with the same number have the same reader, provided their topics have the same number of partitions and the same subscribers."
 evidence: null

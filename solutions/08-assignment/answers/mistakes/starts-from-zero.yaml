@@ -9,7 +9,7 @@ replace: |-
 with: ""
 caughtBy: StickyCheck.keepsAll
 message: "Begin with the partitions that each member owns"
-breaks: "Sticky. With StickyAssignment, a partition moves only if the division would otherwise be unfair."
+breaks: "Sticky. With StickyAssignment, a partition moves only if the assignment would otherwise be unfair."
 evidence: |
   When m3 joins, m1 and m2 also exchange partitions with each other: a partition that m1 has read is given to m2. m3 needs only two
   partitions, so all others could have kept their readers.

@@ -8,6 +8,6 @@ with: |
           then.accept(Errors.NONE);
 caughtBy: CommittedOffsetsCheck.answers
 message: "Do not call `then` yourself"
-breaks: "Stored before answered. A commit is answered with NONE only when its records are stored on enough brokers."
+breaks: "Store, then answer. A commit is answered with NONE only when its records are stored on enough brokers."
 evidence: |
   The log has rejected the offset 300, but the broker has answered NONE. The group does not know that its offset is still 200.

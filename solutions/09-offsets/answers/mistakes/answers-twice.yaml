@@ -8,4 +8,4 @@ with: |
           then.accept(Errors.NONE);
 caughtBy: CommittedOffsetsCheck.answers
 message: "Do not call `then` yourself"
-breaks: "Stored before answered. A commit is answered with NONE only when its records are stored on enough brokers."
+breaks: "Store, then answer. A commit is answered with NONE only when its records are stored on enough brokers."

@@ -12,4 +12,4 @@ with: |
           });
 caughtBy: CommittedOffsetsCheck.changesOnlyInReplay
 message: "do not change the offsets when the log answers"
-breaks: "All from the log. A coordinator that has read the same records as another one has the same offsets."
+breaks: "Everything comes from the log. Two coordinators that have read the same records have the same offsets."

@@ -8,6 +8,6 @@ with: |
           then.accept(Errors.NONE);
 caughtBy: CommittedOffsetsCheck.deletes
 message: "it is back as soon as another broker reads the log"
-breaks: "All from the log. A coordinator that has read the same records as another one has the same offsets."
+breaks: "Everything comes from the log. Two coordinators that have read the same records have the same offsets."
 evidence: |
   The offset of partition 1 was deleted, and it is back after the restart. In the log, the last record of partition 1 has the value 50.

@@ -5,4 +5,4 @@ replace: "partitions.stream().map(each"
 with: "partitions.stream().filter(each -> offsets(groupId).containsKey(each)).map(each"
 caughtBy: CommittedOffsetsCheck.deletesWhatIsOnItsWay
 message: "the record of the commit was not replayed yet"
-breaks: "All from the log. A coordinator that has read the same records as another one has the same offsets."
+breaks: "Everything comes from the log. Two coordinators that have read the same records have the same offsets."

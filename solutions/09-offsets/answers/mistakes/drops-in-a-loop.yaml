@@ -10,4 +10,4 @@ with: |-
           }
 caughtBy: CommittedOffsetsCheck.dropsMany
 message: "a collection was changed while a loop was going over it"
-breaks: "All from the log. A coordinator that has read the same records as another one has the same offsets."
+breaks: "Everything comes from the log. Two coordinators that have read the same records have the same offsets."

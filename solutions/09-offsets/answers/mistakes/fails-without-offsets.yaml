@@ -7,4 +7,4 @@ with: |
                   : offsetsByGroup.computeIfAbsent(record.groupId(), id -> new LinkedHashMap<>());
 caughtBy: CommittedOffsetsCheck.deletesNothing
 message: "expects that the group has offsets already"
-breaks: "All from the log. A coordinator that has read the same records as another one has the same offsets."
+breaks: "Everything comes from the log. Two coordinators that have read the same records have the same offsets."

@@ -5,4 +5,4 @@ replace: "isLoaded.remove(partition);"
 with: "isLoaded.clear();"
 caughtBy: AvailabilityCheck.loaded
 message: "forgets partitions other than p"
-breaks: "Read first. A new coordinator answers only after it has read all records of its partition."
+breaks: "Read first. A new coordinator answers only after it has read all the records in its partition."

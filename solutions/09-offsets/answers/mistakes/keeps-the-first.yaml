@@ -5,6 +5,6 @@ replace: "offsets.put(record.partition(), record.value());"
 with: "offsets.putIfAbsent(record.partition(), record.value());"
 caughtBy: CommittedOffsetsCheck.changesOnlyInReplay
 message: "does not replace an offset"
-breaks: "The last one counts. A newer commit of a partition replaces the older one."
+breaks: "The last commit wins. A newer commit for a partition replaces the older one."
 evidence: |
   Partition 0 has committed 200, and the log has a record for it. But the coordinator still returns 100, even after the restart.

@@ -5,4 +5,4 @@ replace: "offsets.put(record.partition(), record.value());"
 with: "offsets.merge(record.partition(), record.value(), (old, now) -> old.offset() > now.offset() ? old : now);"
 caughtBy: CommittedOffsetsCheck.changesOnlyInReplay
 message: "keeps the larger of two offsets"
-breaks: "The last one counts. A newer commit of a partition replaces the older one."
+breaks: "The last commit wins. A newer commit for a partition replaces the older one."

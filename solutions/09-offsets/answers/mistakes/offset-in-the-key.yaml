@@ -8,4 +8,4 @@ with: |
                   .int64(commit.value() == null ? 0 : commit.value().offset()).toBytes();
 caughtBy: RecordBytesCheck.key
 message: "nothing that changes with each commit may be in the key"
-breaks: "One key for each partition. All records about the same group and partition have the same key, and no other record has it."
+breaks: "One key per partition. All records for the same group and partition have the same key, and no other record has it."

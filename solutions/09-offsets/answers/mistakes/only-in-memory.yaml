@@ -9,4 +9,4 @@ with: |
           then.accept(Errors.NONE);
 caughtBy: CommittedOffsetsCheck.writes
 message: "The next coordinator knows only what is in the log"
-breaks: "All from the log. A coordinator that has read the same records as another one has the same offsets."
+breaks: "Everything comes from the log. Two coordinators that have read the same records have the same offsets."

@@ -8,6 +8,6 @@ with: |
           records.forEach(this::replay);
 caughtBy: CommittedOffsetsCheck.changesOnlyInReplay
 message: "commit changes the offsets"
-breaks: "All from the log. A coordinator that has read the same records as another one has the same offsets."
+breaks: "Everything comes from the log. Two coordinators that have read the same records have the same offsets."
 evidence: |
   The log has rejected the offset 300, and the broker has said so. It still returns 300, until it is killed. After the restart, the offset is 200.

@@ -5,6 +5,6 @@ replace: "int32(commit.partition().partition()).toBytes();"
 with: "int32(0).toBytes();"
 caughtBy: RecordBytesCheck.key
 message: "partition 3 as an int32"
-breaks: "One key for each partition. All records about the same group and partition have the same key, and no other record has it."
+breaks: "One key per partition. All records for the same group and partition have the same key, and no other record has it."
 evidence: |
   There is no record for partition 1 in the log. Its offset 50 was written with the key of partition 0.

@@ -5,4 +5,4 @@ replace: "return committed == null ? null"
 with: "return committed == null ? new byte[0]"
 caughtBy: RecordBytesCheck.tombstone
 message: "An empty array is a value, too"
-breaks: "One key for each partition. All records about the same group and partition have the same key, and no other record has it."
+breaks: "One key per partition. All records for the same group and partition have the same key, and no other record has it."

@@ -5,4 +5,4 @@ replace: "\"all\", \"enable.idempotence\", true"
 with: "\"1\""
 caughtBy: GatewayCheck.settings
 message: "it is lost with this broker"
-breaks: "Kept. The gateway has a reading until it is acknowledged, and no longer."
+breaks: "Kept. The gateway keeps a reading until it is acknowledged, and no longer."

@@ -5,4 +5,4 @@ replace: "return error instanceof RecordTooLargeException ||"
 with: "return error != null && !(error instanceof RetriableException) ||"
 caughtBy: GatewayCheck.keepsUnauthorized
 message: "counts as the reading's fault"
-breaks: "Kept. The gateway has a reading until it is acknowledged, and no longer."
+breaks: "Kept. The gateway keeps a reading until it is acknowledged, and no longer."

@@ -5,4 +5,4 @@ replace: "var error = errorOf(result);"
 with: "var error = errorOf(result) instanceof RecordTooLargeException ? null : errorOf(result);"
 caughtBy: GatewayCheck.keepsTooLarge
 message: "nobody learns of the loss"
-breaks: "Kept. The gateway has a reading until it is acknowledged, and no longer."
+breaks: "Kept. The gateway keeps a reading until it is acknowledged, and no longer."

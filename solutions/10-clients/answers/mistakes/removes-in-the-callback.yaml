@@ -5,5 +5,5 @@ replace: "reading.container(), reading));"
 with: "reading.container(), reading), (place, error) -> {\n                if (error == null) {\n                    pending.remove(reading);\n                }\n            });"
 caughtBy: GatewayCheck.resultsArriveEarly
 message: "your callback changes the collection"
-breaks: "Kept. The gateway has a reading until it is acknowledged, and no longer."
+breaks: "Kept. The gateway keeps a reading until it is acknowledged, and no longer."
 evidence: null

@@ -5,4 +5,4 @@ replace: "concernsAllReadings(errorOf(result))"
 with: "errorOf(result) != null"
 caughtBy: GatewayCheck.goesOnAfterTooLarge
 message: "this ship would never deliver a later reading"
-breaks: "Kept. The gateway has a reading until it is acknowledged, and no longer."
+breaks: "Kept. The gateway keeps a reading until it is acknowledged, and no longer."

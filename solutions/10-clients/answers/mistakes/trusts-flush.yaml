@@ -5,6 +5,6 @@ replace: "i >= results.size() || !isAcknowledged(pending.get(i), results.get(i))
 with: "i >= results.size()"
 caughtBy: GatewayCheck.keepsFailed
 message: "whatever its result is"
-breaks: "Kept. The gateway has a reading until it is acknowledged, and no longer."
+breaks: "Kept. The gateway keeps a reading until it is acknowledged, and no longer."
 evidence: |
   b3 and b4 are missing in the first upload, and the next one does not send them.

@@ -5,4 +5,4 @@ replace: "result.isDone() && "
 with: ""
 caughtBy: GatewayCheck.waitsOnce
 message: "each batch has one record"
-breaks: "Kept. The gateway has a reading until it is acknowledged, and no longer."
+breaks: "Kept. The gateway keeps a reading until it is acknowledged, and no longer."

@@ -5,4 +5,4 @@ replace: "stored.isPresent() || !isCompacted"
 with: "stored.isPresent()"
 caughtBy: DeleteHorizonCheck.begin
 message: "even if `isCompacted` is false"
-breaks: "A deletion is seen. A tombstone stays for delete.retention.ms after its first compaction."
+breaks: "Deletions are visible. A tombstone stays for delete.retention.ms after its first compaction."

@@ -5,4 +5,4 @@ replace: "count < segments.size() - 1"
 with: "count < segments.size()"
 caughtBy: CleanablePartCheck.active
 message: "the active segment is counted"
-breaks: "Only what is safe is compacted. No record displaces another one before it is committed and on disk."
+breaks: "Only what is safe is compacted. A record replaces an older one only after it is committed and on disk."

@@ -5,4 +5,4 @@ replace: "            return false;\n        }\n        endOffset"
 with: "            endOffset = record.offset() + 1;\n            return false;\n        }\n        endOffset"
 caughtBy: CleanerCheck.unread
 message: "even if there was no room"
-breaks: "Old records go. In the compacted part, each key has one record, and a deleted key has none in the end."
+breaks: "Old records are removed. In the compacted part, each key has one record, and a deleted key eventually has none."

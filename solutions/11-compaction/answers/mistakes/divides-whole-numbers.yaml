@@ -5,4 +5,4 @@ replace: "(double) dirtyBytes / bytes > minDirtyRatio"
 with: "bytes > 0 && dirtyBytes / bytes > minDirtyRatio"
 caughtBy: CleanablePartCheck.worth
 message: "two longs are divided"
-breaks: "Old records go. In the compacted part, each key has one record, and a deleted key has none in the end."
+breaks: "Old records are removed. In the compacted part, each key has one record, and a deleted key eventually has none."

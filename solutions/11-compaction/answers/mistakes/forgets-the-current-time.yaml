@@ -5,4 +5,4 @@ replace: "OptionalLong.of(nowMs + deleteRetentionMs)"
 with: "OptionalLong.of(deleteRetentionMs)"
 caughtBy: DeleteHorizonCheck.begin
 message: "The horizon is a point in time"
-breaks: "A deletion is seen. A tombstone stays for delete.retention.ms after its first compaction."
+breaks: "Deletions are visible. A tombstone stays for delete.retention.ms after its first compaction."

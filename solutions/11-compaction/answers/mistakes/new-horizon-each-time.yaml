@@ -5,4 +5,4 @@ replace: "stored.isPresent() || !isCompacted"
 with: "!isCompacted"
 caughtBy: DeleteHorizonCheck.once
 message: "would never expire"
-breaks: "Old records go. In the compacted part, each key has one record, and a deleted key has none in the end."
+breaks: "Old records are removed. In the compacted part, each key has one record, and a deleted key eventually has none."

@@ -5,4 +5,4 @@ replace: "segments.get(count).endOffset() <= safeEndOffset"
 with: "(count == 0 ? 0 : segments.get(count - 1).endOffset()) < safeEndOffset"
 caughtBy: CleanablePartCheck.safe
 message: "Only its end matters"
-breaks: "Only what is safe is compacted. No record displaces another one before it is committed and on disk."
+breaks: "Only what is safe is compacted. A record replaces an older one only after it is committed and on disk."

@@ -5,4 +5,4 @@ replace: "var numbers = new TreeMap<>(lastNumbers);"
 with: "var numbers = lastNumbers.isEmpty() ? new TreeMap<String, Long>() : lastNumbers;"
 caughtBy: TallyCheck.doesNotChange
 message: "the line is never counted"
-breaks: "Late is not repeated. A line that was not counted before is counted, however old it is."
+breaks: "A late line is not a duplicate. A line that has not been counted yet is counted, no matter how old it is."

@@ -5,5 +5,5 @@ replace: ".count(Materialized.as(WordCountApplication.STORE))"
 with: ".count()"
 caughtBy: CountCheck.hasStore
 message: "Without a name, the store gets a number"
-breaks: "Logged. Each change of the table is in its changelog."
+breaks: "Logged. Every change to the table is in its changelog."
 evidence: null

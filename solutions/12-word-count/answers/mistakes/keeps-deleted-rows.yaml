@@ -10,5 +10,5 @@ replace: |-
 with: "table.put(change.key(), change.value());"
 caughtBy: TableCheck.nullRemoves
 message: "a row with the value null is not the same as no row"
-breaks: "The last record counts. A record of the changelog has the complete new value."
+breaks: "The last record wins. A changelog record holds the complete new value."
 evidence: null

@@ -5,7 +5,7 @@ replace: "lastNumbers.getOrDefault(found.sender(), -1L)"
 with: "lastNumbers.values().stream().max(Long::compare).orElse(-1L)"
 caughtBy: TallyCheck.countsLate
 message: "compared with that of another sender"
-breaks: "Late is not repeated. A line that was not counted before is counted, however old it is."
+breaks: "A late line is not a duplicate. A line that has not been counted yet is counted, no matter how old it is."
 evidence: |
   ship-2 has sent a line with "storm", but no record of "storm" in the changelog contains ship-2. Its number 4 is smaller than the last
   number of ship-1, so it was ignored.

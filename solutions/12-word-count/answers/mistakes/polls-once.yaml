@@ -8,5 +8,5 @@ replace: |-
 with: "consumer.poll(POLL).forEach(change -> apply(table, change));"
 caughtBy: TableCheck.readsAll
 message: "you poll only once"
-breaks: "The last record counts. A record of the changelog has the complete new value."
+breaks: "The last record wins. A changelog record holds the complete new value."
 evidence: null

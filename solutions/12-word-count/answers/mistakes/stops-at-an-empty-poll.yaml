@@ -11,5 +11,5 @@ with: |-
           }
 caughtBy: TableCheck.readsToTheEnd
 message: "the loop ends at an empty poll"
-breaks: "The last record counts. A record of the changelog has the complete new value."
+breaks: "The last record wins. A changelog record holds the complete new value."
 evidence: null

@@ -5,5 +5,5 @@ replace: "Materialized.as(WordCountApplication.STORE)"
 with: "Materialized.as(org.apache.kafka.streams.state.Stores.persistentKeyValueStore(WordCountApplication.STORE))"
 caughtBy: CountCheck.countsWords
 message: "need RocksDB, which the labs do not download"
-breaks: "Logged. Each change of the table is in its changelog."
+breaks: "Logged. Every change to the table is in its changelog."
 evidence: null

@@ -5,5 +5,5 @@ replace: "consumer.position(partition) < end"
 with: "consumer.position(partition) != end"
 caughtBy: TableCheck.addedMeanwhile
 message: "The position can be greater than `end`"
-breaks: "The last record counts. A record of the changelog has the complete new value."
+breaks: "The last record wins. A changelog record holds the complete new value."
 evidence: null

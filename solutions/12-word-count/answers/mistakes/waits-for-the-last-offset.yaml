@@ -15,5 +15,5 @@ with: |-
           }
 caughtBy: TableCheck.lastOffsetWithoutRecord
 message: "Some offsets have no record"
-breaks: "The last record counts. A record of the changelog has the complete new value."
+breaks: "The last record wins. A changelog record holds the complete new value."
 evidence: null

@@ -5,4 +5,4 @@ replace: "            append(batches);\n"
 with: "            try { append(batches); } catch (IOException e) { return; }\n"
 caughtBy: LogCopyCheck.failedAppend
 message: "Only the exception tells the broker"
-breaks: "A follower can come back. When it has all committed records, it becomes in sync again."
+breaks: "A follower can come back. Once it has all committed records, it rejoins the in-sync replicas."

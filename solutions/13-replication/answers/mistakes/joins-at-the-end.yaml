@@ -5,4 +5,4 @@ replace: "if (endOffset >= highWatermark) {"
 with: "if (endOffset >= endOffsets.getOrDefault(leader, 0L)) {"
 caughtBy: InSyncReplicasCheck.joins
 message: "a later offset than the parameter"
-breaks: "A follower can come back. When it has all committed records, it becomes in sync again."
+breaks: "A follower can come back. Once it has all committed records, it rejoins the in-sync replicas."

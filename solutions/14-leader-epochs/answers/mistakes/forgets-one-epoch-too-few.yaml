@@ -5,4 +5,4 @@ replace: "first.baseOffset() >= endOffset"
 with: "first.baseOffset() > endOffset"
 caughtBy: LeaderEpochsCheck.forget
 message: "begins exactly at endOffset"
-breaks: "The list is complete. It has the first batch of each epoch in the log, and nothing else."
+breaks: "The list is complete. It holds the first batch of each epoch in the log, and nothing else."

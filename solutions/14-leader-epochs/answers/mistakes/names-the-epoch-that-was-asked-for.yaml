@@ -5,4 +5,4 @@ replace: "return new EpochEnd(found, first.baseOffset());"
 with: "return new EpochEnd(epoch, first.baseOffset());"
 caughtBy: LeaderEpochsCheck.endOfUnknownEpoch
 message: "the epoch that was asked for"
-breaks: "The list is complete. It has the first batch of each epoch in the log, and nothing else."
+breaks: "The list is complete. It holds the first batch of each epoch in the log, and nothing else."

@@ -5,4 +5,4 @@ replace: "if (firstBatches.isEmpty() || firstBatches.get(firstBatches.size() - 1
 with: "if (firstBatches.removeIf(first -> first.epoch() == batch.epoch()) || true) {"
 caughtBy: LeaderEpochsCheck.first
 message: "replaces the earlier one"
-breaks: "The list is complete. It has the first batch of each epoch in the log, and nothing else."
+breaks: "The list is complete. It holds the first batch of each epoch in the log, and nothing else."

@@ -5,4 +5,4 @@ replace: "ours.endOf(leaders.epoch(), logEndOffset).endOffset()"
 with: "ours.endOf(leaders.epoch() - 1, logEndOffset).endOffset()"
 caughtBy: NewEndCheck.leaderEndsEarlier
 message: "the leader has only 0 to 99 of it"
-breaks: "Nothing is removed without need. A follower keeps all records that its leader has, too."
+breaks: "Nothing is removed needlessly. A follower keeps every record that its leader also has."

@@ -5,4 +5,4 @@ replace: "Math.min(leaders.endOffset(), ours.endOf(leaders.epoch(), logEndOffset
 with: "ours.endOf(leaders.epoch(), logEndOffset).endOffset()"
 caughtBy: NewEndCheck.leaderEndsEarlier
 message: "does not limit the result"
-breaks: "The search ends. After a few requests, the follower's log is a part of the leader's, and it gets new records."
+breaks: "The search ends. After a few requests, the follower's log is a prefix of the leader's, and the follower starts receiving new records."

@@ -5,4 +5,4 @@ replace: "end.endOffset() >= fetchOffset"
 with: "end.endOffset() > fetchOffset"
 caughtBy: DivergingCheck.equal
 message: "ends exactly where the epoch ends"
-breaks: "The search ends. After a few requests, the follower's log is a part of the leader's, and it gets new records."
+breaks: "The search ends. After a few requests, the follower's log is a prefix of the leader's, and the follower starts receiving new records."

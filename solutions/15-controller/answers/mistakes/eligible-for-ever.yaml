@@ -5,4 +5,4 @@ replace: "if (isr.size() >= minInSyncReplicas) {"
 with: "if (isr.size() == now.replicas().size()) {"
 caughtBy: EligibilityCheck.leaving
 message: "although enough others go on without it"
-breaks: "One power cut. A broker that has crashed leads only if no other replica can have more committed records."
+breaks: "One power cut. A broker that has crashed becomes the leader only if no other replica could have more committed records."

@@ -5,4 +5,4 @@ replace: "id != controllerId && "
 with: ""
 caughtBy: SessionsCheck.itself
 message: "the controller is not left out"
-breaks: "In time. A broker is fenced when it has been silent for too long, and not before."
+breaks: "On time. A broker is fenced when it has been silent for too long, and not before."

@@ -5,4 +5,4 @@ replace: " && logEnds.keySet().containsAll(candidates.lastKnown())) {"
 with: ") {"
 caughtBy: EligibilityCheck.comparing
 message: "before all of them are known"
-breaks: "One power cut. A broker that has crashed leads only if no other replica can have more committed records."
+breaks: "One power cut. A broker that has crashed becomes the leader only if no other replica could have more committed records."

@@ -5,4 +5,4 @@ replace: "Comparator.comparingInt(LogEnd::epoch).thenComparingLong(LogEnd::offse
 with: "Comparator.comparingLong(LogEnd::offset)"
 caughtBy: EligibilityCheck.comparing
 message: "the longest log leads"
-breaks: "One power cut. A broker that has crashed leads only if no other replica can have more committed records."
+breaks: "One power cut. A broker that has crashed becomes the leader only if no other replica could have more committed records."

@@ -5,5 +5,5 @@ replace: "now.withIsr(isr)"
 with: "now.withLeader(leader, isr)"
 caughtBy: PartitionElectionCheck.shrinks
 message: "withLeader() begins a new epoch"
-breaks: "New leader, new epoch. The leader epoch grows when the leader changes, and only then."
+breaks: "New leader, new epoch. The leader epoch increases when the leader changes, and only then."
 evidence: "The epoch grows when broker 2 is fenced, although broker 1 is still the leader."

@@ -5,4 +5,4 @@ replace: "controller.owner() == zooKeeper.sessionId()"
 with: "Nodes.brokerIdIn(controller) == brokerId"
 caughtBy: ControllerElectionCheck.restarted
 message: "not the session"
-breaks: "Only the owner decides. A broker that has read /controller acts as the controller exactly if its session owns the node."
+breaks: "Only the owner decides. A broker that has read /controller acts as the controller if and only if its session owns the node."

@@ -5,4 +5,4 @@ replace: "alive = null;"
 with: ""
 caughtBy: BrokerWatchCheck.outdated
 message: "the old list is used"
-breaks: "Gone means fenced. The controller fences the brokers without a node, and no others."
+breaks: "Gone means fenced. The controller fences every broker that has no ZooKeeper node, and no others."

@@ -5,6 +5,6 @@ replace: "Nodes.epochIn(controller) : Nodes.NO_EPOCH"
 with: "Nodes.epochIn(controller) : epoch"
 caughtBy: ControllerElectionCheck.resigns
 message: "the old epoch is kept"
-breaks: "Only the owner decides. A broker that has read /controller acts as the controller exactly if its session owns the node."
+breaks: "Only the owner decides. A broker that has read /controller acts as the controller if and only if its session owns the node."
 evidence: |
   After its pause, broker 1 made a new decision in epoch 1, although /controller belonged to broker 2.

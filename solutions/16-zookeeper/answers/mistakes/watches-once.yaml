@@ -5,4 +5,4 @@ replace: "this::watch,"
 with: "onChange,"
 caughtBy: BrokerWatchCheck.follows
 message: "A watch is called only once"
-breaks: "Gone means fenced. The controller fences the brokers without a node, and no others."
+breaks: "Gone means fenced. The controller fences every broker that has no ZooKeeper node, and no others."

@@ -8,6 +8,6 @@ with: |
   votes.add(nodeId);
 caughtBy: VotesCheck.majority
 message: "does not set votedId"
-breaks: "One vote. A broker votes for one candidate in each epoch, even if it restarts in between."
+breaks: "One vote. A broker votes for at most one candidate per epoch, even if it restarts in between."
 evidence: |
   A candidate has its own vote, and gives one to the other candidate, too.

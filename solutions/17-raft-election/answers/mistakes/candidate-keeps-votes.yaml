@@ -5,4 +5,4 @@ replace: "observeEpoch(epoch + 1);"
 with: "epoch++;"
 caughtBy: VotesCheck.higherEpoch
 message: "becomeCandidate() keeps the votes"
-breaks: "A majority. The controller of an epoch has the votes of more than half of all brokers, given for this epoch."
+breaks: "A majority. An epoch's controller has received votes from more than half of all brokers in that epoch."

@@ -9,6 +9,6 @@ with: |
   votes.add(voterId);
 caughtBy: VotesCheck.late
 message: "counts a vote for an older epoch"
-breaks: "A majority. The controller of an epoch has the votes of more than half of all brokers, given for this epoch."
+breaks: "A majority. An epoch's controller has received votes from more than half of all brokers in that epoch."
 evidence: |
   The controller has won with a vote for an older epoch. In its own epoch, only one broker has voted for it.

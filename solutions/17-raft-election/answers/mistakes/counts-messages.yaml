@@ -5,4 +5,4 @@ replace: "votes.add(voterId);"
 with: "votes.add(voterId + 100 * votes.size());"
 caughtBy: VotesCheck.majority
 message: "counted twice"
-breaks: "A majority. The controller of an epoch has the votes of more than half of all brokers, given for this epoch."
+breaks: "A majority. An epoch's controller has received votes from more than half of all brokers in that epoch."

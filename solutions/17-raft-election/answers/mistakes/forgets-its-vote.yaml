@@ -5,6 +5,6 @@ replace: "this.votedId = votedId;"
 with: "this.votedId = NOBODY;"
 caughtBy: VotesCheck.keepsItsVote
 message: "does not keep the saved vote"
-breaks: "One vote. A broker votes for one candidate in each epoch, even if it restarts in between."
+breaks: "One vote. A broker votes for at most one candidate per epoch, even if it restarts in between."
 evidence: |
   One broker gives its vote to a candidate, restarts, and gives it to another candidate of the same epoch.

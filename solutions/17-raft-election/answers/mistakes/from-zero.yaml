@@ -5,4 +5,4 @@ replace: "return electionMs + random.nextInt(electionMs);"
 with: "return random.nextInt(electionMs);"
 caughtBy: WaitCheck.limits
 message: "not added to electionMs"
-breaks: "It ends. If a majority can talk to each other, one of them becomes the controller soon."
+breaks: "Elections end. If a majority of the brokers can talk to each other, one of them soon becomes the controller."

@@ -5,4 +5,4 @@ replace: "if (otherEpoch > epoch) {"
 with: "if (otherEpoch != epoch) {"
 caughtBy: VotesCheck.higherEpoch
 message: "also takes a lower epoch"
-breaks: "No way back. The epoch of a broker never decreases."
+breaks: "No way back. A broker's epoch never decreases."

@@ -5,6 +5,6 @@ replace: "votes.size() > voterCount / 2"
 with: "votes.size() >= voterCount / 2"
 caughtBy: VotesCheck.majority
 message: "one vote of three counts"
-breaks: "A majority. The controller of an epoch has the votes of more than half of all brokers, given for this epoch."
+breaks: "A majority. An epoch's controller has received votes from more than half of all brokers in that epoch."
 evidence: |
   A broker is the controller as soon as it is a candidate. Only its own vote has been counted then.

@@ -10,4 +10,4 @@ with: |
           }
 caughtBy: VotesCheck.majority
 message: "Index 101 out of bounds"
-breaks: "It ends. If a majority can talk to each other, one of them becomes the controller soon."
+breaks: "Elections end. If a majority of the brokers can talk to each other, one of them soon becomes the controller."

@@ -5,4 +5,4 @@ replace: "observeEpoch(candidateEpoch);"
 with: "observeEpoch(epoch);"
 caughtBy: VotesCheck.higherEpoch
 message: "does not go to the epoch of the candidate"
-breaks: "It ends. If a majority can talk to each other, one of them becomes the controller soon."
+breaks: "Elections end. If a majority of the brokers can talk to each other, one of them soon becomes the controller."

@@ -8,4 +8,4 @@ with: |
   votedId = NOBODY;
 caughtBy: VotesCheck.higherEpoch
 message: "still count in epoch 5"
-breaks: "A majority. The controller of an epoch has the votes of more than half of all brokers, given for this epoch."
+breaks: "A majority. An epoch's controller has received votes from more than half of all brokers in that epoch."

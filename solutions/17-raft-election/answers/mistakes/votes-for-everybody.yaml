@@ -5,6 +5,6 @@ replace: "if (candidateEpoch == epoch && votedId == NOBODY) {"
 with: "if (candidateEpoch == epoch) {"
 caughtBy: VotesCheck.twoControllers
 message: "has voted for"
-breaks: "One vote. A broker votes for one candidate in each epoch, even if it restarts in between."
+breaks: "One vote. A broker votes for at most one candidate per epoch, even if it restarts in between."
 evidence: |
   One broker gives its vote to both candidates, in the same epoch.

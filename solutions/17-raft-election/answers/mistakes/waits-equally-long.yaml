@@ -21,4 +21,4 @@ with: |
           return backoffMs;
 caughtBy: WaitCheck.soon
 message: "all brokers wait the same time"
-breaks: "It ends. If a majority can talk to each other, one of them becomes the controller soon."
+breaks: "Elections end. If a majority of the brokers can talk to each other, one of them soon becomes the controller."

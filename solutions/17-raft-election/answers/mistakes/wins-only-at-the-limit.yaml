@@ -5,4 +5,4 @@ replace: "votes.size() > voterCount / 2"
 with: "votes.size() == voterCount / 2 + 1"
 caughtBy: VotesCheck.majority
 message: "only the smallest majority"
-breaks: "It ends. If a majority can talk to each other, one of them becomes the controller soon."
+breaks: "Elections end. If a majority of the brokers can talk to each other, one of them soon becomes the controller."

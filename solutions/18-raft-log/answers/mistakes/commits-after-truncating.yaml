@@ -5,5 +5,5 @@ replace: "match.end().offset()));"
 with: "match.end().offset())); log.commit(highWatermark);"
 caughtBy: FollowerCheck.commitsOnlyWhatMatches
 message: "also used after DIVERGING"
-breaks: "The same records. A follower commits only records that its leader has, too."
+breaks: "The same records. A follower commits only records that its leader also has."
 evidence: "After DIVERGING, node 2 commits *1. At that offset, the leader has *2."

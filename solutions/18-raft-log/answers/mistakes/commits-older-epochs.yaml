@@ -5,5 +5,5 @@ replace: "onMajority > epochStartOffset"
 with: "onMajority >= epochStartOffset"
 caughtBy: LeaderStateCheck.ownEpoch
 message: "equals epochStartOffset"
-breaks: "Committed for ever. A new leader has every record that was committed before its election."
+breaks: "Committed forever. A new leader has every record that was committed before its election."
 evidence: "The leader of epoch 3 commits *1, which is on two disks, before a majority has *3. Then node 1 is elected without it."

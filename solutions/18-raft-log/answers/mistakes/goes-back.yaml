@@ -5,4 +5,4 @@ replace: "Math.max(highWatermark, onMajority)"
 with: "onMajority"
 caughtBy: LeaderStateCheck.neverBack
 message: "recomputed"
-breaks: "Committed for ever. A new leader has every record that was committed before its election."
+breaks: "Committed forever. A new leader has every record that was committed before its election."

@@ -5,4 +5,4 @@ replace: "Math.min(ours.offset(), match.end().offset())"
 with: "match.end().offset()"
 caughtBy: FollowerCheck.truncates
 message: "records of a later epoch stay"
-breaks: "Progress. A follower that keeps fetching gets all records of its leader, and commits them."
+breaks: "Progress. A follower that keeps fetching receives all of its leader's records and commits them."

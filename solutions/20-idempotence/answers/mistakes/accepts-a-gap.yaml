@@ -5,7 +5,7 @@ replace: "return baseSequence == expected ?"
 with: "return baseSequence >= expected ?"
 caughtBy: ProducerBatchesCheck.next
 message: "any larger number is accepted"
-breaks: "No gap. The batches of a producer are in the log in the order of their numbers, and none is missing between them."
+breaks: "No gaps. A producer's batches appear in the log in sequence order, with none missing in between."
 evidence: |
   The log had a and b, with the numbers 0 and 1. Then d came with the number 3, and was accepted. When c arrived, its number 2 was too
   small, and the producer received an error.

@@ -5,4 +5,4 @@ replace: "origin != AppendOrigin.CLIENT || !batch.isIdempotent()"
 with: "!batch.isIdempotent()"
 caughtBy: ProducerStateCheck.notChecked
 message: "whose origin is not CLIENT"
-breaks: "It goes on. A producer that makes no mistake can send its next batch, and repeat those without an acknowledgement."
+breaks: "Progress. A well-behaved producer can send its next batch and retry any unacknowledged ones."

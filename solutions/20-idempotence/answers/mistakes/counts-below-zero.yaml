@@ -5,4 +5,4 @@ replace: "return last == Integer.MAX_VALUE ? 0 : last + 1;"
 with: "return last + 1;"
 caughtBy: ProducerBatchesCheck.wrap
 message: "is a negative int"
-breaks: "It goes on. A producer that makes no mistake can send its next batch, and repeat those without an acknowledgement."
+breaks: "Progress. A well-behaved producer can send its next batch and retry any unacknowledged ones."

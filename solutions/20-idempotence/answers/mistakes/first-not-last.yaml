@@ -5,4 +5,4 @@ replace: "batches.get(batches.size() - 1).lastSequence()"
 with: "batches.get(0).lastSequence()"
 caughtBy: ProducerBatchesCheck.next
 message: "so 15 comes next"
-breaks: "No gap. The batches of a producer are in the log in the order of their numbers, and none is missing between them."
+breaks: "No gaps. A producer's batches appear in the log in sequence order, with none missing in between."

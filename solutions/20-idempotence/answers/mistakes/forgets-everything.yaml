@@ -5,6 +5,6 @@ replace: "batch.endOffset() <= newEndOffset"
 with: "batch.endOffset() < 0"
 caughtBy: RemovedBatchesCheck.kept
 message: "The log still has the batches at 100 and 110"
-breaks: "Once. No batch of a producer is in the log twice."
+breaks: "Once. A producer's batch never appears in the log twice."
 evidence: |
   Only d was removed, but the broker forgot all batches of producer 7. So it accepted c again, and the log has c twice.

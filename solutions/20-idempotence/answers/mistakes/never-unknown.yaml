@@ -5,4 +5,4 @@ replace: "return !kept.isEmpty();"
 with: "return true;"
 caughtBy: RemovedBatchesCheck.none
 message: "the log may have older ones"
-breaks: "It goes on. A producer that makes no mistake can send its next batch, and repeat those without an acknowledgement."
+breaks: "Progress. A well-behaved producer can send its next batch and retry any unacknowledged ones."

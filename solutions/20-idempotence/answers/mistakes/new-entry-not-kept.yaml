@@ -5,4 +5,4 @@ replace: "producers.computeIfAbsent(batch.producerId(), ProducerEntry::new)"
 with: "producers.getOrDefault(batch.producerId(), new ProducerEntry(batch.producerId()))"
 caughtBy: ProducerStateCheck.oneProducer
 message: "must-log"
-breaks: "Once. No batch of a producer is in the log twice."
+breaks: "Once. A producer's batch never appears in the log twice."

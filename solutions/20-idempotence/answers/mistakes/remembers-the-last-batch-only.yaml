@@ -5,4 +5,4 @@ replace: "batches.size() > MAX_BATCHES"
 with: "batches.size() > 1"
 caughtBy: ProducerBatchesCheck.repeated
 message: "fewer than five batches are remembered"
-breaks: "It goes on. A producer that makes no mistake can send its next batch, and repeat those without an acknowledgement."
+breaks: "Progress. A well-behaved producer can send its next batch and retry any unacknowledged ones."

@@ -5,4 +5,4 @@ replace: "markerCoordinatorEpoch < coordinatorEpoch"
 with: "markerCoordinatorEpoch <= coordinatorEpoch"
 caughtBy: LateMarkerCheck.accepted
 message: "an equal epoch of the coordinator counts as old"
-breaks: "It ends. A decided transaction gets a marker in each partition to which it has written."
+breaks: "Transactions end. A decided transaction gets a marker in every partition it has written to."

@@ -5,4 +5,4 @@ replace: "isRepeated ? Errors.NONE : Errors.INVALID_TXN_STATE"
 with: "Errors.INVALID_TXN_STATE"
 caughtBy: TransactionStateMachineCheck.repeated
 message: "The response was lost"
-breaks: "Decided is decided. If a commit was answered without an error, the transaction is never aborted."
+breaks: "A decision is final. If a commit was answered without an error, the transaction is never aborted."

@@ -5,6 +5,6 @@ replace: "if (epoch != now.epoch()) {\n            return new Decision(now, Erro
 with: "if (commit && epoch != now.epoch()) {\n            return new Decision(now, Errors.PRODUCER_FENCED);\n        }\n        if (now.state() =="
 caughtBy: TransactionStateMachineCheck.fencedEnd
 message: "the epoch is compared only for a commit"
-breaks: "One producer. After its successor has started, a producer cannot change anything."
+breaks: "One producer. A producer cannot change anything once its successor has started."
 evidence: |
   On Thursday, A aborted after B had started, and the answer was ok. The record that it aborted was B's.

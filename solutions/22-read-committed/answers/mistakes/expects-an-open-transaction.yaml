@@ -5,4 +5,4 @@ replace: "if (firstOffset == null)"
 with: "if (false)"
 caughtBy: TransactionIndexCheck.markerAlone
 message: "A marker can be repeated"
-breaks: "It goes on. When all transactions have replicated markers, a consumer can read up to the high watermark."
+breaks: "Progress. Once every transaction's marker is replicated, a consumer can read up to the high watermark."

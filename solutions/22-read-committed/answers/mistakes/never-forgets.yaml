@@ -5,4 +5,4 @@ replace: "unreplicated.removeIf(range -> range.markerOffset() < highWatermark);"
 with: "var unreplicated = this.unreplicated.stream().filter(range -> range.markerOffset() >= highWatermark).toList();"
 caughtBy: TransactionIndexCheck.forgets
 message: "A partition can have millions of transactions"
-breaks: "It goes on. When all transactions have replicated markers, a consumer can read up to the high watermark."
+breaks: "Progress. Once every transaction's marker is replicated, a consumer can read up to the high watermark."

@@ -5,4 +5,4 @@ replace: "putIfAbsent"
 with: "put"
 caughtBy: TransactionIndexCheck.firstBatch
 message: "each batch replaces the first offset"
-breaks: "Not too early. A consumer delivers no record of a transaction before its marker is replicated."
+breaks: "Not too early. A consumer never delivers a transaction's records before its marker is replicated."

@@ -5,4 +5,4 @@ replace: "new TreeMap<Long, Runnable>()"
 with: "new java.util.LinkedHashMap<Long, Runnable>()"
 caughtBy: IndexSnapshotCheck.order
 message: "called in the order of the list"
-breaks: "Nothing aborted. A consumer delivers no record of an aborted transaction."
+breaks: "Nothing aborted. A consumer never delivers records from an aborted transaction."

@@ -5,4 +5,4 @@ replace: "range.markerOffset() < highWatermark"
 with: "range.markerOffset() <= highWatermark"
 caughtBy: TransactionIndexCheck.replicated
 message: "exactly at the high watermark"
-breaks: "Not too early. A consumer delivers no record of a transaction before its marker is replicated."
+breaks: "Not too early. A consumer never delivers a transaction's records before its marker is replicated."

@@ -5,5 +5,5 @@ replace: ".withValueSerde(Hour.SERDE)"
 with: ""
 caughtBy: AveragesCheck.averages
 message: "must-average-table"
-breaks: "Its own hour. A reading counts in the hour of its timestamp, unless that hour is closed."
+breaks: "The right hour. A reading counts towards the hour of its timestamp, unless that hour is closed."
 evidence: null

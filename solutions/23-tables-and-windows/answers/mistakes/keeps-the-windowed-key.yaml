@@ -5,5 +5,5 @@ replace: "toStream((container, hour) -> Hour.key(container))"
 with: "toStream()"
 caughtBy: AveragesCheck.averages
 message: "the key is still the Windowed"
-breaks: "Its own hour. A reading counts in the hour of its timestamp, unless that hour is closed."
+breaks: "The right hour. A reading counts towards the hour of its timestamp, unless that hour is closed."
 evidence: null

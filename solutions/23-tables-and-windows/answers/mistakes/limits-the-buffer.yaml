@@ -5,4 +5,4 @@ replace: "BufferConfig.unbounded()"
 with: "BufferConfig.maxRecords(1000).shutDownWhenFull()"
 caughtBy: ReportsCheck.hasNoLimit
 message: "a full buffer emits early or stops the program"
-breaks: "Final. An hour with readings has one report, after it is closed."
+breaks: "Final. An hour with readings is reported once, after it closes."

@@ -5,6 +5,6 @@ replace: "untilWindowCloses("
 with: "<Windowed<String>>untilTimeLimit(java.time.Duration.ofHours(1), "
 caughtBy: ReportsCheck.waits
 message: "is open until 21:00"
-breaks: "Final. An hour with readings has one report, after it is closed."
+breaks: "Final. An hour with readings is reported once, after it closes."
 evidence: |
   The hour of c-2 from 10:00 has several reports, the first at stream time 12:20. It was open until 14:00.

@@ -5,6 +5,6 @@ replace: "input.offset() + 1"
 with: "input.offset()"
 caughtBy: TaskCheck.knowsOffset
 message: "the next record to read"
-breaks: "The offset. A committed offset is the one after the last record whose results are stored."
+breaks: "The right offset. The committed offset points just past the last record whose results are stored."
 evidence: |
   Instance a has processed the offsets 0 to 2, and commits 2. So b counts that storm again, and ends with 4.

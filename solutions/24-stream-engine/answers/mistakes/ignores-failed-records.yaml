@@ -5,5 +5,5 @@ replace: "failure = exception;"
 with: ""
 caughtBy: AtLeastOnceCheck.noticesFailure
 message: "flush returns normally"
-breaks: "The offset. A committed offset is the one after the last record whose results are stored."
+breaks: "The right offset. The committed offset points just past the last record whose results are stored."
 evidence: null

@@ -5,5 +5,5 @@ replace: "beginIfNeeded();\n        producer.sendOffsetsToTransaction(offsets, c
 with: "producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());"
 caughtBy: ExactlyOnceCheck.sendsOffsets
 message: "commit is called without a send"
-breaks: "Together. The output, the changes and the offsets of a turn are committed together, or not at all."
+breaks: "Together. A turn's output, state changes and offsets are committed together or not at all."
 evidence: null

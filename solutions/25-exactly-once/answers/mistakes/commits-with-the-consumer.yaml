@@ -5,7 +5,7 @@ replace: "producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());\
 with: "producer.commitTransaction();\n        consumer.commitSync(offsets);"
 caughtBy: ExactlyOnceCheck.sendsOffsets
 message: "not part of the transaction"
-breaks: "Together. The output, the changes and the offsets of a turn are committed together, or not at all."
+breaks: "Together. A turn's output, state changes and offsets are committed together or not at all."
 evidence: |
   The totals 100 and 200 are both committed, for one reading. The first turn was committed without its offset, so it was
   repeated.

@@ -5,4 +5,4 @@ replace: "producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());"
 with: "try {\n            producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());\n        } catch (org.apache.kafka.clients.consumer.CommitFailedException e) {\n            System.err.println(e);\n        }"
 caughtBy: ExactlyOnceCheck.passesFailureOn
 message: "the engine must not continue"
-breaks: "Together. The output, the changes and the offsets of a turn are committed together, or not at all."
+breaks: "Together. A turn's output, state changes and offsets are committed together or not at all."

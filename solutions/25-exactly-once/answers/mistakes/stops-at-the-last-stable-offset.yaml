@@ -5,5 +5,5 @@ replace: "uncommitted.endOffsets"
 with: "committed.endOffsets"
 caughtBy: ChangelogsCheck.waitsForMarker
 message: "you ask only the consumer with read_committed"
-breaks: "Committed state. A restored store has all committed changes, and no others."
+breaks: "Committed state. A restored store contains all committed changes and no others."
 evidence: null

@@ -5,4 +5,4 @@ replace: "acls.addAll(find(type, PatternType.LITERAL, Acl.ANY));"
 with: "if (!acls.isEmpty()) { return acls; } acls.addAll(find(type, PatternType.LITERAL, Acl.ANY));"
 caughtBy: AuthorizerCheck.allCount
 message: "takes nothing away"
-breaks: "A permission is enough. What an ACL allows and none denies is allowed, including the DESCRIBE that it needs."
+breaks: "A permission is enough. If one ACL allows an operation and none denies it, the operation is allowed, along with the DESCRIBE that it needs."

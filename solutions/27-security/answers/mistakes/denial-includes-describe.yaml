@@ -5,6 +5,6 @@ replace: "acl.permission() == AclPermissionType.ALLOW && switch"
 with: "switch"
 caughtBy: OperationsCheck.denials
 message: "a denial includes the description"
-breaks: "A permission is enough. What an ACL allows and none denies is allowed, including the DESCRIBE that it needs."
+breaks: "A permission is enough. If one ACL allows an operation and none denies it, the operation is allowed, along with the DESCRIBE that it needs."
 evidence: |
   The ships may WRITE readings, but not DESCRIBE it, so their producer cannot find its leader. Only READ is denied to them.

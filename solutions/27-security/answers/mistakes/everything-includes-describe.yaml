@@ -5,4 +5,4 @@ replace: "default -> false;"
 with: "default -> wanted == AclOperation.DESCRIBE;"
 caughtBy: OperationsCheck.nothingElse
 message: "which nobody has allowed"
-breaks: "Only what is allowed. On a resource that any ACL is about, a user can do only what an ACL allows."
+breaks: "Only what is allowed. If any ACL matches a resource, a user can do only what an ACL allows on it."

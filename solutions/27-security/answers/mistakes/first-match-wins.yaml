@@ -5,6 +5,6 @@ replace: "answers.contains(AclPermissionType.ALLOW) && !answers.contains(AclPerm
 with: "!answers.isEmpty() && answers.get(0) == AclPermissionType.ALLOW"
 caughtBy: AuthorizerCheck.denialWins
 message: "decides alone, by its place in the list"
-breaks: "A denial wins. What an ACL denies to a user is refused, whatever other ACLs allow."
+breaks: "A denial wins. If an ACL denies a user an operation, it is refused, no matter what other ACLs allow."
 evidence: |
   The ships may READ readings, although an ACL denies them that. The ACL for everybody comes before it.

@@ -5,4 +5,4 @@ replace: "acl.coversHost(action.host()) && "
 with: ""
 caughtBy: AuthorizerCheck.hosts
 message: "the host of the ACL is not compared"
-breaks: "Only what is allowed. On a resource that any ACL is about, a user can do only what an ACL allows."
+breaks: "Only what is allowed. If any ACL matches a resource, a user can do only what an ACL allows on it."

@@ -5,4 +5,4 @@ replace: "answers.contains(AclPermissionType.ALLOW) && !answers.contains(AclPerm
 with: "!answers.contains(AclPermissionType.DENY)"
 caughtBy: AuthorizerCheck.nothingElse
 message: "everything that no ACL denies is allowed"
-breaks: "Only what is allowed. On a resource that any ACL is about, a user can do only what an ACL allows."
+breaks: "Only what is allowed. If any ACL matches a resource, a user can do only what an ACL allows on it."

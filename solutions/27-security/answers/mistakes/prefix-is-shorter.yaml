@@ -5,4 +5,4 @@ replace: "headSet(name.length() + 1)"
 with: "headSet(name.length())"
 caughtBy: AuthorizerCheck.prefixes
 message: "A name also begins with itself"
-breaks: "A permission is enough. What an ACL allows and none denies is allowed, including the DESCRIBE that it needs."
+breaks: "A permission is enough. If one ACL allows an operation and none denies it, the operation is allowed, along with the DESCRIBE that it needs."

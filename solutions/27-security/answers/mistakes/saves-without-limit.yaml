@@ -5,6 +5,6 @@ replace: "Math.min(capacity, bytes"
 with: "Math.min(Double.MAX_VALUE, bytes"
 caughtBy: TokenBucketCheck.capacity
 message: "not limited to its capacity"
-breaks: "Every byte is paid for. A client waits for everything it takes beyond its rate and one full bucket."
+breaks: "Every byte is paid for. A client has to wait for every byte it uses beyond its rate plus one full bucket."
 evidence: |
   In second 600, the ships write 40,000 bytes and do not wait. They can have saved only 10,000, so they owe 30 seconds.

@@ -5,4 +5,4 @@ replace: "first.lag() > 0"
 with: "last.lag() > 1_000"
 caughtBy: LagAlarmCheck.stuck
 message: "The lag is only 1"
-breaks: "Alarm. A group gets an alarm if it needs help, and only then."
+breaks: "The right alarms. An alarm is raised for a group if and only if the group needs help."

@@ -5,4 +5,4 @@ replace: "hasOldRecordsLeft && "
 with: ""
 caughtBy: LagAlarmCheck.keepsUp
 message: "just uploaded"
-breaks: "Alarm. A group gets an alarm if it needs help, and only then."
+breaks: "The right alarms. An alarm is raised for a group if and only if the group needs help."

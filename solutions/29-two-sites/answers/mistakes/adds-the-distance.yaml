@@ -5,6 +5,6 @@ replace: "(sync.upstreamOffset() < offset ? 1 : 0)"
 with: "(offset - sync.upstreamOffset())"
 caughtBy: FailoverCheck.betweenSyncs
 message: "the distance is not kept"
-breaks: "No gap. A consumer that changes sites skips no reading."
+breaks: "No gaps. A consumer that switches sites never skips a reading."
 evidence: |
   The monitor has read a1 to a4, and continues after a5.

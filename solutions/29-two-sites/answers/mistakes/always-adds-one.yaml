@@ -5,4 +5,4 @@ replace: "(sync.upstreamOffset() < offset ? 1 : 0)"
 with: "1"
 caughtBy: FailoverCheck.atSync
 message: "1 is always added"
-breaks: "No gap. A consumer that changes sites skips no reading."
+breaks: "No gaps. A consumer that switches sites never skips a reading."

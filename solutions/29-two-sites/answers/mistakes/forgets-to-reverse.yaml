@@ -5,4 +5,4 @@ replace: "isCopy ? sync : sync.reversed()"
 with: "sync"
 caughtBy: FailoverCheck.toOriginal
 message: "the offset is on their downstream side"
-breaks: "No gap. A consumer that changes sites skips no reading."
+breaks: "No gaps. A consumer that switches sites never skips a reading."

@@ -5,4 +5,4 @@ replace: "var lastOfAbove = ranges.remove(number + 1);"
 with: "Long lastOfAbove = null;"
 caughtBy: MonitorCheck.memory
 message: "its two sides become one row"
-breaks: "Small. The monitor's memory grows with the gaps, not with the readings."
+breaks: "Small. The monitor's memory grows with the number of gaps, not the number of readings."

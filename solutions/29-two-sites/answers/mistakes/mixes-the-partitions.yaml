@@ -5,4 +5,4 @@ replace: ".filter(sync -> sync.partition() == partition.partition())"
 with: ""
 caughtBy: FailoverCheck.randomHistories
 message: "paste them into"
-breaks: "No gap. A consumer that changes sites skips no reading."
+breaks: "No gaps. A consumer that switches sites never skips a reading."

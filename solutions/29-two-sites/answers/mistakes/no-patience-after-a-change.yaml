@@ -5,4 +5,4 @@ replace: "failingSinceMs = OptionalLong.empty();      // the new site gets the s
 with: ""
 caughtBy: GatewayCheck.randomVoyages
 message: "after a success or a change"
-breaks: "Steady. The gateway changes sites when its patience runs out, and only then."
+breaks: "Steady. The gateway switches sites when its patience runs out, and only then."

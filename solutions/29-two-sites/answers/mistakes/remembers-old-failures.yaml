@@ -5,4 +5,4 @@ replace: "            failingSinceMs = OptionalLong.empty();\n        } catch"
 with: "        } catch"
 caughtBy: GatewayCheck.isPatient
 message: "A success ends the row of failures"
-breaks: "Steady. The gateway changes sites when its patience runs out, and only then."
+breaks: "Steady. The gateway switches sites when its patience runs out, and only then."

@@ -5,4 +5,4 @@ replace: "Math.max(beginning, translated(partition).orElse(beginning))"
 with: "translated(partition).orElse(beginning)"
 caughtBy: FailoverCheck.deleted
 message: "Retention has deleted offset 101"
-breaks: "No gap. A consumer that changes sites skips no reading."
+breaks: "No gaps. A consumer that switches sites never skips a reading."

@@ -12,4 +12,4 @@ with: |
   beginnings.forEach(
 caughtBy: FailoverCheck.timeout
 message: "resume has not thrown it"
-breaks: "No gap. A consumer that changes sites skips no reading."
+breaks: "No gaps. A consumer that switches sites never skips a reading."

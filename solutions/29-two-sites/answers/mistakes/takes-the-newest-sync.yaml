@@ -5,6 +5,6 @@ replace: ".filter(sync -> sync.upstreamOffset() <= offset)"
 with: ""
 caughtBy: FailoverCheck.betweenSyncs
 message: "the consumer has not reached this sync"
-breaks: "No gap. A consumer that changes sites skips no reading."
+breaks: "No gaps. A consumer that switches sites never skips a reading."
 evidence: |
   The monitor has read a1 to a4, and continues with a6.

@@ -5,4 +5,4 @@ replace: "new Assignment(current.epoch(), kept, lost)"
 with: "new Assignment(current.epoch(), kept, Set.of())"
 caughtBy: ReconcilerCheck.givesUp
 message: "are in neither set"
-breaks: "One owner. No member is told to read a partition before its last owner has reported it as given up, or has left."
+breaks: "One owner. No member is told to read a partition until its previous owner has reported giving it up or has left."

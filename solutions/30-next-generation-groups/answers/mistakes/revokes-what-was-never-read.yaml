@@ -5,4 +5,4 @@ replace: "if (mayOwnAny(reported, lost)) {"
 with: "if (!lost.isEmpty()) {"
 caughtBy: ReconcilerCheck.neverHad
 message: "it would never send another report"
-breaks: "Nobody waits needlessly. A member with nothing to give up gets each free partition of its target with its next heartbeat."
+breaks: "Nobody waits needlessly. A member with nothing to give up gets every free partition in its target with its next heartbeat."

@@ -5,4 +5,4 @@ replace: "those(target.partitions(), hasOtherOwner.negate())"
 with: "target.partitions()"
 caughtBy: ReconcilerCheck.receivesWhatIsFree
 message: "whatever hasOtherOwner says"
-breaks: "One owner. No member is told to read a partition before its last owner has reported it as given up, or has left."
+breaks: "One owner. No member is told to read a partition until its previous owner has reported giving it up or has left."

@@ -5,4 +5,4 @@ replace: "return false;"
 with: "changed.forEach(this::put); return false;"
 caughtBy: InFlightRecordsCheck.allOrNothing
 message: "are already changed"
-breaks: "All or nothing. Acknowledgements that are refused change no record."
+breaks: "All or nothing. If acknowledgements are rejected, no record changes."

@@ -5,4 +5,4 @@ replace: "range.deliveries() - 1"
 with: "0"
 caughtBy: LostDeliveriesCheck.takesBack
 message: "the earlier deliveries are forgotten"
-breaks: "Every job gets its attempts. A job that keeps failing is delivered exactly as often as the limit says."
+breaks: "Every job gets its attempts. A job that keeps failing is delivered exactly as many times as the limit allows."

@@ -5,4 +5,4 @@ replace: "case ACQUIRED -> range.deliveries() - 1"
 with: "case ACQUIRED -> range.deliveries()"
 caughtBy: WriteFencingCheck.acceptsTakenBack
 message: "counts as progress before it has ended"
-breaks: "Every job gets its attempts. A job that keeps failing is delivered exactly as often as the limit says."
+breaks: "Every job gets its attempts. A job that keeps failing is delivered exactly as many times as the limit allows."

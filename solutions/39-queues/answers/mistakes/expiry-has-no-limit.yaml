@@ -5,4 +5,4 @@ replace: "range -> put(released(range))"
 with: "range -> put(range.in(RecordState.AVAILABLE))"
 caughtBy: InFlightRecordsCheck.limit
 message: "the limit is not applied when a lock ends"
-breaks: "Every job gets its attempts. A job that keeps failing is delivered exactly as often as the limit says."
+breaks: "Every job gets its attempts. A job that keeps failing is delivered exactly as many times as the limit allows."

@@ -5,4 +5,4 @@ replace: "written.stateEpoch() == stored.stateEpoch()"
 with: "written.stateEpoch() >= stored.stateEpoch()"
 caughtBy: WriteFencingCheck.afterAReset
 message: "it is a random number"
-breaks: "The window moves. It begins at the first record that is not finished, and no record after its end is delivered."
+breaks: "The window moves. It begins at the first unfinished record, and no record beyond its end is delivered."

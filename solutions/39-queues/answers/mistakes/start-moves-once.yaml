@@ -5,4 +5,4 @@ replace: "while (ranges.firstEntry()"
 with: "if (ranges.firstEntry()"
 caughtBy: InFlightRecordsCheck.movesTheStart
 message: "does not pass all finished records"
-breaks: "The window moves. It begins at the first record that is not finished, and no record after its end is delivered."
+breaks: "The window moves. It begins at the first unfinished record, and no record beyond its end is delivered."

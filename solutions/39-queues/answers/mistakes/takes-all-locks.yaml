@@ -5,4 +5,4 @@ replace: " || !lost.test(range.lock())"
 with: ""
 caughtBy: LostDeliveriesCheck.keepsLocks
 message: "not only the lost ones"
-breaks: "One lock. A record is locked for at most one member, and only that member can acknowledge it."
+breaks: "One lock. A record is locked by at most one member, and only that member can acknowledge it."

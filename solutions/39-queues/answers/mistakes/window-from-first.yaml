@@ -5,4 +5,4 @@ replace: "ranges.firstKey() + limits.window()"
 with: "Math.max(first, ranges.firstKey()) + limits.window()"
 caughtBy: InFlightRecordsCheck.staysInside
 message: "the window is counted from first"
-breaks: "The window moves. It begins at the first record that is not finished, and no record after its end is delivered."
+breaks: "The window moves. It begins at the first unfinished record, and no record beyond its end is delivered."

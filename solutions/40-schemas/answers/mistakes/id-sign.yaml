@@ -5,4 +5,4 @@ replace: "ByteBuffer.wrap(value).getInt(1)"
 with: "value[1] << 24 | value[2] << 16 | value[3] << 8 | value[4]"
 caughtBy: FramingCheck.id
 message: "its sign changes the id"
-breaks: "Readable. A value is decoded with the schema that wrote it."
+breaks: "Readable. A value is decoded with the schema it was written with."

@@ -5,4 +5,4 @@ replace: "ByteBuffer.wrap(value).getInt(1)"
 with: "value[4]"
 caughtBy: FramingCheck.id
 message: "only the last byte is read"
-breaks: "Readable. A value is decoded with the schema that wrote it."
+breaks: "Readable. A value is decoded with the schema it was written with."

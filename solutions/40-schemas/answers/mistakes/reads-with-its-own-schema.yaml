@@ -5,6 +5,6 @@ replace: "writer, reader);"
 with: "reader, reader);"
 caughtBy: FramingCheck.twoSchemas
 message: "taken apart with the reader's schema"
-breaks: "Readable. A value is decoded with the schema that wrote it."
+breaks: "Readable. A value is decoded with the schema it was written with."
 evidence: |
   The ship has sent -18 degrees, and the monitor reads 65.

@@ -5,5 +5,5 @@ replace: "Math.max(0, record.timestamp())"
 with: "partitionTime"
 caughtBy: JsonCheck.keepsRecordsWithoutTime
 message: "returns a negative number"
-breaks: "Nothing is lost. Each record is either processed, or kept as a dead letter."
+breaks: "Nothing is lost. Each record is either processed or kept as a dead letter."
 evidence: null

@@ -5,5 +5,5 @@ replace: "throw new SerializationException(\"not the JSON of a \" + type.getSimp
 with: "return null;"
 caughtBy: JsonCheck.rejects
 message: "hides the failure"
-breaks: "Nothing is lost. Each record is either processed, or kept as a dead letter."
+breaks: "Nothing is lost. Each record is either processed or kept as a dead letter."
 evidence: null

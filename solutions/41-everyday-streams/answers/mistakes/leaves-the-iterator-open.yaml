@@ -5,5 +5,5 @@ replace: "try (var rows = store.all()) {"
 with: "{\n                var rows = store.all();"
 caughtBy: SilenceCheck.closesIterators
 message: "until it is closed"
-breaks: "Bounded. A container's row is deleted when its time to live is over."
+breaks: "Bounded. A container's row is deleted when its time to live expires."
 evidence: null

@@ -5,5 +5,5 @@ replace: "settings.put(\"errors.dead.letter.queue.topic.name\", Watchdog.DEAD_LE
 with: ""
 caughtBy: DeadLettersCheck.keepsUnreadableRecords
 message: "only if the settings name its topic"
-breaks: "Nothing is lost. Each record is either processed, or kept as a dead letter."
+breaks: "Nothing is lost. Each record is either processed or kept as a dead letter."
 evidence: null

@@ -5,5 +5,5 @@ replace: " && reading.hasUsableTime()"
 with: ""
 caughtBy: JsonCheck.keepsRecordsWithoutTime
 message: "No exception handler covers an extractor"
-breaks: "Nothing is lost. Each record is either processed, or kept as a dead letter."
+breaks: "Nothing is lost. Each record is either processed or kept as a dead letter."
 evidence: null
