@@ -4,7 +4,7 @@ title: Operations
 packageName: workbook.operations
 minutes: 120
 learn: size a cluster, find where the milliseconds go, tell a stuck consumer from a busy one, and repair a first incident
-moment: Three brokers carry two hours of readings, and you see your predictions next to what their metrics measured.
+moment: Three brokers carry two hours of readings, and your predictions are shown next to what their metrics measured.
 
 steps:
   - number: 1

@@ -62,8 +62,8 @@ steps:
     hints:
       - level: question
         text: |
-          Both followers are dead, and a Produce request is waiting. What ends the wait? And how much of that request may a
-          consumer see in the meantime?
+          Both followers are dead, and a Produce request is waiting. What ends the wait? And what may a consumer see of that write
+          in the meantime?
       - level: idea
         text: |
           The thread waits until its entry is applied, or until this node is no longer the leader in the same term. In the second

@@ -5,4 +5,4 @@ replace: "return log.offsets().logEndOffset();"
 with: "return log.offsets().highWatermark();"
 caughtBy: LogCopyCheck.next
 message: "would never learn that they are here"
-breaks: "Nobody waits for a slow follower. A replica that is not in sync cannot hold back the high watermark."
+breaks: "Nobody waits for an out-of-sync replica. It cannot hold back the high watermark."

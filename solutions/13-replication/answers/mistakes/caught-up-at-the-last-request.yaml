@@ -5,4 +5,4 @@ replace: "Math.max(caughtUpMs, lastFetchMs)"
 with: "nowMs"
 caughtBy: FollowerLagCheck.load
 message: "counted from the last request"
-breaks: "Nobody waits for a slow follower. A replica that is not in sync cannot hold back the high watermark."
+breaks: "Nobody waits for an out-of-sync replica. It cannot hold back the high watermark."

@@ -5,4 +5,4 @@ replace: "endOffsets.put(follower, fetchOffset);"
 with: "endOffsets.put(follower, (long) (int) fetchOffset);"
 caughtBy: InSyncReplicasCheck.largeOffsets
 message: "cast to int"
-breaks: "Nobody waits for a slow follower. A replica that is not in sync cannot hold back the high watermark."
+breaks: "Nobody waits for an out-of-sync replica. It cannot hold back the high watermark."

@@ -5,7 +5,7 @@ replace: "Stream.concat(isr.stream(), proposed.stream())"
 with: "Stream.concat(isr.stream(), endOffsets.keySet().stream())"
 caughtBy: InSyncReplicasCheck.shortest
 message: "a follower that is not in sync"
-breaks: "Nobody waits for a slow follower. A replica that is not in sync cannot hold back the high watermark."
+breaks: "Nobody waits for an out-of-sync replica. It cannot hold back the high watermark."
 evidence: |
   Ten seconds after broker 3 was cut off, it is no longer in sync. The high watermark still waits for it, and so does the
   producer.

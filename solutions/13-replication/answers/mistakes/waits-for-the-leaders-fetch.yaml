@@ -5,4 +5,4 @@ replace: "        endOffsets.put(leader, leaderEndOffset);\n"
 with: ""
 caughtBy: InSyncReplicasCheck.shortest
 message: "The leader sends no Fetch"
-breaks: "Nobody waits for a slow follower. A replica that is not in sync cannot hold back the high watermark."
+breaks: "Nobody waits for an out-of-sync replica. It cannot hold back the high watermark."
