@@ -30,7 +30,7 @@ final class HighWatermark {
         recorder.still("A second later, two brokers have `y`. But broker 3 is on the list, too, so the producer must wait.",
             "1 has x0 y0; 2 has x0 y0; 1 has high watermark 1; controller: in sync: 1, 2, 3; producer: waits for y");
         recorder.ask("Broker 3 never comes back. What happens to `y` in the end?",
-            wrong("It waits for ever", "It does wait, but only while broker 3 is on the list, and the list can change."),
+            wrong("It waits forever", "It does wait, but only while broker 3 is on the list, and the list can change."),
             wrong("It is removed", "A leader never removes a record because a follower lacks it."),
             right("It is committed", "It needs all in-sync replicas, not all replicas. So first, the list must change."));
         recorder.step("After some seconds, the leader reports that broker 3 lags, and the controller removes it from the list.",

@@ -81,7 +81,7 @@ parts:
     - {lab: "28", name: operations, packageName: workbook.operations, learn: "sizing, tuning, lag, latency, troubleshooting"}
     - {lab: "29", name: two-sites, packageName: workbook.twosites, learn: "mirroring, fail-over and fail-back, duplicates that do no harm"}
     - {lab: "40", name: schemas, packageName: workbook.schemas, learn: "schema ids, compatible changes, a registry in a topic"}
-- title: VIII. A broker of your own
+- title: VIII. The small broker
   ownBroker:
     - {lab: "31", name: own-topics, packageName: ownbroker, learn: "a socket, frames, versions; a client lists and creates topics"}
     - {lab: "32", name: own-records, packageName: ownbroker, learn: "Produce and Fetch: a producer and a consumer exchange records"}
