@@ -75,7 +75,8 @@ final class TaskTable {
             <tbody>
             %s</tbody>
             </table></div>
-            """.formatted(RULES, CSV, each(tasks, task -> "<th>%s<small>%d solved</small></th>".formatted(html(task.method()),
+            """.formatted(RULES, CSV, each(tasks, task -> "<th>%s<small>%d solved</small></th>".formatted(
+                html(task.method()).replace(".", ".<wbr>"),
                 TaskResult.count(rows.stream().flatMap(row -> find(row, task).stream()).toList(), State.SOLVED))),
             each(rows, row -> row(row, tasks)));
     }

@@ -31,7 +31,7 @@ class TaskTableTest {
             + "solved so far,tasks so far,33-original,33-is-enough,33-original state,33-is-enough state,remarks,notes\r\n")
             .containsPattern("\"A & B\",.*,1,2,1,2,1,0,\"solved\",\"open\"").containsPattern("\"C\",.*\"missing\",,,,,,,,,")
             .containsPattern("\"'=D\",.*,0,2,0,2,0,,\"filled in by us\",\"not tested\"");
-        assertThat(out.resolve("grades.html")).content().contains("Sequences.originalOf<small>1 solved", "filled in by us");
+        assertThat(out.resolve("grades.html")).content().contains("originalOf<small>1 solved", "filled in by us");
         assertThat(out.resolve("feedback/feedback-B.html")).content().containsSubsequence("solved", "Sequences.originalOf")
             .doesNotContain("filled in by us");
     }
