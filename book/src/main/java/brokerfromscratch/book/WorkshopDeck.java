@@ -46,7 +46,7 @@ record WorkshopDeck(Workshop workshop, Map<String, String> printed, TitleSlide t
 
     private String plan() {
         var longest = workshop.parts().stream().mapToInt(Part::minutes).max().orElseThrow();
-        var html = new Markup().raw("<h2>Today, we <span>look together</span>, and you <span>work in pairs</span></h2><ol>");
+        var html = new Markup().raw("<h2>Today, we <span>explore as a group</span> and you <span>work in pairs</span></h2><ol>");
         var time = Workshop.START;
         for (var part : workshop.parts()) {
             html.add("<li class='%s'><time>%s</time><span>%s</span>", part.isBreak() ? "rest" : "part", time, part.title());

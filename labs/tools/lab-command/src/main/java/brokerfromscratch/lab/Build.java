@@ -78,7 +78,7 @@ public final class Build {
         var maven = new Maven(root, "build");
         var isFirst = !Files.exists(maven.log()) && !Files.exists(new Repository(root).bundledRepository());
         if (isFirst) {
-            say("First start: Maven downloads libraries, and builds the broker and the tools, once.");
+            say("First run: Maven downloads libraries and builds the broker and tools, just once.");
         } else if (Files.exists(building)) {
             say("The last build did not finish: building again.");
         } else {

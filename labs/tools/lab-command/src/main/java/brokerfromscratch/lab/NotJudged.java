@@ -15,6 +15,6 @@ public final class NotJudged extends LabException {
     /** @param what did not happen during this time */
     public static NotJudged busy(String what, long afterMs) {
         return new NotJudged(("your code was not judged, because the computer is busy: %s within %d s. "
-            + "Try again when other programs use less CPU.").formatted(what, afterMs / 1_000));
+            + "Try again when other programs are using less CPU.").formatted(what, afterMs / 1_000));
     }
 }

@@ -45,7 +45,7 @@ public final class ConsoleMain {
             var server = serve(console, arguments[0]);
             System.out.println("For your own clients: " + console.bootstrapServers());
             System.out.println("Open in a browser: " + server.url() + tab);
-            System.out.println("Ctrl-C ends this.");
+            System.out.println("Press Ctrl-C to stop.");
             if (Boolean.getBoolean("console.opens.browser")) {
                 DesktopBrowser.open(server.url() + tab);
             }

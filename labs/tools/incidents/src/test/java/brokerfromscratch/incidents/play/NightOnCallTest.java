@@ -86,7 +86,7 @@ class NightOnCallTest {
 
         assertThat(context.progress().isFinalePassed(night.route())).isTrue();
         assertThat(printed.toString().replaceAll("\\s+", " ")).containsSubsequence("labs 15, 17, 26, 27 and 28 did not take part",
-            "the end of the route for operations", "the other incidents");
+            "the end of the operations route", "the other incidents");
     }
 
     @Test

@@ -23,7 +23,7 @@ final class CheckInProgress {
     private static final int MOMENT_LIMITS = 3;
     /** Kafka's clients have time limits of their own. */
     static final String BUSY = "The computer is busy, so this may not be the fault of your code. Try again when other "
-        + "programs use less CPU.";
+        + "programs are using less CPU.";
     private static final String TODO = "minibroker.runtime.TodoError: ";
 
     private final Consumer<RunnerMessage> send;
@@ -194,17 +194,17 @@ final class CheckInProgress {
         var message = CheckResult.TOOK_TOO_LONG + " " + limitMsOf(running) / 1_000 + " s"
             + (where.isEmpty() ? "; none of your code was running then" : ": your code was still in " + where.get(0));
         return running.check.ended(Status.FAILED, message).in(where).suspecting(where.isEmpty()
-            ? "It waited for something that did not happen. Which code should have caused it?"
+            ? "It waited for something that never happened. Which code should have triggered it?"
             : ofCheck.isEmpty() || state == Thread.State.RUNNABLE
             ? "Is it an endless loop? What should make its condition false?" : whyItWaits(state));
     }
 
     private String whyItWaits(Thread.State state) {
         if (state != Thread.State.BLOCKED) {
-            return "It slept or waited there, and the wait did not end.";
+            return "It was sleeping or waiting there, and never woke up.";
         }
         var waiting = ManagementFactory.getThreadMXBean().getThreadInfo(mainThread.getId());
-        return "It waited there for a lock%s. Does the owner of the lock wait for this thread?".formatted(
+        return "It waited there for a lock%s. Is the lock's owner waiting for this thread?".formatted(
             waiting == null || waiting.getLockOwnerName() == null ? ""
                 : " that is held by the thread \"" + waiting.getLockOwnerName() + "\"");
     }
@@ -217,7 +217,7 @@ final class CheckInProgress {
                 .filter(lines -> !lines.isEmpty()).findFirst().orElse(List.of());
             var message = "System.exit was called, which ends the whole process" + inFirst(where);
             tell(running, running.check.ended(Status.FAILED, message).in(where)
-                .suspecting("A layer must never end the process. It throws an exception, and the caller decides."));
+                .suspecting("A layer must never end the process. Throw an exception instead, and let the caller decide."));
         }
         send.accept(new RunnerMessage.Over(false));
     }
@@ -237,7 +237,7 @@ final class CheckInProgress {
             var where = learner.in(failure);
             tell(running, (failure instanceof OutOfMemoryError
                 ? running.check.ended(Status.FAILED, "memory ran out (256 MB)" + inFirst(where))
-                    .suspecting("Is something never released, or is a length from outside used without a check?")
+                    .suspecting("Is something never released, or is a length from the input used without being checked?")
                 : running.check.ended(Status.FAILED, failure.toString())).in(where));
         }
         giveUp();

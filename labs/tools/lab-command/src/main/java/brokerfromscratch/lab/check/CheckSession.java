@@ -49,7 +49,7 @@ final class CheckSession {
             compileAndRun(request);
         } catch (IOException | UncheckedIOException e) {
             stop(new Problem(Kind.CANNOT_BEGIN, List.of(e.toString().replaceFirst("^.*UncheckedIOException: ", ""),
-                "Does it exist, and may you read and write it? Is the disk full?")));
+                "Does it exist, and can you read and write it? Is the disk full?")));
         }
     }
 

@@ -42,7 +42,7 @@ public final class Compilation implements AutoCloseable {
     public Compilation() {
         compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
-            throw new LabException("this Java has no compiler: " + System.getProperty("java.home")
+            throw new LabException("this Java installation has no compiler: " + System.getProperty("java.home")
                 + " is a JRE, but a JDK is needed");
         }
         files = compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);

@@ -28,15 +28,15 @@ final class CompileError {
         Map.entry("compiler.err.var.might.not.have.been.initialized",
             "the variable may not have a value yet when this line is reached"),
         Map.entry("compiler.err.already.defined", "this name is already in use"),
-        Map.entry("compiler.err.class.public.should.be.in.file", "a public class must be in a file with its name"),
+        Map.entry("compiler.err.class.public.should.be.in.file", "a public class must be in a file of the same name"),
         Map.entry("compiler.err.local.var.accessed.from.icls.needs.final",
-            "a lambda or an inner class sees only variables that are never assigned again"),
+            "a lambda or inner class can only use variables that are never reassigned"),
         Map.entry("compiler.err.cant.ref.non.effectively.final.var",
-            "a lambda or an inner class sees only variables that are never assigned again"),
+            "a lambda or inner class can only use variables that are never reassigned"),
         Map.entry("compiler.err.duplicate.class", "two files declare this class; is one of them a copy?"),
         Map.entry("compiler.err.invalid.meth.decl.ret.type.req",
             "a constructor needs the name of its class, and a method needs a return type, or `void`"),
-        Map.entry("compiler.err.does.not.override.abstract", "a method is missing that the interface or superclass requires"));
+        Map.entry("compiler.err.does.not.override.abstract", "a method required by the interface or superclass is missing"));
 
     /** Before a dot, javac reports an unknown class as a variable. */
     private static final Pattern MAY_BE_CLASS = Pattern.compile("class\\s.*|variable\\s+\\p{Lu}.*\\p{Ll}.*");

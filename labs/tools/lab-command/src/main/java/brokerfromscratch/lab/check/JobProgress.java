@@ -127,10 +127,10 @@ final class JobProgress {
         losses++;
         isOver |= losses >= LOSSES;
         if (running != null) {
-            var message = "the process in which your code ran has ended (" + process.lastWords() + ")";
+            var message = "the process running your code exited (" + process.lastWords() + ")";
             ended(checks.get(running).ended(Status.FAILED, message).suspecting("Is Runtime.halt called somewhere?"));
         } else if (isOver) {
-            throw CheckEngine.broken("their process has ended between two checks (" + process.lastWords() + ")");
+            throw CheckEngine.broken("their process exited between two checks (" + process.lastWords() + ")");
         }
     }
 

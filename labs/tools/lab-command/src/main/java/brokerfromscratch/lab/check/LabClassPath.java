@@ -65,7 +65,7 @@ record LabClassPath(List<Path> thirdParty, List<Path> ours) {
         for (var jar : all()) {
             if (!Files.exists(jar)) {
                 throw new LabException("the checks need " + jar
-                    + ", which is missing. To build it again, run `mvn clean`, and then this command");
+                    + ", which is missing. To rebuild it, run `mvn clean` and then repeat this command");
             }
         }
         return this;

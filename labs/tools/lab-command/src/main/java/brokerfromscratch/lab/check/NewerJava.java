@@ -44,7 +44,7 @@ final class NewerJava {
         if (CLASS.matcher(name).matches() || type.filter(each -> isNewer(each, name)).isPresent()) {
             return Optional.of("%s needs a newer Java, and %s, whichever JDK you have".formatted(name, VERSION));
         }
-        return type.map(each -> "%s has no %s. It is misspelled, or too new: %s".formatted(each, name, VERSION));
+        return type.map(each -> "%s has no %s. It's either misspelled or too new: %s".formatted(each, name, VERSION));
     }
 
     private static boolean isNewer(String type, String method) {

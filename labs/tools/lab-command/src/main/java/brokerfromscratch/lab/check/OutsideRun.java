@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * @param untilRed  the first check that fails ends the run
  */
 public record OutsideRun(List<String> command, String directory, int firstStep, boolean untilRed) implements Judge {
-    public static final String HELP = "Labs 31 to 38: judge the program that this command starts, in any language. "
-        + "It gets one more argument, the file with its settings.";
+    public static final String HELP = "Labs 31 to 38: check the program that this command starts, written in any language. "
+        + "The path of its settings file is passed as an extra argument.";
     /** These checks wait for elections, and give up by themselves. */
     private static final int USUAL_LIMITS = 30;
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");

@@ -30,7 +30,7 @@ public final class PackageLine {
         var text = new String(bytes, StandardCharsets.UTF_8);
         if (!Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes)) {
             return Optional.of(new Problem(Kind.DOES_NOT_COMPILE, List.of(shown + ":" + lineAt(text, text.indexOf('\ufffd')),
-                "there is a character that is not in UTF-8, the encoding of all files here",
+                "this file isn't valid UTF-8, the encoding that the course uses",
                 "Save the file as UTF-8. Most editors show the encoding at the bottom of the window.")));
         }
         return text.isBlank() ? Optional.of(new Problem(Kind.FILE_MISSING, List.of(shown + " is empty",
@@ -60,7 +60,7 @@ public final class PackageLine {
         var line = has.isEmpty() ? 1 : lineAt(text, found.start(1));
         return Optional.of(new Problem(Kind.WRONG_PACKAGE, List.of(shown + ":" + line,
             (has.isEmpty() ? "has no package line" : "has `package " + has + ";`") + ", but needs `package " + wanted + ";`",
-            "In another package, it is another class, and the finished layer's would be checked instead of yours.")));
+            "In a different package, it's a different class, so the finished layer's would be checked instead of yours.")));
     }
 
     /** Returns {@code minibroker/segment}. */

@@ -104,10 +104,10 @@ public sealed class ReportText {
         lines.add(heading(switch (problem.kind()) {
             case DOES_NOT_COMPILE -> "Your code does not compile yet";
             case CHECKS_DO_NOT_COMPILE -> "The checks do not compile with your code";
-            case FILE_MISSING -> "A file of the lab is missing";
+            case FILE_MISSING -> "One of the lab's files is missing";
             case WRONG_PACKAGE -> "A file has the wrong package";
-            case MEMBER_CHANGED -> "Something has changed that other code uses";
-            case NOT_YOURS -> "A class of the lab is missing";
+            case MEMBER_CHANGED -> "Something that other code uses has changed";
+            case NOT_YOURS -> "One of the lab's classes is missing";
             case CANNOT_BEGIN -> "A file or folder that the checks need cannot be used";
         }));
         problem.lines().forEach(line -> lines.add("  " + line));
@@ -157,7 +157,7 @@ public sealed class ReportText {
         report.ofStep(named.step()).stream().filter(check -> check.isRandom() && check.status() == Status.FAILED)
             .filter(random -> random.got() != null).forEach(random -> {
                 lines.add("Random calls of step " + random.step()
-                    + " fail, too. They also test the requirements that look done.");
+                    + " fail, too. They also test requirements that seem to be met.");
                 failure(random.suspecting(random.suspicion().lines().filter(line -> !named.causes().contains(line))
                     .collect(Collectors.joining("\n"))).in(random.where().equals(named.where()) ? List.of() : random.where()));
                 lines.add("");
@@ -310,7 +310,7 @@ public sealed class ReportText {
             lines.add(line("Moment", byLab.get(false),
                 report.isMomentGreen() || isMomentRun() ? report.ofMoment().get(0).title() : whenMomentRuns()));
             if (!byLab.get(true).isEmpty()) {
-                lines.add(line("Before", byLab.get(true), "the checks of the earlier evenings, after the moment"));
+                lines.add(line("Before", byLab.get(true), "the earlier labs' checks, which run after the moment"));
             }
         }
     }
@@ -360,12 +360,12 @@ public sealed class ReportText {
         var count = requirements.stream().filter(check -> check.status() == Status.NOT_RUN).count();
         var tooLong = requirements.stream().filter(CheckResult::tookTooLong).findFirst();
         if (count > 0 && tooLong.isPresent()) {
-            lines.add("  Checks that were not run: %d, because one of step %d took too long"
+            lines.add("  Checks that were not run: %d, because a check in step %d took too long"
                 .formatted(count, tooLong.get().step()));
             tooLong.filter(check -> !firstOpen().equals(tooLong))          // it is already shown in full
                 .ifPresent(check -> lines.add("    %s: %s".formatted(check.title(), check.message())));
         } else if (count > 0) {
-            lines.add("  %d checks were not run, because too many checks before them ended their process.".formatted(count));
+            lines.add("  %d checks were not run, because too many earlier checks made the process exit.".formatted(count));
         }
     }
 
@@ -396,7 +396,7 @@ public sealed class ReportText {
 
     private void next() {
         if (remarks().findAny().isPresent()) {
-            lines.add("  Remarks of the code review do not block you. To see all: %s check %s --all".formatted(
+            lines.add("  Code review remarks don't block you. To see them all: %s check %s --all".formatted(
                 OperatingSystem.labCommand(), lab.lab()));
         }
         if (report.isMomentGreen() && report.isCoreGreen()) {

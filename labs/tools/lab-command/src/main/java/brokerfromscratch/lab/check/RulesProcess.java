@@ -85,7 +85,7 @@ final class RulesProcess implements AutoCloseable {
             }
         } catch (IOException e) {
             return new RunnerMessage.Tested(Result.failed(List.of("Your code ended the test's process (" + runner.lastWords()
-                + ").", "Does it call System.exit or Runtime.halt, or use up the memory?")), false);
+                + ").", "Does it call System.exit or Runtime.halt, or run out of memory?")), false);
         }
     }
 
@@ -137,7 +137,7 @@ final class RulesProcess implements AutoCloseable {
             return answer;
         } catch (IOException e) {
             var failure = e instanceof SocketTimeoutException ? NotJudged.busy(late, PATIENCE_MS)
-                : new NotJudged("the tests could not run: their process has ended (" + runner.lastWords() + ")", e);
+                : new NotJudged("the tests could not run: their process exited (" + runner.lastWords() + ")", e);
             close();
             throw failure;
         }

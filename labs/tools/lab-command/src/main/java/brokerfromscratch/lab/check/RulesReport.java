@@ -48,8 +48,8 @@ public record RulesReport(List<String> compileError, List<Verdict> verdicts) {
         var skipped = tests(Kind.CANNOT_RUN);
         if (exitCode() == NotJudged.EXIT_CODE) {
             return skipped.isEmpty() ? List.of("There is no quick test for this.")
-                : List.of("No test could run: the first one " + needOf(skipped) + ", as the guided way has it.",
-                    "With a design of your own, leave out --rules.");
+                : List.of("No test could run: the first one " + needOf(skipped) + ", as written in the guided way.",
+                    "If you use your own design, leave out --rules.");
         }
         var lines = new ArrayList<String>();
         var firstFailure = verdicts.stream().filter(verdict -> verdict.kind() == Kind.FAILED).findFirst().orElse(null);

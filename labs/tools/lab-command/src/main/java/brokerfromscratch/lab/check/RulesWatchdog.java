@@ -107,10 +107,10 @@ final class RulesWatchdog {
                 stop(test, "Your code printed more than " + PRINTED_LIMIT_MB + " MB. Is there an endless loop?");
             } else if (test.isTooSlow()) {
                 stop(test, "Your code didn't return within " + LIMIT_SECONDS + " seconds. "
-                    + "Is there an endless loop, or does it wait for something that never happens?");
+                    + "Is there an endless loop, or is it waiting for something that never happens?");
             }
         } catch (OutOfMemoryError e) {
-            stop(test, "Your code has used up the memory. Is there an endless loop?");
+            stop(test, "Your code ran out of memory. Is there an endless loop?");
         }
     }
 

@@ -114,7 +114,7 @@ final class RunnerProcess implements AutoCloseable {
         }
         if (process.isAlive()) {
             Processes.kill(process);
-            throw NotJudged.busy("the process for it did not start", START_TIMEOUT_MS);
+            throw NotJudged.busy("its process did not start", START_TIMEOUT_MS);
         }
         throw new NotJudged("the process for your code did not start. Its output: " + String.join("\n", output.lines()).strip());
     }

@@ -177,8 +177,8 @@ final class Signatures {
         var shown = declared.file().startsWith(relativeTo) ? relativeTo.relativize(declared.file()) : declared.file();
         return new Problem(Kind.MEMBER_CHANGED, List.of(shown + ":" + at,
             "must be        " + readable(line.signature()) + "     (" + line.place() + " in the starter)",
-            other.map(now -> "but is now     " + readable(now)).orElse("but nothing has this name any more"),
-            "Other layers or the checks use it. You may add members, but do not change those of the starter."));
+            other.map(now -> "but is now     " + readable(now)).orElse("but nothing has this name anymore"),
+            "Other layers or the checks use it. You may add members, but don't change the starter's."));
     }
 
     /** Removes the names of packages. */

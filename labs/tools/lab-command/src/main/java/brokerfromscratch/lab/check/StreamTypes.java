@@ -12,9 +12,9 @@ final class StreamTypes {
         Map.entry("method (to|foreach|peek|print|map|flatMap|flatMapValues|selectKey|groupByKey)\\(.*location:.*\\bKTable<",
             "This is a KTable, and only a KStream has this method. Call toStream() first: it returns the changes of the table."),
         Map.entry("method (count|aggregate|reduce|windowedBy)\\(.*location:.*\\bKStream<",
-            "A KStream must be grouped before that. Call groupByKey(), or groupBy(...) for another key."),
+            "A KStream must be grouped first. Call groupByKey(), or groupBy(...) for another key."),
         Map.entry("method (toStream|suppress)\\(.*location:.*\\bKStream<",
-            "This is already a KStream. Only a KTable has suppress(...) and toStream(), in this order."),
+            "This is already a KStream. Only a KTable has suppress(...) and toStream(), in that order."),
         Map.entry("method (to|toStream|suppress|mapValues|filter)\\(.*location:.*\\b(KGroupedStream|TimeWindowedKStream)<",
             "The records are grouped, but not combined yet. Call count(...) or aggregate(...), which return a KTable."),
         Map.entry("void cannot be converted to \\S*\\bK(Stream|Table)<",
@@ -31,7 +31,7 @@ final class StreamTypes {
         Map.entry("Produced<.*Windowed<|Windowed<\\S* cannot be converted to (java.lang.)?String",
             "After windowedBy, the key is a Windowed: the old key and its window. toStream((key, value) -> ...) can change it."),
         Map.entry("Object cannot be converted to (java.lang.)?String|location: variable \\w+ of type (java.lang.)?Object",
-            "The compiler may not know the types of key and value. Name them: builder.<String, String>stream(...)."));
+            "The compiler may not know the key and value types. Specify them: builder.<String, String>stream(...)."));
 
     private StreamTypes() {}
 

@@ -60,7 +60,7 @@ final class UnrepeatableCode extends TreePathScanner<Void, Void> {
         if (getCurrentPath().getParentPath().getLeaf() instanceof ClassTree owner && modifiers.contains(Modifier.STATIC)
                 && !isEnumConstant(variable, owner)
                 && (!modifiers.contains(Modifier.FINAL) || isEmpty(variable.getInitializer()))) {
-            add(variable, "the static field `" + variable.getName() + "` keeps its content when the next check begins");
+            add(variable, "the static field `" + variable.getName() + "` keeps its value from one check to the next");
         }
         return super.visitVariable(variable, none);
     }

@@ -58,7 +58,7 @@ final class AuthorMatcher {
     /** Under anonymous grading, the names in a file stay hidden for as long as that of its sender does. */
     private Match withPartners(Grade.Origin origin, Match sender) {
         var isHidden = origin.sender().hidesName() && Names.isSame(sender.people().get(0), origin.sender().label());
-        return isHidden ? sender.withNote("It is the file of a pair, and counts for both once the roster names its sender.")
+        return isHidden ? sender.withNote("This file is from a pair, and counts for both once the roster names its sender.")
             : pairs.match(origin, sender);
     }
 
@@ -109,7 +109,7 @@ final class AuthorMatcher {
         var origin = grade.origin();
         if (isAmbiguous(origin)) {
             return new Match(List.of(origin.sender().label()), false, "The name does not identify anyone. In a roster, write "
-                + origin.sender().label() + " into the column Alias of this person.");
+                + origin.sender().label() + " in this person's Alias column.");
         }
         var name = isCanvas(origin) ? firstNameInCanvas(grade) : origin.name();
         var seen = one(isCanvas(origin) ? others.namedInCanvas(name) : others.get("exact", Names.exact(name)));

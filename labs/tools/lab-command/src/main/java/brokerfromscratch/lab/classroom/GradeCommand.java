@@ -26,23 +26,23 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "grade", description = {
-    "Grades hand-in files, zip files, clones, or a download of Moodle or Canvas, and adds the results to a grade book.",
-    "It writes tables as CSV and as a page, with the total of each person, and a page of feedback for each person.",
+    "Grades hand-in files, zip files, clones, or a download from Moodle or Canvas, and adds the results to a grade book.",
+    "It writes tables as CSV and as a page, with everyone's totals, plus one feedback page per person.",
     GradeCommand.WARNING,
     "Each submission runs in a process of its own, with 256 MB of heap and 10 s for each check (30 s for the moment).",
-    "After an interruption, the same command continues. The exit code is 3 if something must be run again.",
+    "After an interruption, the same command resumes. The exit code is 3 if something must be run again.",
     "Example: ./lab grade ../week-1 --lab 02 --out ../grades --roster ../class.csv"})
 public final class GradeCommand implements Callable<Integer> {
-    static final String WARNING = "This runs other people's code with your rights: it can read your files and use your network.%n"
+    static final String WARNING = "This runs other people's code as you: it can read your files and use your network.%n"
         + "To prevent that, see \"Grade in a container\" in book/grading.adoc.";
 
     private static final String OUT = Inbox.OUT;
 
     @Parameters(paramLabel = "FOLDER",
-        description = "It has a file or a folder for each submission, or is one file or clone. They are only read.")
+        description = "A folder with one file or folder per submission, or a single file or clone. They are never changed.")
     private Path folder;
 
-    @Option(names = "--lab", paramLabel = "NN", description = "Grade only this lab (default: all in which something is written).")
+    @Option(names = "--lab", paramLabel = "NN", description = "Grade only this lab (default: every lab that has work in it).")
     private String lab;
 
     @Option(names = "--checks", paramLabel = "DIR", description = "Add the checks in this folder to those of the labs.")
@@ -53,7 +53,7 @@ public final class GradeCommand implements Callable<Integer> {
     private Path out;
 
     @Option(names = "--roster", paramLabel = "CSV",
-        description = "The people of the class, with a column Name, or First name and Last name. The grade book remembers them. "
+        description = "The class list, with a Name column, or First name and Last name. The grade book remembers it. "
             + "If it is an export of grades from Moodle or Canvas, you get a file to import for each lab.")
     private Path roster;
 
@@ -61,7 +61,7 @@ public final class GradeCommand implements Callable<Integer> {
         description = "In the files to import, full marks need the stretch steps, too (default: only the core counts).")
     private boolean withOptional;
 
-    @Option(names = "--jobs", paramLabel = "N", description = "How many run at the same time (default: 2; on one core, 1).")
+    @Option(names = "--jobs", paramLabel = "N", description = "How many to grade at a time (default: 2; on one core, 1).")
     private int jobs = Math.min(2, Runtime.getRuntime().availableProcessors());
 
     @Option(names = "--again", description = "Forget the saved outcomes, and run everything again.")

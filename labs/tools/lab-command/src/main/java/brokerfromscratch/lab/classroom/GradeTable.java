@@ -92,7 +92,7 @@ record GradeTable(Term term, Feedback feedback) {
             .collect(Collectors.groupingBy(row -> row.grade().lab(), LinkedHashMap::new, Collectors.toList()));
         return TableEscapes.page("Grades", """
             <p>%s For a spreadsheet: <a href="%s">%2$s</a> and <a href="%s">%3$s</a>.
-            This page is only for you. A name in the totals leads to the page that you can hand back.</p>
+            This page is only for you. Each name in the totals links to a page that you can hand back.</p>
             """.formatted(Feedback.RULES, CSV, TOTALS) + totals() + each(byLab.values(), GradeTable::table) + remarks());
     }
 

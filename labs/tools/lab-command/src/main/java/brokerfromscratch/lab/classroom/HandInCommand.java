@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "hand-in", description = {
-    "Makes one file for your instructor, with your sources of a lab, their results and the version.",
+    "Makes one file for your instructor, with your sources for a lab, their results and the course version.",
     "It checks your code first. You can hand in a lab that is not finished. Nothing is sent anywhere.",
     "Example: ./lab hand-in 02 --name \"YOUR NAME\"",
     "Example: ./lab hand-in --publish ../my-broker"})
@@ -39,14 +39,14 @@ public final class HandInCommand implements Callable<Integer> {
     private String typed;
 
     @Option(names = "--name", paramLabel = "NAME",
-        description = "Your name, or those of a pair as \"A & B\" (default: it asks; in a script, your login name).")
+        description = "Your name, or a pair's names as \"A & B\" (default: it asks; in a script, your login name).")
     private String name;
 
     @Option(names = "--out", paramLabel = "DIR", description = "The folder for the file (default: the current one).")
     private Path out = Path.of("");
 
     @Option(names = "--publish", paramLabel = "DIR", description = "Write a folder for GitHub instead: a README with what "
-        + "passed, recordings, and your sources. Without NN, it has all labs in which you have written; without --name, no name.")
+        + "passed, recordings, and your sources. Without NN, it covers every lab you've worked on. Only --name adds your name.")
     private Path publish;
 
     @Override
@@ -94,7 +94,7 @@ public final class HandInCommand implements Callable<Integer> {
         judge.test();
         var tasks = judge.results();
         if (TaskResult.count(tasks, TaskResult.State.NOT_FOUND) == tasks.size()) {
-            tasks.stream().findFirst().ifPresent(task -> terminal.say("%nNo task of the book was found: %s.", task.remark()));
+            tasks.stream().findFirst().ifPresent(task -> terminal.say("%nNo tasks from the book were found: %s.", task.remark()));
         } else {
             terminal.say("%nYour tasks up to this lab: %s", TaskResult.summary(tasks));
             tasks.forEach(task -> terminal.say("  %-15s  %s.%d  %s%s", task.state().inWords(), task.lab(), task.step(),

@@ -30,7 +30,7 @@ record Inbox(Path folder, Path single) {
             throw new WrongUse("there is no file or folder " + named);
         }
         if (Folders.real(path).equals(Folders.real(repository.root()))) {
-            throw new WrongUse(named + " is the clone that grades. Name a submission, or a folder that contains them");
+            throw new WrongUse(named + " is the clone you are grading with. Name a submission, or a folder that contains them");
         }
         return Files.isDirectory(path) && !Files.exists(path.resolve("labs/pom.xml")) ? new Inbox(path, null)
             : new Inbox(path.getParent(), path);

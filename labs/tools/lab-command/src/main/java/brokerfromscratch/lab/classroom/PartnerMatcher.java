@@ -56,7 +56,7 @@ record PartnerMatcher(NameIndex roster, NameIndex others) {
         notes.add("It has the names %s, and counts for %s.".formatted(String.join(" & ", names(origin)),
             people.size() == 2 ? "both" : String.join(" & ", people)));
         partners.stream().filter(name -> !roster.isEmpty() && inRoster(name).size() != 1).forEach(name -> notes.add(
-            "%s fits %s in the roster: write it into the column Alias of the right person.".formatted(name,
+            "%s matches %s in the roster: enter it in the right person's Alias column.".formatted(name,
                 inRoster(name).isEmpty() ? "nobody" : "several people")));
         return new AuthorMatcher.Match(List.copyOf(people), true, String.join(" ", notes).strip());
     }

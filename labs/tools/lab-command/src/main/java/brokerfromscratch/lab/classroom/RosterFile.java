@@ -39,7 +39,7 @@ final class RosterFile {
         if (text.indexOf('\0') >= 0) {
             throw new WrongUse(file + " is not a text file. In your spreadsheet, save the roster as CSV");
         }
-        var roster = new RosterFile(Sheet.in(text).orElseThrow(() -> new WrongUse(("%s has no header with a column Name, or with "
+        var roster = new RosterFile(Sheet.in(text).orElseThrow(() -> new WrongUse(("%s has no header with a Name column, or with "
             + "First name and Last name; or a quotation mark in it is not closed. It begins with: %s")
             .formatted(file, TextFiles.inOneLine(text, LONGEST_QUOTE))))).roster();
         if (roster.people().isEmpty()) {
@@ -83,7 +83,7 @@ final class RosterFile {
     private void remarkOnPerson(int index, boolean isRepeated) {
         var row = sheet.rows().get(index);
         if (isRepeated) {
-            remark(index, "is read as the same person as an earlier row (a namesake needs another ID or Email)");
+            remark(index, "is read as the same person as an earlier row (if two people share a name, add an ID or Email)");
         } else if (row.stream().skip(sheet.header().size()).anyMatch(cell -> !cell.isEmpty())) {
             remark(index, "has more cells than the header, and is read as " + name(row));
         } else if (writtenName(row).isEmpty() && !sheet.isWorksheet()) {

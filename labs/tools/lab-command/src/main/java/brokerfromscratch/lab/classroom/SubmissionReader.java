@@ -153,9 +153,9 @@ final class SubmissionReader {
 
     private static String otherEdition(int edition, CourseLab lab) {
         var here = lab.file().edition();
-        return "it is written for edition %d of the lab, but this clone has edition %d, with other steps. %s".formatted(edition,
+        return "it is written for edition %d of the lab, but this clone has edition %d, whose steps differ. %s".formatted(edition,
             here, edition > here ? "Update this clone: git pull"
-                : "Copy its sources into a clone of your own with that edition, and run there: ./lab check " + lab.lab());
+                : "Copy its sources into a clone of your own with that edition, and run this there: ./lab check " + lab.lab());
     }
 
     /** Empty if the clone lacks its lab.yaml or its finished layer, or if they are damaged. Neither is graded. */

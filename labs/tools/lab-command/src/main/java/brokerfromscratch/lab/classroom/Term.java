@@ -101,7 +101,7 @@ final class Term {
                 .map(other -> String.join(" & ", peopleOf(other)))
                 .distinct().sorted(BY_NAME).toList(), any -> new ArrayList<>()).add(source));
         sourcesByOthers.remove(List.of());
-        return sourcesByOthers.entrySet().stream().map(entry -> "Beyond starter and hints, the same code as %s: %s."
+        return sourcesByOthers.entrySet().stream().map(entry -> "Apart from starter and hints, the same code as %s: %s."
             .formatted(listed(entry.getKey()), String.join(", ", entry.getValue())));
     }
 

@@ -100,7 +100,7 @@ final class Unpacker {
 
     private List<Submission> inZip(FileListing.Content content, String name, int depth) throws IOException {
         require(!OTHER_ARCHIVE.matcher(name).matches(), NO_ZIP);
-        require(depth <= MAX_NESTED_ZIPS, "more than " + MAX_NESTED_ZIPS + " zip files are inside each other");
+        require(depth <= MAX_NESTED_ZIPS, "more than " + MAX_NESTED_ZIPS + " zip files are nested inside each other");
         var copy = Files.createTempFile(work, "sent", ".zip");
         try (var zip = FileListing.open(content instanceof FileListing.OnDisk onDisk ? onDisk.file() : copied(content, copy))) {
             return in(FileListing.of(zip), name, depth);

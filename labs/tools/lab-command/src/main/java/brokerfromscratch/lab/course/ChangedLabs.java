@@ -43,7 +43,7 @@ public final class ChangedLabs {
         if (!changed.isEmpty()) {
             try (var engine = CheckEngine.open(repository)) {
                 for (var lab : changed) {
-                    say.accept("Lab %s was not checked as it is now. Checking it ...".formatted(lab.folder()));
+                    say.accept("Lab %s has unchecked changes. Checking it ...".formatted(lab.folder()));
                     problem(lab, engine).ifPresent(problem -> {
                         say.accept("  %s. For details: %s".formatted(problem, LearnerContext.type("check", lab.lab())));
                         worse.add(lab);
@@ -60,7 +60,7 @@ public final class ChangedLabs {
         var red = route.labs().stream().map(Course.of(repository)::lab).filter(lab -> worse.contains(lab) || isDoneButRed(lab))
             .map(CourseLab::lab).toList();
         if (!red.isEmpty()) {
-            throw new LabException("the finale does not begin, because code of lab %s is no longer green. First: %s"
+            throw new LabException("the finale can't start, because your code for lab %s is no longer green. First: %s"
                 .formatted(String.join(", lab ", red), LearnerContext.type("check", red.get(0))));
         }
     }

@@ -33,7 +33,7 @@ public record Chapter(List<String> lines, Map<String, Integer> anchors, List<Int
 
     /** Keeps the questions, but replaces each folded answer with a line that says where to read it. */
     static Chapter withoutAnswers(CourseLab lab) {
-        var note = "[Think first, then look it up: key c in " + LearnerContext.type("watch", lab.lab()) + ".]";
+        var note = "[Think first, then look it up: press c in " + LearnerContext.type("watch", lab.lab()) + ".]";
         return of(lab, text -> FOLDED.matcher(FROM_TOUR.matcher(text).replaceAll(""))
             .replaceAll("$1\n----\n" + Matcher.quoteReplacement(note) + "\n----"));
     }

@@ -24,7 +24,7 @@ record LabStart(CourseLab lab, LearnerContext context) {
     void tell(Supplier<LabFile.Step> step, Function<LabFile.Step, String> place) {
         var file = lab.file();
         context.terminal().say("%s", Paragraph.indented("", "Lab " + lab.folder() + ": " + file.learn()));
-        context.terminal().say("%s", Paragraph.indented("", "The moment at its end: " + file.moment()));
+        context.terminal().say("%s", Paragraph.indented("", "The moment at the end: " + file.moment()));
         if (file.changes() != null && Files.exists(lab.aside(file.edition() - 1))) {
             context.terminal().say("%s", Paragraph.indented("", "New in this edition: " + file.changes()));
             context.terminal().say("Your older files: %s", context.repository().show(lab.aside(file.edition() - 1)));
@@ -47,7 +47,7 @@ record LabStart(CourseLab lab, LearnerContext context) {
         terminal.say("Step %d of %d: %s (%s, %d minutes)", step.number(), file.steps().size(), step.title(), step.kind(),
             step.minutes());
         if (chapter.leadsUpTo(section)) {
-            terminal.say("  read    first what leads up to this step: key c in %s", LearnerContext.type("watch", lab.lab()));
+            terminal.say("  read    the background for this step first: press c in %s", LearnerContext.type("watch", lab.lab()));
         }
         terminal.say("  IDE     open the folder labs as your project, not the one above it");
         terminal.say("  open    %s", place.apply(step));

@@ -39,7 +39,7 @@ public final class LayerLab extends CourseLab {
     public void start(Integer stepOrNull, boolean withOurs, LearnerContext context) throws IOException {
         var file = file();
         if (withOurs) {
-            throw new WrongUse("--ours is for labs 31 to 38. In the others, our code stands in anyway");
+            throw new WrongUse("--ours is for labs 31 to 38. In other labs, our code fills the gaps automatically");
         }
         var opening = new LabStart(this, context);
         opening.begin();
@@ -63,9 +63,9 @@ public final class LayerLab extends CourseLab {
                 .flatMap(source -> source.regions().stream()).map(LessonRegion::step)
                 .collect(Collectors.partitioningBy(before::contains, Collectors.toSet()));
             context.progress().given(lab(), changed.get(true), changed.get(false));
-            context.terminal().say("These files have the finished code of the steps before step %d: %s", step,
+            context.terminal().say("These files now contain the finished code for the steps before step %d: %s", step,
                 names.stream().map(StarterFiles::simple).collect(Collectors.joining(", ")));
-            saved.ifPresent(folder -> context.terminal().say("The files as they were are saved in %s",
+            saved.ifPresent(folder -> context.terminal().say("Your previous versions are saved in %s",
                 context.repository().show(folder)));
             context.terminal().say("");
         }
@@ -85,8 +85,8 @@ public final class LayerLab extends CourseLab {
     private static String more(List<OpenTodo> todos) {
         return switch (todos.size()) {
             case 0, 1 -> "";
-            case 2 -> " (and 1 more place of this step)";
-            default -> " (and %d more places of this step)".formatted(todos.size() - 1);
+            case 2 -> " (and 1 more place in this step)";
+            default -> " (and %d more places in this step)".formatted(todos.size() - 1);
         };
     }
 

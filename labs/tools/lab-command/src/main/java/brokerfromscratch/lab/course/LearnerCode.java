@@ -174,10 +174,10 @@ public final class LearnerCode {
             var own = greenOwnBrokerLab();
             if (own.isPresent()) {
                 throw new LabException(("this command uses the large broker, which has no code of yours yet. "
-                    + "To start your own small broker: %s run %s%s").formatted(OperatingSystem.labCommand(), own.get(), why));
+                    + "To start the small broker: %s run %s%s").formatted(OperatingSystem.labCommand(), own.get(), why));
             }
             throw new LabException("there is no code of yours to run yet: %s. %s check finds green steps%s".formatted(
-                hasGreenManifest() ? "no step in Java is green here" : "no step that you have written is green",
+                hasGreenManifest() ? "no Java step is green yet" : "none of the steps you wrote is green",
                 OperatingSystem.labCommand(), why));
         }
     }
@@ -209,7 +209,7 @@ public final class LearnerCode {
             lines.addAll(lab.problems());
         }
         lines.add(!labs.isEmpty() ? "Everything else is the finished code."
-            : greenOwnBrokerLab().isPresent() ? "Your green steps are in the small broker, so here everything is finished code."
+            : greenOwnBrokerLab().isPresent() ? "Your green steps are in the small broker, so this runs only the finished code."
             : hasGreenManifest() ? "Your green steps are in a manifest, which no broker runs, so everything is the finished code."
             : "No step is green yet, so everything is the finished code.");
         return lines;

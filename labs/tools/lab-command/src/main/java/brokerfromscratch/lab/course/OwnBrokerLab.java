@@ -110,8 +110,8 @@ public final class OwnBrokerLab extends CourseLab {
     /** Says how to begin without the steps before, if the learner has not done them. */
     private void offerOurs(int step, Terminal terminal) {
         if (isEmpty() && (step > 1 || Integer.parseInt(lab()) != OwnBrokerSource.FIRST_LAB)) {
-            terminal.say("%nYour project is empty, but this step continues the ones before it.");
-            terminal.say("Begin with %s, or take our code of those: %s", LearnerContext.type("start", OwnBrokerSource.FIRST_LAB),
+            terminal.say("%nYour project is empty, but this step builds on the earlier ones.");
+            terminal.say("Begin with %s, or take our code for them: %s", LearnerContext.type("start", OwnBrokerSource.FIRST_LAB),
                 LearnerContext.type("start", lab(), step, "--ours"));
         }
     }
@@ -130,7 +130,7 @@ public final class OwnBrokerLab extends CourseLab {
     @Override
     public CheckJob check(String commandOrNull, boolean debug, boolean all) {
         if (debug) {
-            throw new WrongUse("your broker is a program of its own. To debug it, start Main in your IDE: see " + readme());
+            throw new WrongUse("your broker is a separate program. To debug it, start Main in your IDE: see " + readme());
         }
         var steps = file().steps();
         var progress = Progress.of(repository()).lab(lab());
@@ -189,7 +189,7 @@ public final class OwnBrokerLab extends CourseLab {
     @Override
     public int showFailure(Terminal terminal) throws IOException {
         var job = job(null, OutsideRun.complete().untilRed(true));
-        terminal.say("The opening failure of lab %s: its checks judge our broker as it is before this lab.%n", lab());
+        terminal.say("The opening failure of lab %s: its checks run against our broker from before this lab.%n", lab());
         var work = home().resolve("target/lab/break");
         try (var engine = CheckEngine.open(repository())) {
             var report = engine.check(job.withSources(oursBefore().writeTo(work.resolve("sources"))).withWork(work));
@@ -216,7 +216,7 @@ public final class OwnBrokerLab extends CourseLab {
 
     @Override
     public LayerLab layerFor(String command) {
-        throw new LabException("`lab %s` needs a layer of our broker, but in lab %s you write a program of your own. See %s"
+        throw new LabException("`lab %s` needs a layer of the large broker, but in lab %s you write a separate program. See %s"
             .formatted(command, lab(), readme()));
     }
 

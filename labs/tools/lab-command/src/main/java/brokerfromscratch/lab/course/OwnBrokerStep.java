@@ -23,16 +23,16 @@ public record OwnBrokerStep(OwnBrokerLab lab, int step, LearnerContext context) 
             lines.forEach(line -> say("%s", line));
         }
         var folder = after.writeTo(lab.home().resolve("target/ours-after-" + lab.lab() + "-" + step));
-        say("%nThis is one design of many. The guided way explains it: %s", LearnerContext.type("book", lab.lab()));
+        say("%nThis is one possible design. The guided way explains it: %s", LearnerContext.type("book", lab.lab()));
         say("Our complete program after this step, to compare with yours:%n  %s", context.repository().show(folder));
-        say("To save your files, and take ours: %s", LearnerContext.type("solution", lab.lab(), step, "--take"));
+        say("To back up your files and take ours: %s", LearnerContext.type("solution", lab.lab(), step, "--take"));
         lab.differences(lab.sourceRoot(), Occasion.Kind.REQUEST, step, "").forEach(line -> say("%s", line));
     }
 
     void takeBefore() throws IOException {
         var ours = new StarterFiles(lab, lab.oursAfter(step - 1).files());
         take(ours, ours.changed(), step - 1);
-        say("Your project has our program from before step %d. Your progress stays.%n", step);
+        say("Your project has our program from before step %d. Your progress is kept.%n", step);
     }
 
     /** @param typed the names of some files; empty for the complete program */
@@ -41,7 +41,7 @@ public record OwnBrokerStep(OwnBrokerLab lab, int step, LearnerContext context) 
         var names = typed.stream().map(name -> named(name, ours)).toList();
         take(ours, names.isEmpty() ? ours.changed() : names.stream().filter(ours::isChanged).toList(), step);
         say("%s", Paragraph.indented("", "Your project has our " + (names.isEmpty() ? "program" : inWords(names))
-            + " from after step " + step + ". Your progress stays."));
+            + " from after step " + step + ". Your progress is kept."));
     }
 
     private String named(String typed, StarterFiles ours) {

@@ -429,7 +429,7 @@ public final class Progress {
         try {
             Files.move(file, aside);
         } catch (IOException moving) {
-            throw new LabException("your progress cannot be read from %s, nor moved away: %s".formatted(file, moving), moving);
+            throw new LabException("your progress file %s cannot be read or moved aside: %s".formatted(file, moving), moving);
         }
         System.err.println("lab: .lab/progress.json could not be read" + where + ". It is kept as " + aside.getFileName()
             + ". Your progress is lost, but your code has not changed. ./lab check finds the green steps again.");

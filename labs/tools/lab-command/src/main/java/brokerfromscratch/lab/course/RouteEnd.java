@@ -15,7 +15,7 @@ public record RouteEnd(LearnerContext context, Route route) {
         }
         var offers = new ArrayList<>(route.then());
         context.course().afterRoute(context.progress()).filter(lab -> !route.isFromScratch())
-            .ifPresent(lab -> offers.add(new Offer("start " + lab, "a broker of your own")));
+            .ifPresent(lab -> offers.add(new Offer("start " + lab, "the small broker")));
         return offers;
     }
 
@@ -27,7 +27,7 @@ public record RouteEnd(LearnerContext context, Route route) {
         if (progress.isFinalePassed(route)) {
             lines.add("This is the end of %s.".formatted(route.title()));
         } else if (chosen.filter(route::equals).isPresent()) {
-            lines.add(Paragraph.indented("", "This run does not end %s, because you have not finished %s."
+            lines.add(Paragraph.indented("", "This run doesn't complete %s, because you haven't finished %s."
                 .formatted(route.title(), Course.inWords(route.open(progress)))));
         }
         if (progress.isFinalePassed(chosen.orElse(route))) {

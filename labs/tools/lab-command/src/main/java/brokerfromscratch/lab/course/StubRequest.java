@@ -46,7 +46,7 @@ public record StubRequest(OwnBrokerLab lab, LearnerContext context) {
             throw new LabException("%s:%d has a syntax error. Nothing has changed. Fix it first"
                 .formatted(task.file(), project.syntaxErrors().get(task.path())));
         } else if (project.state(task) == TaskState.ABSENT) {
-            throw new LabException("your project doesn't have %s. First get our code of step %d.%d or a later one, with --tasks"
+            throw new LabException("your project doesn't have %s. Use --tasks first to get our code for step %d.%d or later"
                 .formatted(name, task.lab(), task.step()));
         } else if (project.state(task) != TaskState.OURS) {
             throw new LabException("nothing has changed, because %s at %s:%d is %s".formatted(name, task.file(),

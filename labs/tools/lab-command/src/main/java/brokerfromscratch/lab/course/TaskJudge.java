@@ -143,7 +143,7 @@ public final class TaskJudge {
         }
         var isPassedOver = lab.pieces().tasks().stream()
             .anyMatch(later -> later.compareToStep(task.lab(), task.step()) > 0 && project.state(later) != TaskState.ABSENT);
-        return isPassedOver ? TaskResult.of(task, State.NOT_FOUND, "the project goes on without this method")
+        return isPassedOver ? TaskResult.of(task, State.NOT_FOUND, "the project continues without this method")
             : TaskResult.of(task, State.OPEN, "not reached yet");
     }
 

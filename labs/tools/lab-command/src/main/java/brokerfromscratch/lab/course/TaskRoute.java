@@ -82,7 +82,7 @@ public final class TaskRoute {
         }
         return next().map(stop -> (tasksAt(stop).isEmpty() ? "Get the rest of this lab's code: " : "Get your next task: ")
                 + LearnerContext.type("start"))
-            .or(() -> here.map(stop -> "Now let Kafka's own clients try your broker: " + LearnerContext.type("check", stop.lab())));
+            .or(() -> here.map(stop -> "Now let Kafka's clients test your broker: " + LearnerContext.type("check", stop.lab())));
     }
 
     private List<Piece> pending() {
@@ -142,7 +142,7 @@ public final class TaskRoute {
             progress.started(lab.lab());
             goOn(withOurs);
         } else {
-            context.terminal().say("Your project already has all the code of lab %s, so nothing has changed.", lab.lab());
+            context.terminal().say("Your project already has all the code for lab %s, so nothing has changed.", lab.lab());
             context.terminal().say("To go back to one of its steps: %s", LearnerContext.type("start", lab.lab(), "STEP"));
             context.terminal().say("%s", new NextStep(context).asParagraph());
         }
@@ -175,7 +175,7 @@ public final class TaskRoute {
 
     private void sayHowToGoOn(OwnBrokerLab lab, int step) {
         var terminal = context.terminal();
-        terminal.say("You are at step %d of lab %s. You can go on when one of these passes:", step, lab.lab());
+        terminal.say("You are at step %d of lab %s. You can move on once one of these passes:", step, lab.lab());
         terminal.say("  %-28sthe quick tests", LearnerContext.type("check", lab.lab(), step, RulesRun.OPTION));
         terminal.say("  %-28sthe step's check, with Kafka's clients", LearnerContext.type("check", lab.lab(), step));
         terminal.say("Stuck? %s has a hint, and %s takes our answer to %s.", LearnerContext.type("hint"),

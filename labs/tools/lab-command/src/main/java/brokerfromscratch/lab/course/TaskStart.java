@@ -53,7 +53,7 @@ public record TaskStart(OwnBrokerLab lab, int step, LearnerContext context, bool
 
     private ReaderProject read(boolean catchesUp) throws IOException {
         if (ToolProvider.getSystemJavaCompiler() == null) {
-            throw new LabException("this Java has no compiler, so it can't find your answers. Use a JDK");
+            throw new LabException("this Java installation has no compiler, so lab can't find your answers. Use a JDK");
         }
         ReaderProject project;
         try {
@@ -67,7 +67,7 @@ public record TaskStart(OwnBrokerLab lab, int step, LearnerContext context, bool
         project.syntaxErrors().forEach((path, line) -> {
             if (!catchesUp && lab.pieces().tasks().stream().anyMatch(task -> task.path().equals(path))) {
                 throw new LabException(("%s:%d has a syntax error, so your answers there can't be kept. Nothing has changed. "
-                    + "Fix it, or add --ours to go on with our answers where needed").formatted(StarterFiles.simple(path), line));
+                    + "Fix it, or add --ours to use our answers where needed").formatted(StarterFiles.simple(path), line));
             }
         });
         return project;

@@ -29,7 +29,7 @@ record TaskStartText(TaskStart start, ReaderProject before, Result result) {
             lines.add("They may depend on one of these lines, which our code would replace:");
             result.replaced().forEach(place -> lines.add(shown(place)));
         }
-        lines.add("Change your code, or add --ours to go on with our answers where needed");
+        lines.add("Change your code, or add --ours to use our answers where needed");
         return String.join(System.lineSeparator(), lines);
     }
 
@@ -49,7 +49,7 @@ record TaskStartText(TaskStart start, ReaderProject before, Result result) {
                 say("  %-7s %s%s", start.isCurrent(task) ? "stub" : "ours", Verdict.titleOf(task), remarkOnReplaced(task));
             }
         }
-        result.renamed().forEach(each -> say("Your %s in %s is called %s now, because our code needs that name.", each.from(),
+        result.renamed().forEach(each -> say("Your %s in %s was renamed to %s, because our code needs that name.", each.from(),
             StarterFiles.simple(each.path()), each.to()));
         if (!result.replaced().isEmpty()) {
             say("These lines differed from the given code and were replaced. The copy still has them:");
@@ -61,7 +61,7 @@ record TaskStartText(TaskStart start, ReaderProject before, Result result) {
         result.error().ifPresent(error -> say("Your project still doesn't compile: %s: %s", error.place().fileAndLine(),
             error.message().lines().findFirst().orElse("")));
         if (result.kept().stream().anyMatch(this::isUnproven)) {
-            say("A wrong answer can fail this step, too. To replace those that have never been green:%n  %s",
+            say("A wrong answer can fail this step, too. To replace any that have never been green:%n  %s",
                 LearnerContext.type("start", start.lab().lab(), start.step(), "--tasks --ours"));
         }
     }
@@ -145,7 +145,7 @@ record TaskStartText(TaskStart start, ReaderProject before, Result result) {
                 LearnerContext.type("watch"));
         }
         say("  then    %s", start.step() < lab.file().steps().size() ? LearnerContext.type("start")
-            : LearnerContext.type("check", lab.lab()) + ", in which Kafka's own clients try your broker");
+            : LearnerContext.type("check", lab.lab()) + ", where Kafka's own clients test your broker");
     }
 
     private void say(String format, Object... values) {

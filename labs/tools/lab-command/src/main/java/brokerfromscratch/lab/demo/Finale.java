@@ -63,14 +63,14 @@ public final class Finale {
     private int run(int count, boolean keep) throws IOException, InterruptedException {
         Files.deleteIfExists(keptStory());
         mine.problems().forEach(this::say);
-        say("First, your code inside the broker meets its worst moments in a simulation.");
+        say("First, a simulation puts your broker code through its worst moments.");
         var simulated = FinaleTrials.simulate(recorded.sources().keySet(), mine.classPath(), folder);
         story.add(simulated.story());
         if (simulated.exitCode() != 0) {
             tell(ending.failed(simulated.exitCode()));
             return simulated.exitCode();
         }
-        say(("Now each of three real brokers runs your code, and records its calls. Kafka Streams counts the words in %d lines "
+        say(("Now each of three real brokers runs your code and records its calls. Kafka Streams counts the words in %d lines "
             + "of this repository's own texts. Halfway, we kill the broker that is controller and leader.").formatted(count));
         var cluster = cluster();
         try {

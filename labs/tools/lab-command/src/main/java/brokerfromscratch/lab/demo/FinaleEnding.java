@@ -41,8 +41,8 @@ record FinaleEnding(LearnerContext context, WrittenMethods written) {
 
     List<String> failed(int exitCode) {
         return exitCode == NotJudged.EXIT_CODE
-            ? List.of("The finale did not get to its end, so it proves nothing. If this computer was busy, try again.")
-            : paragraphs("BROKEN: with your code, a guarantee was not kept; see BROKEN above. The labs' checks have missed "
+            ? List.of("The finale didn't finish, so it proves nothing. If this computer was busy, try again.")
+            : paragraphs("BROKEN: with your code, a guarantee was violated; see BROKEN above. The labs' checks missed "
                 + "this, so compare your code with ours: " + LearnerContext.type("solution NN STEP"), ours());
     }
 

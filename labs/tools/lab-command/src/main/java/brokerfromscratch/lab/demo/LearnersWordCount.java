@@ -68,7 +68,7 @@ public final class LearnersWordCount implements WordCountRun {
         try {
             return Optional.of(Files.readString(folder.resolve(STOPPED)));
         } catch (IOException noReason) {
-            return Optional.of("its process has ended with exit code " + process.exitValue());
+            return Optional.of("its process exited with code " + process.exitValue());
         }
     }
 

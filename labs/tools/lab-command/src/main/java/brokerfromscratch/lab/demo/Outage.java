@@ -47,7 +47,7 @@ final class Outage {
         try {
             return cluster.isReplicated() ? killLeader() : killAndStart(cluster.broker(1));
         } catch (IOException | InterruptedException | ExecutionException e) {
-            throw new LabException("the broker was killed, and the cluster does not continue: " + e, e);
+            throw new LabException("the broker was killed, and the cluster did not recover: " + e, e);
         }
     }
 
@@ -93,12 +93,12 @@ final class Outage {
         try (var admin = adminOf(cluster)) {
             while (!describe(admin).partitions().stream().allMatch(condition)) {
                 if (System.nanoTime() - began > PATIENCE.toNanos()) {
-                    throw new NotJudged("the demo has waited %d s in vain until %s".formatted(PATIENCE.toSeconds(), what));
+                    throw new NotJudged("the demo timed out after %d s, waiting until %s".formatted(PATIENCE.toSeconds(), what));
                 }
                 TimeUnit.MILLISECONDS.sleep(20);
             }
         } catch (ExecutionException e) {
-            throw new NotJudged("no broker has answered while the demo waited until " + what, e);
+            throw new NotJudged("no broker answered while the demo waited until " + what, e);
         }
     }
 

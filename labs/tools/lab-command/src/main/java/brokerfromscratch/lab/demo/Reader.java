@@ -28,7 +28,7 @@ final class Reader {
                 ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, Demo.FETCH_MAX_WAIT_MS),
                 new StringDeserializer(), new StringDeserializer())) {
             if (!WholeTopic.read(consumer, all, TIMEOUT, record -> lines.add(stored(record)))) {
-                throw new NotJudged("the lines were not judged, because the consumer has waited %d s for the rest of the topic"
+                throw new NotJudged("the lines were not judged, because the consumer didn't get the rest of the topic in %d s"
                     .formatted(TIMEOUT.toSeconds()));
             }
         }

@@ -36,7 +36,7 @@ record StoredBatch(int partition, long baseOffset, long endOffset, int crc, Stri
                 batches.addAll(in(file, number, committed.containsKey(partition) ? committed.get(partition).offset() : 0));
             }
         } catch (ExecutionException e) {
-            throw new NotJudged("no broker has returned the offsets of the word count", e);
+            throw new NotJudged("no broker returned the word count's offsets", e);
         }
         return batches;
     }

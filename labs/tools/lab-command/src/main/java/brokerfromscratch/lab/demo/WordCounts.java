@@ -83,7 +83,7 @@ final class WordCounts implements AutoCloseable {
         while (fewestLeft > 0 && isBelow(expected)) {
             var stopped = application.whyStopped();
             if (stopped.isPresent()) {
-                return Optional.of("the word count has stopped before the last line; " + stopped.get());
+                return Optional.of("the word count stopped before the last line; " + stopped.get());
             }
             if (System.nanoTime() - advancedNanos > PATIENCE.toNanos()) {
                 return Optional.of("gave up waiting for the word count after " + PATIENCE.toSeconds() + " s without progress");

@@ -14,9 +14,9 @@ import picocli.CommandLine.Parameters;
 
 /** Runs the failure at the beginning of a chapter: a program on the finished layer, into which a mistake was put. */
 @Command(name = "break", description = {
-    "Shows the failure at the beginning of a chapter: it runs the finished layer with one bug in it.",
+    "Shows the failure that opens a chapter, by running the finished layer with one bug in it.",
     "The output is always the same. Your files do not change.",
-    "In labs 31 to 38, it is our broker as it is before the lab, and ports and ids vary.",
+    "In labs 31 to 38, it runs our broker from before that lab, and ports and ids vary.",
     "Chapter 19 has several failures: ./lab break 19 lists them. They run on three brokers, so their numbers vary."})
 public final class BreakCommand implements Callable<Integer> {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",

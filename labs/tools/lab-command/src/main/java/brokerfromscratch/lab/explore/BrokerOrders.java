@@ -63,7 +63,7 @@ final class BrokerOrders {
             throw new LabException(name + " is running. Stop it first");
         }
         if (!Ports.isFree(broker.port())) {
-            throw new LabException("another process uses port %d. If you have started %s by hand, stop it there"
+            throw new LabException("another process is using port %d. If you started %s by hand, stop it there"
                 .formatted(broker.port(), name));
         }
     }

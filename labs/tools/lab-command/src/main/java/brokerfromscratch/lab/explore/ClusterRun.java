@@ -63,7 +63,7 @@ record ClusterRun(Repository repository, BrokerCluster cluster, Terminal termina
             terminal.tell("broker " + id, "process %d at %s", broker.pid(), broker.bootstrapServers());
         }
         terminal.say("ready: %s", cluster.bootstrapServers());
-        terminal.say("Ctrl-C stops them together. If you kill one, the others continue.");
+        terminal.say("Ctrl-C stops them all. If you kill one, the others keep running.");
     }
 
     private CompletableFuture<Void> reportEnd(Broker broker) {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 /** Starts a program of the testkit that runs the same scenario on two brokers. */
 @Command(name = "compare", description = {
     "Runs the same scenario on your broker and on Apache Kafka, and compares responses, files and times.",
-    "Differences are marked. If Apache Kafka is missing, it is downloaded, but you are asked first.",
+    "Differences are marked. If Apache Kafka is missing, you are asked whether to download it.",
     "Example: ./lab compare 02"})
 public final class CompareCommand implements Callable<Integer> {
     private static final int SECONDS = 180;

@@ -19,8 +19,8 @@ import picocli.CommandLine.Parameters;
 
 /** Runs a worker of Kafka Connect until Ctrl-C, gives it connectors, and reports their states. */
 @Command(name = "connect", description = {
-    "Starts a worker of Kafka Connect, with the connectors FileStreamSource and FileStreamSink.",
-    "It is downloaded at its first use. It runs in distributed mode, so connectors and offsets are kept in topics, and are "
+    "Starts a Kafka Connect worker with the FileStreamSource and FileStreamSink connectors.",
+    "It is downloaded on first use. It runs in distributed mode, so connectors and offsets are kept in topics, and are "
         + "still there at the next start. Keys and values are strings. Ctrl-C stops it."})
 public final class ConnectCommand implements Callable<Integer> {
     @Option(names = "--bootstrap-server", paramLabel = "HOST:PORT", defaultValue = "127.0.0.1:9092",
@@ -31,7 +31,7 @@ public final class ConnectCommand implements Callable<Integer> {
         description = "The port of the REST interface on 127.0.0.1; 0 chooses a free one (default: ${DEFAULT-VALUE}).")
     private int port;
 
-    @Option(names = "--worker", paramLabel = "FILE", description = "A properties file with more settings of the worker.")
+    @Option(names = "--worker", paramLabel = "FILE", description = "A properties file with extra worker settings.")
     private Path workerFile;
 
     @Parameters(arity = "0..*", paramLabel = "CONNECTOR",

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 /** Starts the program in labs/tools/web-console. It has its own process, because it has its own libraries. */
 @Command(name = "console", description = {
     "Shows a cluster at work in your browser, with buttons that kill, pause, stop and start its brokers.",
-    "It starts three new brokers, which end with it. The next start deletes their data."})
+    "It starts three new brokers, which stop when it does. The next start deletes their data."})
 public final class ConsoleCommand implements Callable<Integer> {
     @Option(names = "--bootstrap", paramLabel = "HOST:PORT",
         description = "Start no brokers, and show the cluster of this broker, which can be Apache Kafka. "
@@ -41,7 +41,7 @@ public final class ConsoleCommand implements Callable<Integer> {
     private Integer port;
 
     @Option(names = "--mine",
-        description = "Use your code of all steps that are green, in each broker, and the finished code for everything else.")
+        description = "In each broker, use your code for the green steps and the finished code for everything else.")
     private boolean mine;
 
     @Option(names = "--no-serve", description = "Start nothing. The first call of any command builds the console.")
@@ -56,7 +56,7 @@ public final class ConsoleCommand implements Callable<Integer> {
             throw new WrongUse("--mine starts brokers with your code, and --bootstrap starts none: choose one of them");
         }
         if (commandConfig != null && bootstrap == null) {
-            throw new WrongUse("--command-config is for the login at a running cluster: name that with --bootstrap");
+            throw new WrongUse("--command-config is for logging in to a running cluster, so it needs --bootstrap");
         }
         if (noServe) {                                               // the script has built it before this command began
             System.out.println("The console is built. It needs no network from now on.");

@@ -45,7 +45,7 @@ public final class DemoCommand implements Callable<Integer> {
     private int brokers;
 
     @Option(names = "--mine",
-        description = "Use your code of all steps that are green, and the finished code for everything else. With --brokers 3, "
+        description = "Use your code for the green steps and the finished code for everything else. With --brokers 3, "
             + "this is the finale: the controller is killed, and you see what your methods did.")
     private boolean mine;
 
@@ -90,7 +90,7 @@ public final class DemoCommand implements Callable<Integer> {
 
     private static int measure(BrokerCluster cluster, Path folder, BrokerCleanup ending, Terminal terminal)
             throws IOException, InterruptedException {
-        terminal.say("Each line compares one idea with its absence. Other programs disturb the figures.");
+        terminal.say("Each line measures with and without one idea. Other programs skew the figures.");
         terminal.say("");
         try {
             cluster.start();

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 
 /** A puzzle: the learner finds out which bug a broker has, by looking at it from outside. */
 @Command(name = "diagnose", description = {
-    "Starts a broker with a bug, makes some faults happen, and asks you which invariant is broken.",
+    "Starts a broker with a bug, injects some faults, and asks you which invariant is broken.",
     "Examine it with ./lab look, ./lab kafka, kcat, or in its files.",
     "Consecutive seeds have different bugs. Ctrl-C stops everything.",
     "Exit code 1 if your answer is wrong."})
@@ -46,7 +46,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
     @Option(names = "--seed", paramLabel = "S", description = "Repeat a puzzle. Each puzzle prints its seed.")
     private Long seed;
 
-    @Option(names = "--answer", paramLabel = "N", description = "Your answer. Then it does not ask.")
+    @Option(names = "--answer", paramLabel = "N", description = "Give your answer without being prompted.")
     private Integer answer;
 
     private Terminal terminal;

@@ -27,7 +27,7 @@ import javax.tools.ToolProvider;
 import picocli.CommandLine.Command;
 
 @Command(name = "doctor", description = {
-    "Tries a lab, JShell and Maven, and checks Java, disk, port and proxy. Says how to solve each problem.",
+    "Tries a lab, JShell and Maven, and checks Java, disk, port and proxy. Explains how to fix any problems.",
     "It needs no network, and changes neither your code nor your progress. The exit code is 1 if the labs cannot work."})
 public final class DoctorCommand implements Callable<Integer> {
     private static final int OLDEST_JAVA = 17;
@@ -66,7 +66,7 @@ public final class DoctorCommand implements Callable<Integer> {
         }
         var failed = findings.stream().anyMatch(finding -> finding.level() == Level.FAIL);
         terminal.say("");
-        terminal.say(failed ? "The labs cannot work yet. Solve the problems that are marked fail."
+        terminal.say(failed ? "The labs cannot work yet. Fix the problems marked fail."
             : "This machine has everything that the labs need.");
         return failed ? 1 : 0;
     }
@@ -97,7 +97,7 @@ public final class DoctorCommand implements Callable<Integer> {
         }
         var log = repository.root().resolve("target/lab/doctor-" + about + ".log");
         Folders.write(log, trial.output());
-        return new Finding(Level.FAIL, about, "the trial has failed; see " + repository.show(log),
+        return new Finding(Level.FAIL, about, "the test run failed; see " + repository.show(log),
             "Close busy programs, let Java connect to 127.0.0.1 if a firewall asks, and try again.");
     }
 
@@ -148,7 +148,7 @@ public final class DoctorCommand implements Callable<Integer> {
             return new Finding(Level.FAIL, "disk", found, "The labs need 200 MB. Free some space.");
         }
         if (freeMb < 1_000) {
-            return new Finding(Level.WARN, "disk", found, "This is enough to begin. Kafka's tools and some demos need 1 GB.");
+            return new Finding(Level.WARN, "disk", found, "That's enough for now. Kafka's tools and some demos need 1 GB.");
         }
         return new Finding(Level.OK, "disk", found, "");
     }
@@ -168,7 +168,7 @@ public final class DoctorCommand implements Callable<Integer> {
         var isKnown = Files.exists(settings) && Files.readString(settings, StandardCharsets.ISO_8859_1).contains("<proxy>")
             || environment.getOrDefault("MAVEN_OPTS", "").contains("proxyHost");
         if (isKnown) {
-            return new Finding(Level.OK, "proxy", "Maven knows it", "");
+            return new Finding(Level.OK, "proxy", "Maven is set up to use it", "");
         }
         var variable = Stream.of("HTTPS_PROXY", "https_proxy", "HTTP_PROXY", "http_proxy").filter(environment::containsKey)
             .findFirst();

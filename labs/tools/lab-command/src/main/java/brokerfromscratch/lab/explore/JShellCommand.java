@@ -25,25 +25,25 @@ import picocli.CommandLine.Parameters;
 /** Starts the JDK's JShell with the broker on its class path, and with the testkit's short commands. */
 @Command(name = "jshell", description = {
     "Opens JShell with the broker's classes and short commands: cluster(1), produce(topic, value), consume(topic); "
-        + "help() lists all.",
-    "With the number of a lab, it uses your code as soon as it compiles, even while a step is red.",
-    "With a lab from 31 to 38, it starts your own small broker with empty data, and the commands use that.",
+        + "help() lists them all.",
+    "With a lab number, it uses your code as soon as it compiles, even while a step is red.",
+    "With a lab from 31 to 38, it starts the small broker from your code, with no data, and the commands use it.",
     "It can also read from a pipe: cat labs/02-segments/explore.jsh | ./lab jshell 02"})
 public final class JShellCommand implements Callable<Integer> {
     private static final List<String> FAST_START = List.of("-R-XX:TieredStopAtLevel=1", "-R-XX:+UseSerialGC");
 
     @Parameters(arity = "0..1", paramLabel = "NN",
-        description = "The number of a lab, for example 02 (default: only finished layers).")
+        description = "A lab number, for example 02 (default: only finished layers).")
     private String typed;
 
-    @Option(names = "--finished", description = "Use the finished code of the lab, not yours.")
+    @Option(names = "--finished", description = "Use the lab's finished code instead of yours.")
     private boolean finished;
 
     @Option(names = "--brokers", paramLabel = "N", description = "Labs 36 to 38: begin with 3 nodes instead of 1.")
     private Integer brokers;
 
     @Option(names = "--script", paramLabel = "FILE",
-        description = "Run this file, show JShell's output, and exit, with code 1 if a line has failed.")
+        description = "Run this file, show JShell's output, and exit, with code 1 if a line failed.")
     private Path script;
 
     @Override

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "kafka", description = {
     "Starts one of Apache Kafka's own tools. Without a name, it lists them.",
     "The tool uses the broker at 127.0.0.1:9092, or the cluster of a running incident, unless you set --bootstrap-server.",
-    "Options after the name are passed to the tool. Options for this command must be before the name."})
+    "Options after the name are passed to the tool. Options for this command must come before the name."})
 public final class KafkaCommand implements Callable<Integer> {
     private static final String BROKER = "127.0.0.1:9092";
 
@@ -24,7 +24,7 @@ public final class KafkaCommand implements Callable<Integer> {
     private WhichKafka kafka = new WhichKafka();
 
     @Parameters(arity = "0..*", paramLabel = "TOOL",
-        description = "The tool's name, with or without kafka- before it, and its arguments.")
+        description = "The tool's name, with or without the kafka- prefix, and its arguments.")
     private List<String> words = List.of();
 
     @Override

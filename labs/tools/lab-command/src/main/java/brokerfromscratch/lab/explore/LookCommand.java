@@ -59,7 +59,7 @@ public final class LookCommand implements Callable<Integer> {
         } catch (IOException | IllegalArgumentException e) {
             var advice = RunningClusters.of(Repository.ofThisCommand()).inWords().map(running -> running + ". To use it")
                 .orElse("Start a broker: " + OperatingSystem.labCommand() + " run. If it uses another port");
-            throw new LabException("nothing listens at %s (%s). %s, add %s 127.0.0.1:PORT"
+            throw new LabException("nothing is listening at %s (%s). %s, add %s 127.0.0.1:PORT"
                 .formatted(address, e.getMessage(), advice, option));
         }
     }

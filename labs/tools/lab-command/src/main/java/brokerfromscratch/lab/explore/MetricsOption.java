@@ -19,7 +19,7 @@ final class MetricsOption {
     private boolean isOn;
 
     @Option(names = "--metrics-port", paramLabel = "P",
-        description = "The same at another port than 9404; 0 lets the system choose.")
+        description = "The same, on a port other than 9404; 0 lets the system choose.")
     private Integer port;
 
     /** Returns the command line of the brokers, with the exporter if it was asked for. Each address is printed at the start. */

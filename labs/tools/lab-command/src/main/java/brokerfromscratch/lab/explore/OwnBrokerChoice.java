@@ -50,7 +50,7 @@ record OwnBrokerChoice(Repository repository, OwnBrokerLab lab, boolean isFinish
         return Optional.ofNullable(switch (lab.lab()) {
             case "31", "32" -> "Until lab 33, the broker keeps everything in memory, so it starts empty.";
             case "36" -> nodes == 1 ? null : "Until lab 37, three nodes only elect a leader: they don't copy or store topics.";
-            case "37" -> nodes == 1 ? null : "Until lab 38, a new leader may lack acknowledged records.";
+            case "37" -> nodes == 1 ? null : "Until lab 38, a new leader may be missing acknowledged records.";
             default -> null;
         });
     }

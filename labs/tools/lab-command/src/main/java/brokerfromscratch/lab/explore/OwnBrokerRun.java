@@ -75,7 +75,7 @@ final class OwnBrokerRun implements LiveNode.Watcher {
             terminal.say("In another terminal, you can kill one: %s", order("stop", 2));
         }
         var reminder = CompletableFuture.runAsync(() -> terminal.say("Still waiting for the program to listen at %s. "
-            + "Does it use its setting listeners?", cluster.bootstrapServers()),
+            + "Does it use its listeners setting?", cluster.bootstrapServers()),
             CompletableFuture.delayedExecutor(SLOW_START_SECONDS, TimeUnit.SECONDS));
         cluster.start();
         reminder.cancel(false);
@@ -122,10 +122,10 @@ final class OwnBrokerRun implements LiveNode.Watcher {
         if (exitCode == INTERRUPTED) {
             return;
         } else if (othersRun) {
-            terminal.say("Broker %d has ended with exit code %d. To start it again: %s", id, exitCode, order("start", id));
+            terminal.say("Broker %d exited with code %d. To start it again: %s", id, exitCode, order("start", id));
             return;
         }
-        terminal.say("Broker %d has ended with exit code %d, but a broker should run until you stop it.", id, exitCode);
+        terminal.say("Broker %d exited with code %d, but a broker should run until you stop it.", id, exitCode);
         try {
             control.close();
         } catch (IOException e) {

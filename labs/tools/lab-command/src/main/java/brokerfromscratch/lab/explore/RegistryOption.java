@@ -23,7 +23,7 @@ final class RegistryOption {
     private boolean isOn;
 
     @Option(names = "--registry-port", paramLabel = "P",
-        description = "The same at another port than 8081; 0 lets the system choose.")
+        description = "The same, on a port other than 8081; 0 lets the system choose.")
     private Integer port;
 
     boolean isOn() {
@@ -46,7 +46,7 @@ final class RegistryOption {
             List.of("-Dregistry.ends.with.parent=true"), "brokerfromscratch.registry.RegistryMain", arguments))
             .inheritIO().start();
         var report = process.onExit().thenRunAsync(() -> System.err.printf(
-            "The registry has ended. Start it again in another terminal with%n  java -jar %s %s%n",
+            "The registry has exited. Start it again in another terminal with%n  java -jar %s %s%n",
             OperatingSystem.typed(repository.show(repository.registryJar())), String.join(" ", arguments)),
             CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));      // Ctrl-C may end it before this process
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {

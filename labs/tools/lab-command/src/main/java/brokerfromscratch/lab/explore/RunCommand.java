@@ -40,12 +40,12 @@ import picocli.CommandLine.Spec;
 @Command(name = "run", description = {
     "Starts a broker for any Kafka client. When it accepts connections, it prints \"ready: 127.0.0.1:PORT\".",
     "Ctrl-C stops it cleanly. Its data is kept for the next start. With --brokers 3, it starts a cluster of three processes.",
-    "In a second terminal, a SUBCOMMAND acts on one broker of that cluster. Add the same --data, if you have chosen one:",
+    "In a second terminal, a SUBCOMMAND acts on one broker in that cluster. If you used --data, pass it again:",
     "  stop ID      stops it cleanly",
     "  start ID     starts it again; with --override, it keeps those settings until the cluster ends",
     "  restart ID   does both",
     "  wipe ID      deletes all data of a stopped broker, as if its disk were replaced",
-    "With the number of a lab from 31 to 38, it compiles and starts your own small broker instead, and shows its output. "
+    "With a lab from 31 to 38, it compiles your code, starts the small broker instead, and shows its output. "
         + "From lab 36 on, that can be three nodes. The subcommands are the same, but stop kills the node."})
 public final class RunCommand implements Callable<Integer> {
     /** Tells the script to replace itself with the command line that was printed. */
@@ -69,13 +69,13 @@ public final class RunCommand implements Callable<Integer> {
     private int brokers;
 
     @Option(names = "--mine",
-        description = "Use your code of all steps that are green, in each broker, and the finished code for everything else.")
+        description = "In each broker, use your code for the green steps and the finished code for everything else.")
     private boolean mine;
 
     @Option(names = "--finished", description = "With NN: start our small broker as it is after that lab, not yours.")
     private boolean finished;
 
-    @Option(names = "--empty", description = "With NN: delete the data of earlier starts first.")
+    @Option(names = "--empty", description = "With NN: first delete the data from earlier runs.")
     private boolean empty;
 
     @Parameters(arity = "0..2", paramLabel = "NN|SUBCOMMAND", description = "For example: 33, or restart 2")
@@ -169,7 +169,7 @@ public final class RunCommand implements Callable<Integer> {
                 + OperatingSystem.labCommand() + " run --mine");
         }
         allowOnly(List.of("--port", "--data", "--brokers", "--finished", "--empty"),
-            "is for the large broker, and not for lab " + lab.lab());
+            "is for the large broker, not for lab " + lab.lab());
         var choice = new OwnBrokerChoice(repository, lab, finished, brokers);
         if (Boolean.getBoolean("lab.become")) {           // the script holds our output back, so let it start this command again
             var again = Processes.java("-Dlab.root=" + repository.root(), "-jar", repository.commandJar().toString());
@@ -193,7 +193,7 @@ public final class RunCommand implements Callable<Integer> {
         var repository = Repository.ofThisCommand();
         overrides.check(repository, false);
         var wanted = BrokerOrder.of(String.join(" ", order), overrides.settings());
-        allowOnly(List.of("--data", "--override"), "is for the start of a cluster, and not for a subcommand");
+        allowOnly(List.of("--data", "--override"), "is for starting a cluster, not for a subcommand");
         var folder = data != null ? data : runningFolder(repository);
         Terminal.ofThisProcess().say("%s", ControlPort.send(folder, wanted.text()).orElseThrow(() -> new LabException(
             "no cluster is running in " + repository.show(folder) + ". " + RunningClusters.of(repository).inWords()

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 final class SiteOptions {
     @Option(names = "--sites", paramLabel = "N",
         description = "1 (default), or 2 for the clusters east (port P) and west (P+1000), which Apache's MirrorMaker 2 copies "
-            + "into each other. It is downloaded at its first use. Each broker uses the next three ports, too. The default for "
+            + "into each other. It is downloaded on first use. Each broker uses the next three ports, too. The default for "
             + "--data is then target/sites.")
     private int sites = 1;
 

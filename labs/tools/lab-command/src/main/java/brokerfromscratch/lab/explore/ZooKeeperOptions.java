@@ -27,7 +27,7 @@ final class ZooKeeperOptions {
     private Kind kind = Kind.raft;
 
     @Option(names = "--zookeepers", paramLabel = "N",
-        description = "1 or 3 servers of ZooKeeper (default: as many as the data folder has, or 1).")
+        description = "1 or 3 ZooKeeper servers (default: as many as the data folder has, or 1).")
     private Integer servers;
 
     @Option(names = "--zookeeper-connect", paramLabel = "HOST:PORT", description = "Use this ZooKeeper, and do not start one.")

@@ -37,7 +37,7 @@ final class AllLabs {
     /** Returns true if all labs are green so far, and their code works together. */
     boolean check() throws IOException, InterruptedException {
         if (started.isEmpty()) {
-            throw new LabException("you have not yet started a lab that is part of our broker. To begin: "
+            throw new LabException("you haven't started a lab of the large broker yet. To begin: "
                 + OperatingSystem.labCommand() + " start 02");
         }
         var allGreen = true;
@@ -67,11 +67,11 @@ final class AllLabs {
     private boolean workTogether() throws IOException, InterruptedException {
         var mine = LearnerCode.of(repository, started);
         if (!mine.hasAny()) {
-            terminal.say("No step in Java is green yet, so there is no code of yours to run in a complete broker.");
+            terminal.say("No Java step is green yet, so there is none of your code to run in a complete broker.");
             return false;
         }
         mine.inWords().forEach(line -> terminal.say("%s", line));
-        terminal.say("Now all of this runs together: Kafka clients use three brokers with your code, "
+        terminal.say("Now let's run it all together: Kafka clients use three brokers with your code, "
             + "and one of them is killed ...");
         var whole = new WholeBroker(repository);
         var problems = whole.problemsWith(mine.classPath());
@@ -87,7 +87,7 @@ final class AllLabs {
 
     /** Replaces the code of one lab after the other by the finished code, until the brokers work. */
     private String likelyCause(WholeBroker whole) throws IOException, InterruptedException {
-        terminal.say("Looking for the cause: the same again, each time with the finished code of another lab ...");
+        terminal.say("Looking for the cause by swapping in the finished code, one lab at a time ...");
         for (var suspect : started) {
             var others = new ArrayList<>(started);
             others.remove(suspect);
@@ -97,7 +97,7 @@ final class AllLabs {
                     .formatted(suspect.folder());
             }
         }
-        return "No single lab is the cause. These are used: " + started.stream().map(CourseLab::folder)
+        return "No single lab is the cause. Labs in use: " + started.stream().map(CourseLab::folder)
             .collect(Collectors.joining(", "));
     }
 }

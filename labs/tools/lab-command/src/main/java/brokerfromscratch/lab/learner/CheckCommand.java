@@ -36,9 +36,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "check", description = {
-    "Checks your code in a lab. It shows the first failing check, a line for each step, and which requirements hold.",
+    "Checks your code for a lab. It shows the first failing check, one line per step, and which requirements are met.",
     "The exit code is 0 if all core steps are green and no moment has failed, 1 if not, 2 after a usage error,",
-    "and 3 if nothing was judged, for example because the computer is busy.",
+    "and 3 if there is no result, for example because the computer is busy.",
     "Examples: ./lab check 02, ./lab check 02 3, ./lab check 02 --all, ./lab check --mine"})
 public final class CheckCommand implements Callable<Integer> {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
@@ -55,23 +55,23 @@ public final class CheckCommand implements Callable<Integer> {
         + "Kafka clients use three brokers with it, and one of them is killed.")
     private boolean mine;
 
-    @Option(names = "--debug", description = "Wait for a debugger. There are no time limits then. "
-        + "Other users of this computer can reach its port, too, and run code as you.")
+    @Option(names = "--debug", description = "Wait for a debugger, and turn off the time limits. "
+        + "Other users of this computer can also connect to its port and run code as you.")
     private boolean debug;
 
     @Option(names = "--seed", paramLabel = "N",
-        description = "Repeat only this run of the checks that run with many seeds, and write its page even if it passes.")
+        description = "Run the randomized checks with this seed only, and write the run's page even if it passes.")
     private Long seed;
 
     @Option(names = "--command", paramLabel = "COMMAND", description = OutsideRun.HELP)
     private String command;
 
-    @Option(names = "--exam", description = "Lab 38: the examination. It kills, pauses and cuts off your nodes in random "
-        + "schedules, and judges what the clients were told. With --seed, it begins with that schedule.")
+    @Option(names = "--exam", description = "Lab 38: run the exam. It kills, pauses and cuts off your nodes in random "
+        + "schedules, and checks what the clients were told. With --seed, it starts with that schedule.")
     private boolean exam;
 
     @Option(names = "--schedule", paramLabel = "MOVES",
-        description = "With --exam: play only this schedule, for example kill-followers,pause-leader.")
+        description = "With --exam: run only this schedule, for example kill-followers,pause-leader.")
     private String schedule;
 
     @Option(names = RulesRun.OPTION, description = "Labs 31 to 38: run the quick tests of the lab, or of one step's tasks.")
@@ -125,7 +125,7 @@ public final class CheckCommand implements Callable<Integer> {
     private int examine(Repository repository, Terminal terminal) throws IOException, InterruptedException {
         var lab = Course.of(repository).labOrCurrent(typed, Progress.of(repository));
         if (!exam || !lab.lab().equals(ExamRun.LAB) || step != null || mine || seed != null && schedule != null) {
-            throw new WrongUse("the examination is `./lab check 38 --exam`. It can have --command, and --seed or --schedule");
+            throw new WrongUse("the exam is `./lab check 38 --exam`. You can add --command, and either --seed or --schedule");
         }
         var exitCode = new ExamRun(jobFor(lab).withSeed(seed), command, schedule).run(repository, lab.home(), terminal);
         if (exitCode == 0 && schedule == null && sources == null) {
@@ -140,7 +140,7 @@ public final class CheckCommand implements Callable<Integer> {
         var chosen = Course.of(repository).labOrCurrent(typed, Progress.of(repository));
         var hasMore = exam || mine || debug || all || seed != null || command != null || schedule != null;
         if (hasMore || !(chosen instanceof OwnBrokerLab lab)) {
-            throw new WrongUse("--rules is for labs 31 to 38, without another option: `./lab check 33 --rules`, or for one step "
+            throw new WrongUse("--rules is for labs 31 to 38, with no other options: `./lab check 33 --rules`, or for one step "
                 + "`./lab check 33 3 --rules`");
         }
         var job = jobFor(lab);
@@ -222,8 +222,8 @@ public final class CheckCommand implements Callable<Integer> {
 
             @Override
             public void waitsForDebugger(int port) {
-                terminal.say("Your code waits for a debugger at 127.0.0.1:%d.", port);
-                terminal.say("In the IDE: Attach to Process, or Remote JVM Debug with this port. There are no time limits now.");
+                terminal.say("Your code is waiting for a debugger at 127.0.0.1:%d.", port);
+                terminal.say("In your IDE, use Attach to Process, or Remote JVM Debug with this port. Time limits are off.");
             }
         };
     }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "hint", description = {
-    "Shows the next hint of a step: first a question, then the idea, then almost the code. Hints cost nothing.",
+    "Shows the next hint for a step: first a question, then the idea, then almost the code. Hints are free.",
     "Example: ./lab hint 02 3"})
 public final class HintCommand extends LearnerCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
@@ -22,7 +22,7 @@ public final class HintCommand extends LearnerCommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "STEP", description = "The step (default: the first open one).")
     private String typedStep;
 
-    @Option(names = "--all", description = "Show all hints of the step.")
+    @Option(names = "--all", description = "Show all hints for the step.")
     private boolean all;
 
     @Override
@@ -46,7 +46,7 @@ public final class HintCommand extends LearnerCommand {
         context.terminal().say("");
         context.terminal().say("%s", whatIsLeft(lab, step, hints.size() - upTo));
         if (TaskRoute.through(chosen, context).isPresent()) {
-            context.terminal().say("To go on with our answer: %s", LearnerContext.type("start --ours"));
+            context.terminal().say("To use our answer instead: %s", LearnerContext.type("start --ours"));
         } else if (chosen instanceof OwnBrokerLab) {
             context.terminal().say("The guided way builds this step line by line: %s", LearnerContext.type("book", lab.lab()));
         }

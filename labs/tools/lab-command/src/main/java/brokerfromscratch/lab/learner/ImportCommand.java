@@ -29,9 +29,9 @@ import picocli.CommandLine.Parameters;
  * make, so it needs neither Git nor the history, and an unpacked archive will do.
  */
 @Command(name = "import", description = {
-    "Takes over your files and your progress from an older clone. It only reads that folder.",
-    "What you have written here stays as it is. If a lab has a new edition, your old files are saved, and it starts again.",
-    "So to update, clone the new version and import the old one. Or use `git pull` in the old one, if it does not reject that.",
+    "Copies your files and progress from an older clone, without changing that clone.",
+    "Anything you've written here is kept. If a lab has a new edition, your old files are saved and the lab starts over.",
+    "To update, clone the new version and import the old one. Or run `git pull` in the old one, if Git allows it.",
     "Example: ./lab import ../old-clone"})
 public final class ImportCommand extends LearnerCommand {
     @Parameters(paramLabel = "OLD-FOLDER", description = "The folder of the older clone, or of an unpacked archive.")
@@ -69,7 +69,7 @@ public final class ImportCommand extends LearnerCommand {
             }
         }
         takeFinales(old, progress, context);
-        context.terminal().say("%sYour progress: %s", imported ? "" : "There is no file to copy. ", OperatingSystem.labCommand());
+        context.terminal().say("%sYour progress: %s", imported ? "" : "There is nothing to copy. ", OperatingSystem.labCommand());
         return 0;
     }
 
@@ -94,7 +94,7 @@ public final class ImportCommand extends LearnerCommand {
         folder = folder.toRealPath();
         var root = folder.endsWith("labs") && !Files.exists(folder.resolve("labs")) ? folder.getParent() : folder;
         if (root.equals(here.root().toRealPath())) {
-            throw new LabException(root + " is this clone. Name the older one");
+            throw new LabException(root + " is this clone. Give the path of the older one");
         }
         if (Course.of(new Repository(root)).layerLabs().stream().noneMatch(lab -> lab.exists() && lab.hasSolution())) {
             throw new LabException(root + " is not a clone of Broker from Scratch: it has no labs");
@@ -146,7 +146,7 @@ public final class ImportCommand extends LearnerCommand {
             sayNewEdition(lab, Optional.of(StarterFiles.save(from, old.changed, lab.aside(old.edition))), context);
         } else if (!isFree && !old.changed.isEmpty()) {
             var saved = StarterFiles.save(from, old.changed, lab.aside().resolve("imported"));
-            context.terminal().say("%s: your files here stay as they are. Those of the older clone are in %s", lab.folder(),
+            context.terminal().say("%s: your files here stay as they are. The older clone's files are in %s", lab.folder(),
                 context.repository().show(saved));
         }
         return isNew ? Sources.COPIED : isFree || old.changed.isEmpty() ? Sources.NOTHING_NEW : Sources.SAVED;

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "moment", description = {
     "Runs the moment at the end of a lab: an unmodified Kafka client uses a complete broker with your code.",
-    "It works from the first green step on: the finished code completes yours. Example: ./lab moment 02"})
+    "You can run it once a step is green: the finished code fills in the rest. Example: ./lab moment 02"})
 public final class MomentCommand extends LearnerCommand {
     private static final int CLUSTER_SECONDS = 1_800;
     private static final String WITH_MIRROR_MAKER = "WithMirrorMaker";
@@ -38,10 +38,10 @@ public final class MomentCommand extends LearnerCommand {
     @Option(names = "--cluster", description = "Lab 26: use the cluster that kubectl points to, in a namespace of its own.")
     private boolean cluster;
 
-    @Option(names = "--mirror-maker", description = "Lab 29: use Apache's MirrorMaker 2, which is downloaded at its first use.")
+    @Option(names = "--mirror-maker", description = "Lab 29: use Apache's MirrorMaker 2, which is downloaded on first use.")
     private boolean mirrorMaker;
 
-    @Option(names = "--finished", description = "Use the finished code of the lab, not yours. Your progress does not change.")
+    @Option(names = "--finished", description = "Use the lab's finished code instead of yours. Your progress does not change.")
     private boolean finished;
 
     @Override

@@ -13,8 +13,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "reset", description = {
-    "Restores the original files of a lab, or one of them. It first saves yours, and shows where.",
-    "Labs 31 to 38 share one project, so ./lab reset 31 begins all of them again.",
+    "Restores a lab's original files, or just one of them. It backs up yours first and tells you where.",
+    "Labs 31 to 38 share one project, so ./lab reset 31 restarts all of them.",
     "Example: ./lab reset 02, or ./lab reset 02 Segment.java"})
 public final class ResetCommand extends LearnerCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
@@ -43,8 +43,8 @@ public final class ResetCommand extends LearnerCommand {
             .map(CourseLab::lab).toList();
         var green = sharing.stream().filter(each -> context.progress().lab(each).hasResults()).toList();
         if (green.stream().anyMatch(each -> sharing.indexOf(each) < sharing.indexOf(lab.lab()))) {
-            throw new LabException(("nothing was reset, because that would empty the project of %s, and clear the green steps.%n"
-                + "To begin only this lab again, with our code of those before it: %s%nTo begin all of them again: %s")
+            throw new LabException(("nothing was reset, because that would empty the project of %s and clear the green steps.%n"
+                + "To restart only this lab, with our code for the earlier ones: %s%nTo restart all of them: %s")
                 .formatted(Course.inWords(green), LearnerContext.type("start", lab.lab(), "--ours"),
                     LearnerContext.type("reset", sharing.get(0))));
         }

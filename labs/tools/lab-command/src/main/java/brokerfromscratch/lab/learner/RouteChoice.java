@@ -43,7 +43,7 @@ public record RouteChoice(LearnerContext context) {
     }
 
     private void listPaces() {
-        context.terminal().say("You can build the small broker at three paces, and change at any time:");
+        context.terminal().say("You can build the small broker at three paces, and switch at any time:");
         for (var pace : Pace.values()) {
             context.terminal().say("%s %-21s%s: %s", context.progress().hasPace(pace) ? "->" : "  ",
                 LearnerContext.type("--pace", pace.word()), pace.title(), pace.meaning());
@@ -56,9 +56,9 @@ public record RouteChoice(LearnerContext context) {
             var labs = route.stops().stream().map(lab -> lab + Paragraph.NO_BREAK + context.course().lab(lab).name());
             entry(route.name(), chosen, labs.collect(Collectors.joining(", ")) + ". At the end, " + route.shows() + ".");
         }
-        entry(Course.NO_ROUTE, chosen, "Each lab, in the order of the book.");
-        context.terminal().say("A lab that is done counts on each route.");
-        context.terminal().say("The route scratch has three paces: %s", LearnerContext.type("--pace"));
+        entry(Course.NO_ROUTE, chosen, "Every lab, in the book's order.");
+        context.terminal().say("A finished lab counts on every route.");
+        context.terminal().say("The scratch route has three paces: %s", LearnerContext.type("--pace"));
     }
 
     private void entry(String name, String chosen, String text) {

@@ -12,8 +12,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "solution", description = {
-    "Shows the finished code of a step, to compare it with yours or to go on when the hints were not enough.",
-    "In labs 31 to 38, it shows all that the step changes in our broker, and where the complete program is.",
+    "Shows a step's finished code, so you can compare it with yours or move on when the hints aren't enough.",
+    "In labs 31 to 38, it shows everything the step changes in our broker, and where to find the complete program.",
     "Example: ./lab solution 02 3, ./lab solution 38 3 --take, or ./lab solution 31 1 --take Frames.java"})
 public final class SolutionCommand extends LearnerCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN", description = "The lab (default: the current one).")
@@ -23,7 +23,7 @@ public final class SolutionCommand extends LearnerCommand {
     private String typedStep;
 
     @Option(names = "--take", arity = "0..*", paramLabel = "FILE", description = "Labs 31 to 38: save a copy of your sources, "
-        + "and take our program as it is after the step, or only these files of it. Your progress stays.")
+        + "and take our program as it is after the step, or just the files you name. Your progress is kept.")
     private List<String> take;
 
     @Override
@@ -40,7 +40,7 @@ public final class SolutionCommand extends LearnerCommand {
         } else if (lab instanceof OwnBrokerLab own && typedStep != null) {
             new OwnBrokerStep(own, step.number(), context).takeAfter(take);
         } else {
-            throw new WrongUse("--take comes after one of the labs 31 to 38 and a step, as in "
+            throw new WrongUse("--take needs a lab from 31 to 38 and a step, as in "
                 + LearnerContext.type("solution 33 2 --take"));
         }
         return 0;

@@ -15,9 +15,9 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "start", description = {
     "Starts a lab: shows its goal, the file and the line to open, and the next command.",
-    "Without NN, it continues where you stopped. The other commands use this lab if you do not name one.",
+    "Without NN, it picks up where you left off. The other commands use this lab if you do not name one.",
     "With a step, it opens the lab there: the steps before it get the finished code, unless yours is green.",
-    "In labs 31 to 38, it brings your next task if you go task by task. Otherwise, only --ours, --tasks and --stub change files.",
+    "In labs 31 to 38, it adds your next task if you work task by task. Otherwise, only --ours, --tasks and --stub change files.",
     "Example: ./lab start 02, ./lab start 02 --step 3, ./lab start --tasks, or ./lab start 33 3 --tasks"})
 public final class StartCommand extends LearnerCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
@@ -31,16 +31,16 @@ public final class StartCommand extends LearnerCommand {
     private Integer stepOption;
 
     @Option(names = "--ours", description = "Labs 31 to 38: save a copy of your sources, and replace them with our program "
-        + "as it is before the step (default: step 1). Your progress stays.")
+        + "as it is before the step (default: step 1). Your progress is kept.")
     private boolean ours;
 
     @Option(names = "--tasks", description = "Labs 31 to 38: save a copy of your sources, and take our program as it is after "
-        + "the step, with a stub for each of its tasks. Your answers stay. With --ours, ours replace those that have never been "
-        + "green. Without a step, it also chooses the pace task by task.")
+        + "the step, with a stub for each of its tasks. Your answers are kept. With --ours, ours replace any that were never "
+        + "green. Without a step, it also sets your pace to task by task.")
     private boolean tasks;
 
     @Option(names = "--stub", paramLabel = "TASK", description = "Labs 31 to 38: save a copy of your sources, and put a stub in "
-        + "place of our answer to one task, such as originalOf. Everything else stays.")
+        + "place of our answer to one task, such as originalOf. Nothing else changes.")
     private String stub;
 
     @Override
@@ -57,7 +57,7 @@ public final class StartCommand extends LearnerCommand {
         }
         var chosen = step == null ? stepOption : step;
         if (tasks && (typed != null || chosen != null) && !(lab(context) instanceof OwnBrokerLab)) {
-            throw new WrongUse("--tasks is for the labs 31 to 38, as in " + LearnerContext.type("start 33 3 --tasks"));
+            throw new WrongUse("--tasks is for labs 31 to 38, as in " + LearnerContext.type("start 33 3 --tasks"));
         }
         if (tasks && chosen == null) {
             new RouteChoice(context).choose(Pace.TASKS);

@@ -39,8 +39,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "watch", description = {
     "Checks a lab now, and again whenever you save one of its files. Ctrl-C stops it.",
-    "One screen shows the next requirement. Its keys give hints, the step's text, the chapter, the report and the moment.",
-    "In labs 31 to 38, the quick tests of your step run first. If you go task by task, the key n brings the next task.",
+    "One screen shows the next requirement. Press a key for a hint, the step, the chapter, the report or the moment.",
+    "In labs 31 to 38, your step's quick tests run first. If you work task by task, press n to get the next task.",
     "Without a terminal, it prints each report instead. Example: ./lab watch 02"})
 public final class WatchCommand implements Callable<Integer> {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",

@@ -217,7 +217,7 @@ final class WatchState {
         var step = step().orElse(null);
         var hints = step == null ? List.<LabFile.Hint>of() : context.hints(lab, step);
         if (hints.isEmpty()) {
-            answer = "There is no hint for this. The chapter may help: press c.";
+            answer = "There's no hint for this one. Press c to see if the chapter helps.";
             return;
         }
         var shown = Math.min(hints.size(), context.progress().lab(lab.lab()).hintsShown(step.number()) + 1);
@@ -278,7 +278,7 @@ final class WatchState {
         var isFinished = context.progress().lab(lab.lab()).isFinished();
         nextLab = context.course().next(lab.lab(), context.progress()).filter(next -> isFinished).orElse(null);
         isOver = nextLab != null;
-        answer = isFinished ? "No lab is left on this route." : "This lab is not done. To begin another one: "
+        answer = isFinished ? "No lab is left on this route." : "This lab isn't done yet. To start another: "
             + LearnerContext.type("start", "NN");
     }
 

@@ -12,14 +12,14 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 @Command(name = "which", description = {
-    "Shows which classes and methods are yours when you use --mine, and why others are not. Shows which files you have changed.",
+    "Shows which of your classes and methods --mine uses, why it skips the others, and which files you have changed.",
     "Example: ./lab which"})
 public final class WhichCommand extends LearnerCommand {
     @Override
     int at(LearnerContext context) {
         LearnerCode.of(context.repository()).inWords().forEach(line -> context.terminal().say("%s", line));
         new ChangedLabs(context.repository()).all().forEach(lab ->
-            context.terminal().say("Lab %s was not checked as it is now, so --mine checks it first.", lab.lab()));
+            context.terminal().say("Lab %s has unchecked changes, so --mine checks it first.", lab.lab()));
         context.terminal().say("");
         context.course().layerLabs().stream().filter(lab -> lab.exists() && lab.hasSolution()).forEach(lab -> show(lab, context));
         return 0;

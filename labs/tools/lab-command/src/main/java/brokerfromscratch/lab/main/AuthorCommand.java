@@ -7,7 +7,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code lab author}: commands for authors of labs. */
 @Command(name = "author", synopsisSubcommandLabel = "COMMAND",
-    description = "For trainers and authors: packs the course, generates the learners' files, and proves the labs.",
+    description = "For trainers and authors: packs the course, generates the learners' files, and verifies the labs.",
     commandListHeading = "%nCommands:%n")
 final class AuthorCommand implements Runnable {
     @Spec

@@ -18,17 +18,17 @@ final class CommandGroups implements IHelpSectionRenderer {
     private static final String FIRST_TEN = """
 
         Before the first lab:
-          demo       Kills a broker under load, and shows that nothing is lost.
+          demo       Kills a broker under load and shows that nothing is lost.
           doctor     Checks that this computer has what the labs need.
 
-        An evening, for example with lab 02:
-          start      Opens the lab, and shows which file to edit: ./lab start 02
+        A typical evening, with lab 02 as the example:
+          start      Opens the lab and shows which file to edit: ./lab start 02
           book       Shows its chapter in your browser.
-          break      Runs the failure with which the chapter begins.
+          break      Runs the failure that opens the chapter.
           watch      Checks your code whenever you save.
           check      Checks it once.
-          hint       Helps when you are stuck, a little more each time.
-          solution   Shows our code of a step.
+          hint       Gives you a hint, and a bigger one each time you ask.
+          solution   Shows our code for a step.
           moment     Lets an unmodified Kafka client use your code.
 
         ./lab --help --all lists the other commands.

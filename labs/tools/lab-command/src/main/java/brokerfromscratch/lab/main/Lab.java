@@ -94,9 +94,9 @@ final class Lab implements Callable<Integer> {
 
     /** Commands that earlier versions had, and what to use instead. */
     private static final Map<String, String> REPLACED = Map.of(
-        "predict", "the questions about a lab are in its chapter, with their answers: %s book NN",
-        "skip", "you can do the labs in any order, so start the one that you want: %s start NN",
-        "replay", "to repeat a run with the seed that a failing check has printed: %s check NN --seed N");
+        "predict", "a lab's questions and answers are in its chapter: %s book NN",
+        "skip", "you can do the labs in any order, so just start the one you want: %s start NN",
+        "replay", "to repeat a run with the seed that a failing check printed: %s check NN --seed N");
 
     @Spec
     private CommandSpec spec;
@@ -104,14 +104,14 @@ final class Lab implements Callable<Integer> {
     @Option(names = {"-h", "--help"}, usageHelp = true, scope = CommandLine.ScopeType.INHERIT, description = "Show this help.")
     private boolean help;
 
-    @Option(names = "--all", description = "Show the whole course, with each lab.")
+    @Option(names = "--all", description = "Show every lab in the course.")
     private boolean wholeCourse;
 
     @Option(names = "--route", paramLabel = "NAME", arity = "0..1", description = "List the routes, or choose one.")
     private String route;
 
     @Option(names = "--pace", paramLabel = "PACE", arity = "0..1",
-        description = "List the paces of the route scratch, or choose one: tasks, lines or design.")
+        description = "List the small broker's paces, or choose one: tasks, lines or design.")
     private String pace;
 
     /** Programs read some of the output, so numbers must have the same digits in each locale. */
@@ -175,7 +175,7 @@ final class Lab implements Callable<Integer> {
     @Override
     public Integer call() {
         if (pace != null && route != null && !route.equals("scratch")) {
-            throw new WrongUse("only the route scratch has paces");
+            throw new WrongUse("only the scratch route has paces");
         } else if (pace != null) {
             new RouteChoice(LearnerContext.ofThisCommand()).choosePace(pace);
             return 0;

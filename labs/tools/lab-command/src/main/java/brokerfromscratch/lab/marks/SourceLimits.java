@@ -75,7 +75,7 @@ public final class SourceLimits {
         return sizes.entrySet().stream().max(Map.Entry.comparingByValue()).map(largest -> {
             if (kb(largest.getValue()) > FILE_KB) {
                 return new Excess(largest.getKey(), 0,
-                    "this file has " + kb(largest.getValue()) + " kB, but lab accepts at most " + FILE_KB + " kB per source");
+                    "this file is " + kb(largest.getValue()) + " kB, but lab accepts at most " + FILE_KB + " kB per source");
             }
             return totalKb <= TOTAL_KB ? null : new Excess(largest.getKey(), 0,
                 "this is the largest of " + totalKb + " kB of sources, but lab accepts at most " + TOTAL_KB + " kB in all");

@@ -33,8 +33,8 @@ final class BookBuild {
         if (stamp.isCurrent()) {
             return;
         }
-        terminal.say(Files.exists(reading.frontPage(repository)) ? "A page has changed, so Maven builds the %s again."
-            : "Maven builds the %s for the first time, and downloads the libraries for that.", reading.title());
+        terminal.say(Files.exists(reading.frontPage(repository)) ? "A page has changed, so Maven is rebuilding the %s."
+            : "Maven is building the %s for the first time and downloading what it needs.", reading.title());
         var began = System.nanoTime();
         try {
             build(new Maven(repository.root(), name), reading);

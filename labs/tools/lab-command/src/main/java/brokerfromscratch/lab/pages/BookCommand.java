@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "book", description = {
     "Shows the book in your browser. With NN, it opens the chapter of that lab.",
-    "It is built again if a page has changed. Only this machine can open it, and it needs no network.",
+    "It is rebuilt if a page has changed. Only this machine can open it, and it needs no network.",
     "With --all, it is also built as two PDFs, and with --epub for an e-book reader."})
 public final class BookCommand extends ReadCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "NN",
@@ -25,7 +25,7 @@ public final class BookCommand extends ReadCommand implements Callable<Integer> 
     @Option(names = "--epub", description = "Build the EPUB, too, and show where it is.")
     private boolean epub;
 
-    @Option(names = "--mine", description = "In the playground's brokers, use your code of all steps that are green.")
+    @Option(names = "--mine", description = "In the playground's brokers, use your code for the green steps.")
     private boolean mine;
 
     @Override

@@ -41,7 +41,7 @@ record PlaygroundHandler(PlaygroundProcess playground) implements HttpHandler {
         } catch (LabException e) {
             respond(exchange, 500, e.getMessage());
         } catch (IOException | UncheckedIOException e) {
-            respond(exchange, 500, "The process of the brokers cannot be used: " + e.getMessage());
+            respond(exchange, 500, "The brokers' process cannot be used: " + e.getMessage());
         }
     }
 

@@ -56,7 +56,7 @@ final class PlaygroundProcess implements AutoCloseable {
             return PlaygroundRunner.decoded(reply.substring(ANSWER.length()));
         }
         close();
-        throw new LabException(reply.isEmpty() ? "The process of the brokers ended during this move."
+        throw new LabException(reply.isEmpty() ? "The brokers' process exited during this move."
             : PlaygroundRunner.decoded(reply.substring(FAILURE.length())));
     }
 

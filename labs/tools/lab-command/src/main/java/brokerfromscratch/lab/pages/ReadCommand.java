@@ -78,7 +78,7 @@ abstract class ReadCommand {
                 : PageServer.at(port, folder, playground)) {
             var url = server.url() + (page.equals("index.html") ? "" : page);
             terminal.say("Open in a browser: %s", url);
-            terminal.say("Ctrl-C ends this.");
+            terminal.say("Press Ctrl-C to stop.");
             if (!noBrowser && terminal.isInteractive()) {
                 DesktopBrowser.open(url);
             }

@@ -34,7 +34,7 @@ record ExamResult(String verdict, List<String> lines, Optional<Picture> picture)
             return without(switch (exitCode) {
                 case 1 -> "My broker has not passed it.";
                 case NotJudged.EXIT_CODE -> "It was not judged, because the computer was busy.";
-                default -> "It was stopped before its end.";
+                default -> "It was stopped before it finished.";
             });
         }
         var printed = folder.resolve("result.txt");
@@ -43,7 +43,7 @@ record ExamResult(String verdict, List<String> lines, Optional<Picture> picture)
         var svg = folder.resolve("recording.svg");
         return new ExamResult(isComplete ? "\u2713 My broker has passed it." : "My broker has passed the part that was judged.",
             lines, !Files.exists(svg) ? Optional.empty()
-                : Optional.of(new Picture("One schedule of the examination", Files.readString(svg), List.of())));
+                : Optional.of(new Picture("One schedule from the exam", Files.readString(svg), List.of())));
     }
 
     private static ExamResult without(String verdict) {

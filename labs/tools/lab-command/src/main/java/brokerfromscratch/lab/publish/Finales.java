@@ -57,7 +57,7 @@ final class Finales {
 
     private String place(Route own) {
         var open = own.open(context.progress());
-        var end = own.isFromScratch() ? "examination" : "finale";
+        var end = own.isFromScratch() ? "exam" : "finale";
         if (context.progress().isFinalePassed(own)) {
             return "I have finished %s: %s, and its %s.".formatted(own.title(), Course.inWords(own.labs()), end);
         }
@@ -72,7 +72,7 @@ final class Finales {
         for (var repair : passed.repairs()) {
             page.paragraph("### %s", escaped(repair.title()));
             page.paragraph("I repaired this %s incident on %s, %s. %s", escaped(repair.level()), escaped(repair.date()),
-                escaped(repair.effort()), repair.price().isEmpty() ? "Nothing was lost." : "That had a price:");
+                escaped(repair.effort()), repair.price().isEmpty() ? "Nothing was lost." : "It came at a cost:");
             if (!repair.price().isEmpty()) {
                 list(repair.price().stream().map(cost -> "- " + escaped(cost)).toList(), page);
             }
@@ -100,7 +100,7 @@ final class Finales {
         page.paragraph("## The finale%s", ended.isEmpty() ? ", tried before the end of its route" : " of " + ended);
         finale.summary().forEach(summary -> page.paragraph("%s", mine(summary)));
         var changed = finale.sources().keySet().stream().filter(lab -> !finale.sources().get(lab).equals(sources.get(lab)));
-        page.paragraph("It ran on %s with my code of %s; all other code is the course's. %s Times count from the kill.",
+        page.paragraph("It ran on %s with my code for %s; all other code is the course's. %s Times count from the kill.",
             finale.date(), Course.inWords(finale.sources().keySet()), sameSources(changed.toList()));
         for (var part : finale.story()) {
             page.paragraph("### %s", mine(part.title()));
@@ -109,7 +109,7 @@ final class Finales {
     }
 
     private static String sameSources(Collection<String> changed) {
-        return changed.isEmpty() ? "This folder has exactly those sources."
+        return changed.isEmpty() ? "This folder contains exactly those sources."
             : "This folder does not have the sources of %s as they were then.".formatted(Course.inWords(changed));
     }
 

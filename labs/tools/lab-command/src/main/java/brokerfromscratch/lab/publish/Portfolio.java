@@ -205,7 +205,7 @@ public final class Portfolio {
         }
         folder.finish(page.title(), readme, sections.stream().map(section -> section.report().lab().lab()).toList());
         sections.forEach(section -> warnOfNames(section.work()));
-        address.ifPresent(known -> context.terminal().say("The page links to the course where you cloned it: %s", known));
+        address.ifPresent(known -> context.terminal().say("The page links to the address you cloned the course from: %s", known));
         if (!sections.stream().allMatch(section -> section.work().isOwnBroker())) {
             finales.missing().ifPresent(end -> context.terminal()
                 .say("To begin the page with the finale, run %s, and publish again.", LearnerContext.type(end)));

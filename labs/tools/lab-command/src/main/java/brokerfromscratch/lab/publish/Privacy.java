@@ -55,7 +55,7 @@ final class Privacy {
 
     /** Returns a warning if a file has a path or a name in a line that its original lacks. */
     Optional<String> warning(String name, byte[] content, String original) {
-        var warning = "Your " + name + " seems to have a name or path of this computer";
+        var warning = "Your " + name + " seems to contain a name or path from this computer";
         var text = EditorText.decoded(content);
         var inUtf8 = new String(content, UTF_8);
         if (BINARY.matcher(text).find() || !isIn(text) && isIn(inUtf8)) {          // no line to show

@@ -85,7 +85,7 @@ final class PublishedFolder {
         }
         if (!changed.isEmpty()) {
             throw new LabException(("nothing was written, because it would replace what you have changed in %s:%n  %s%n"
-                + "Copy a change of your code into the lab, and move other changes away: out of the folder, or out of the marks.")
+                + "Copy any code changes into the lab, and move other changes out of the folder or outside the marks.")
                 .formatted(root, String.join(System.lineSeparator() + "  ", changed)));
         }
     }

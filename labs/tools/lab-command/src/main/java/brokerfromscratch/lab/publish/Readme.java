@@ -114,7 +114,7 @@ final class Readme {
         var lab = section.work().lab();
         page.paragraph("## %s", escaped(heading(section)));
         if (section.work().isOwnBroker()) {
-            page.paragraph("A program of its own, on the JDK and kafka-clients. The checks start it, and judge it from "
+            page.paragraph("A standalone program, built on the JDK and kafka-clients. The checks start it and test it from "
                 + "outside. %s", String.join(" ", section.origin().ofProject(course)));
         } else {
             page.paragraph("The subject: %s. [The sources](%s/%s) are for edition %d of this lab.",
@@ -146,7 +146,7 @@ final class Readme {
     }
 
     private void exam(ExamResult exam) {
-        page.paragraph("**The examination** plays random failures on three nodes while clients write and read. %s",
+        page.paragraph("**The exam** injects random failures into three nodes while clients write and read. %s",
             exam.verdict());
         printed(exam.lines());
     }
@@ -207,7 +207,7 @@ final class Readme {
         page.paragraph("### Build and run it");
         page.paragraph("You need a JDK, 17 or newer, and Maven.");
         page.paragraph("```\nmvn -q package\njava -jar target/my-broker.jar config/one.properties\n```");
-        page.paragraph("That file has the address for clients.%s", lab.compareTo("36") < 0 ? ""
+        page.paragraph("That file sets the address that clients connect to.%s", lab.compareTo("36") < 0 ? ""
             : " For a cluster, start it three times, with `config/node-1.properties` and its two siblings."
                 + " The `deploy` folder has a Dockerfile and a manifest for three nodes on Kubernetes.");
     }

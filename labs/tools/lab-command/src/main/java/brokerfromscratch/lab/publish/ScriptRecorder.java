@@ -88,7 +88,7 @@ final class ScriptRecorder {
         var out = Folders.empty(work.resolve("out"));
         var command = ChildProcess.java(ChildProcess.joined(classPath), List.of("-Dorg.slf4j.simpleLogger.defaultLogLevel=off"),
             MAIN, List.of(script, out.toString()));
-        if (ChildProcess.run(command, LIMIT_SECONDS, "it did not end in time") != 0) {
+        if (ChildProcess.run(command, LIMIT_SECONDS, "it did not finish in time") != 0) {
             throw new LabException("your code does not do what the book's script says:%n%s".formatted(
                 Files.readString(out.resolve("output.txt")).lines().dropWhile(line -> !line.startsWith("Exception in")).limit(3)
                     .map("    "::concat).collect(Collectors.joining(System.lineSeparator()))));

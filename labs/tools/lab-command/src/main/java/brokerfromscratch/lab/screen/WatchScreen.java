@@ -120,7 +120,7 @@ public final class WatchScreen {
 
     private void wins() {
         if (standing.isFirstWin()) {
-            banner("Your code works: its first requirement holds!");
+            banner("Your code works: it meets the first requirement!");
         }
         var steps = standing.newSteps();
         var green = new ArrayList<>(steps.stream().map(step -> "Step %d is green: %s".formatted(step.number(), step.title()))
@@ -145,7 +145,7 @@ public final class WatchScreen {
             .forEach(step -> add(Tone.GOOD, "%s Step %d is green: %s\n".formatted(window.tick(), step.number(), step.title())));
         add(Tone.STRONG, afterwards + "\n");
         standing.step().ifPresent(step -> add(Tone.PLAIN,
-            "For another evening, there is step %d: %s. Press s to read it.\n".formatted(step.number(), step.title())));
+            "For another evening, try step %d: %s. Press s to read it.\n".formatted(step.number(), step.title())));
         if (report.checks().stream().anyMatch(check -> check.isReview() && check.status() == Status.FAILED)) {
             add(Tone.PLAIN, "The code review has a remark. Press r to read it.");
         }
@@ -173,7 +173,7 @@ public final class WatchScreen {
             add(Tone.PLAIN, "  to write   " + check.message());
             add(Tone.PLAIN, "  open       " + check.where().stream().findFirst()
                 .or(() -> standing.step().map(LabFile.Step::file)).orElse("") + "\n");
-            add(Tone.PLAIN, "Press s to read the step, or c for the chapter that leads to it.\n");
+            add(Tone.PLAIN, "Press s to read the step, or c for the background in the chapter.\n");
             printed(check);
         } else {
             add(Tone.BAD, "Failing check:  " + check.name()

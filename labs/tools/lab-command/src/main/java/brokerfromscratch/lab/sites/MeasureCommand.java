@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 /** Prints the table of mini-broker/SITES.md, which also describes the method. */
 @Command(name = "measure", description = {
     "Measures what a write costs and what a lost site costs: for one cluster over three sites, active/passive and active/active.",
-    "It starts its own brokers, and takes some minutes. mini-broker/SITES.md explains the columns."})
+    "It starts its own brokers, and takes a few minutes. mini-broker/SITES.md explains the columns."})
 final class MeasureCommand implements Callable<Integer> {
     private static final int LONGEST_ROUND_TRIP_MS = 300;          // around the earth
     private static final String ROW = "%-15s %10s %9s   %-17s %-17s %s";
@@ -31,7 +31,7 @@ final class MeasureCommand implements Callable<Integer> {
     private List<Integer> roundTripsMs;
 
     @Option(names = "--trials", paramLabel = "N", defaultValue = "3",
-        description = "How often a site is killed for each row (default: ${DEFAULT-VALUE}).")
+        description = "How many times to kill a site for each row (default: ${DEFAULT-VALUE}).")
     private int trials;
 
     @Override

@@ -36,7 +36,7 @@ public final class SiteCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         var order = String.join(" ", words);
         if (!SiteOrders.KNOWN.matcher(order).matches()) {
-            throw new WrongUse("'" + order + "' is not a known subcommand. There are: " + SiteOrders.EXAMPLES);
+            throw new WrongUse("'" + order + "' is not a known subcommand. Choose from: " + SiteOrders.EXAMPLES);
         }
         var repository = Repository.ofThisCommand();
         var folder = data != null ? data : SitesRun.usualFolder(repository);

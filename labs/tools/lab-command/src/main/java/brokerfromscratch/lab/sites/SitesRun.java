@@ -53,7 +53,7 @@ public record SitesRun(Repository repository, Path folder, Terminal terminal) {
     private void explain() {
         var site = OperatingSystem.labCommand() + " site"
             + (folder.equals(usualFolder(repository)) ? "" : " --data " + OperatingSystem.typed(repository.show(folder)));
-        terminal.say("The topic readings of east appears in west as east.readings, and the other way round.");
+        terminal.say("East's topic readings appears in west as east.readings, and the other way round.");
         terminal.say("Ctrl-C stops everything. In another terminal, try: %s cut", site);
         terminal.say("All subcommands: %s", SiteOrders.EXAMPLES);
     }

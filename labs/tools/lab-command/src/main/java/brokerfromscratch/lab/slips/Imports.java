@@ -30,7 +30,7 @@ final class Imports {
                 .map(line -> new Finding(piece, source.name(), "this import is missing", null, our));
         }
         var your = source.at(yours.start());
-        var remark = ours.isEmpty() ? "the book means another " + name : "";
+        var remark = ours.isEmpty() ? "the book uses a different " + name : "";
         var isRight = ours.map(line -> line.endsWith(" " + yours.group(1)))
             .orElse(yours.group(1).matches("(ownbroker|java\\.lang)\\.\\w+;"));
         return isRight ? Optional.empty() : Optional.of(new Finding(piece, your.place(), remark, your, our));

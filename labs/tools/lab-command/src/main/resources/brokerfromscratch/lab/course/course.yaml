@@ -8,7 +8,7 @@ routes:
   end: demo --mine --brokers 3
   shows: three brokers run your code of all six labs, and the controller is killed
 - name: applications
-  title: the route for applications
+  title: the applications route
   labs: ["10", "12", "23", "41", "40", "07"]
   earlierLabs: ["07", "10", "12", "20", "23", "40"]
   end: demo --mine --brokers 3
@@ -17,7 +17,7 @@ routes:
     - {command: book take-it-to-work, purpose: a project of your own}
     - {command: book streams-in-production, purpose: Streams in production}
 - name: operations
-  title: the route for operations
+  title: the operations route
   labs: ["13", "15", "17", "26", "27", "28"]
   chapters: {"26": "19"}
   end: incident night
@@ -27,7 +27,7 @@ routes:
   title: the route from scratch
   labs: ["31", "32", "33", "34", "35", "36", "37", "38"]
   end: check 38 --exam
-  shows: the examination kills, pauses and cuts off the nodes of your small broker
+  shows: the exam kills, pauses and cuts off the nodes of your small broker
   then:
     - {command: book own-broker-on-kubernetes, purpose: a real deployment}
     - {command: start 02, purpose: "Kafka's design in labs 02, 13 and 15"}

@@ -96,7 +96,7 @@ class CheckEngineTest {
 
         assertThat(report.check("CountCheck.zero").orElseThrow().passed()).isTrue();
         assertThat(report.check("CountCheck.many").orElseThrow().suspicion().lines()).containsExactly("from one on",
-            "A likely cause: the static field `calls` keeps its content when the next check begins (Tally.java:5)");
+            "A likely cause: the static field `calls` keeps its value from one check to the next (Tally.java:5)");
     }
 
     @Test
@@ -238,7 +238,7 @@ class CheckEngineTest {
             assertThat(engine.check(lab.job()).problem().lines().get(1)).contains("byte order mark");
         }
         writeTally(text.replace("count", "c\u00f6unt").getBytes(ISO_8859_1));
-        assertThat(engine.check(lab.job()).problem().lines()).anyMatch(line -> line.contains("not in UTF-8"));
+        assertThat(engine.check(lab.job()).problem().lines()).anyMatch(line -> line.contains("isn't valid UTF-8"));
 
         writeTally(new byte[0]);
         assertThat(engine.check(lab.job()).problem().lines().get(0)).endsWith("Tally.java is empty");

@@ -67,7 +67,7 @@ class ReportTextTest {
         var lines = lines(false, check(1, "one", Status.FAILED, ""), random);
         assertThat(lines.get(0)).startsWith("Step 1  counts one");
         assertThat(lines).containsSubsequence("  One too many?",
-            "Random calls of step 1 fail, too. They also test the requirements that look done.", "  " + pasted);
+            "Random calls of step 1 fail, too. They also test requirements that seem to be met.", "  " + pasted);
         assertThat(lines(false, check(1, "one", Status.PASSED, ""), random).get(0)).startsWith("Step 1  counts randomCalls");
     }
 
@@ -202,7 +202,7 @@ class ReportTextTest {
         var loop = check(2, "two", Status.FAILED, "").ended(Status.FAILED, CheckResult.TOOK_TOO_LONG + " 10 s: in Tally.java:5");
 
         assertThat(lines(false, check(1, "one", Status.FAILED, ""), loop, check(2, "three", Status.NOT_RUN, "")))
-            .endsWith("  Checks that were not run: 1, because one of step 2 took too long",
+            .endsWith("  Checks that were not run: 1, because a check in step 2 took too long",
                 "    counts two: it had not finished after 10 s: in Tally.java:5");
     }
 

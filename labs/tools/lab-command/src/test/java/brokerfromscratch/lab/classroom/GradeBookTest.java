@@ -73,8 +73,9 @@ class GradeBookTest {
         var same = new Grade.Copies(List.of(), Map.of("Step1.java", "hash"));
         var term = run(grade("02-a", "<Student A>", 1, "week", same), grade("02-a", "Student B", 2, "week", same));
 
-        assertThat(term.rows().get(0).notes()).isEqualTo("Beyond starter and hints, the same code as Student B: Step1.java.");
-        assertThat(out.resolve("totals.csv")).content().contains("02-a: Beyond starter and hints, the same code as Student B");
+        assertThat(term.rows().get(0).notes()).isEqualTo("Apart from starter and hints, the same code as Student B: Step1.java.");
+        assertThat(out.resolve("totals.csv")).content()
+            .contains("02-a: Apart from starter and hints, the same code as Student B");
         assertThat(out.resolve("grades.html")).content().contains("<td>1 <mark>same code</mark>").doesNotContain("<Student");
         assertThat(out.resolve("feedback/feedback-Student-A.html")).content()
             .contains("&lt;Student A&gt;", "1 of 5", "what failed").doesNotContain("Student B", "2 of 5", "same code");

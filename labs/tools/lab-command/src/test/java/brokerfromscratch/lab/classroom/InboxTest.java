@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("A folder of submissions")
 class InboxTest {
     @Test
-    @DisplayName("never includes the clone that grades, even behind a symbolic link")
+    @DisplayName("never includes you are grading with, even behind a symbolic link")
     @EnabledOnOs(value = {OS.LINUX, OS.MAC}, disabledReason = "on Windows, creating a link needs a privilege")
     void behindLink(@TempDir Path folder) throws IOException {
         var course = new Repository(Files.createDirectories(folder.resolve("private/course")));
@@ -25,6 +25,6 @@ class InboxTest {
         var submission = Files.createFile(linked.resolve("02.zip"));
 
         assertThat(Inbox.of(linked, course).sent(List.of(course.root()))).containsExactly(submission);
-        assertThatThrownBy(() -> Inbox.of(linked.resolve("course"), course)).hasMessageContaining("the clone that grades");
+        assertThatThrownBy(() -> Inbox.of(linked.resolve("course"), course)).hasMessageContaining("you are grading with");
     }
 }

@@ -74,7 +74,7 @@ class PairTest {
     void anonymous() {
         var term = new Term(List.of(sent("Participant_1_assignsubmission_file", "Student A & Student B", 3)), ROSTER);
 
-        assertThat(notes(term, "Participant_1")).contains("file of a pair").doesNotContain("Student");
+        assertThat(notes(term, "Participant_1")).contains("file is from a pair").doesNotContain("Student");
     }
 
     private static Stream<String> withPoints(Term term) {

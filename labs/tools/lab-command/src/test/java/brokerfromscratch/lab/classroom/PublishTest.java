@@ -98,7 +98,7 @@ class PublishTest {
 
         publish();
 
-        assertThat(said.toString()).contains("notes.txt seems to have a name or path", "cluster.yaml is left out");
+        assertThat(said.toString()).contains("notes.txt seems to contain a name or path", "cluster.yaml is left out");
         assertThat(folder.resolve("shown/labs/02-segments/notes.txt")).exists();
         assertThat(folder.resolve("shown/labs/02-segments/cluster.yaml")).doesNotExist();
 

@@ -74,7 +74,7 @@ class RosterTest {
     @Test
     @DisplayName("is rejected with the reason if it has no header or no names, or is not CSV")
     void rejected() {
-        assertThatThrownBy(() -> read("Student A\nStudent B\n", "UTF-8")).hasMessageContaining("no header with a column Name");
+        assertThatThrownBy(() -> read("Student A\nStudent B\n", "UTF-8")).hasMessageContaining("no header with a Name column");
         assertThatThrownBy(() -> read("Name\n\n", "UTF-8")).hasMessageContaining("no names");
         assertThatThrownBy(() -> read("PK\3\4\0\0", "UTF-8")).hasMessageContaining("save the roster as CSV");
     }

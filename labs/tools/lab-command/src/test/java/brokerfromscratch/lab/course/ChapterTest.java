@@ -48,7 +48,7 @@ class ChapterTest {
         var answer = "Think of an event that always submits another one.";
 
         assertThat(String.join(" ", Chapter.withoutAnswers(lab).lines())).doesNotContain(answer)
-            .containsSubsequence("Why not run an event in the turn", "key c in", "lab watch 00", "Step 2: Run what is due");
+            .containsSubsequence("Why not run an event in the turn", "press c in", "lab watch 00", "Step 2: Run what is due");
         assertThat(String.join(" ", Chapter.of(lab).lines())).contains(answer);
     }
 

@@ -80,8 +80,8 @@ class FinaleTest {
         saveAsGreen(List.of("20"));
         acceptDuplicates();
 
-        assertThat(finale(1)).contains("Step 1 is no longer green", "the finale does not begin");
-        assertThat(finale(1)).contains("the finale does not begin").doesNotContain("Checking");
+        assertThat(finale(1)).contains("Step 1 is no longer green", "the finale can't start");
+        assertThat(finale(1)).contains("the finale can't start").doesNotContain("Checking");
     }
 
     private void acceptDuplicates() throws IOException {

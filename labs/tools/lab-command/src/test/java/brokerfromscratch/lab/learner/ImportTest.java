@@ -47,7 +47,7 @@ class ImportTest {
         assertThat(here.lab().aside()).isDirectoryRecursivelyContaining("glob:**/2026-01-01-120000/**/Segment.java");
 
         var after = files(here);
-        assertThat(importOld()).contains("There is no file to copy");
+        assertThat(importOld()).contains("There is nothing to copy");
         assertThat(files(here)).isEqualTo(after);
         assertThat(files(old)).isEqualTo(before);
     }
@@ -65,7 +65,7 @@ class ImportTest {
         assertThat(here.lab().programs().resolve("MyTest.java")).hasContent("class MyTest {}");
         assertThat(here.lab().home().resolve("sketch.png")).hasSameBinaryContentAs(picture);
         assertThat(here.lab().home().resolve("target")).doesNotExist();
-        assertThat(importOld()).contains("There is no file to copy");
+        assertThat(importOld()).contains("There is nothing to copy");
     }
 
     @Test

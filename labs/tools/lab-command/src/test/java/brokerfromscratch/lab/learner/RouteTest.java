@@ -120,7 +120,7 @@ class RouteTest {
     @DisplayName("that was chosen skips what is done, and continues after a lab beside it")
     void chosen() {
         learner.progress().routeChosen("operations");
-        assertThat(learner.firstScreen()).contains("the route for operations", "To begin, run", "lab start 13");
+        assertThat(learner.firstScreen()).contains("the operations route", "To begin, run", "lab start 13");
 
         finish("13", "15", "14");
         assertThat(course.next("14", learner.progress())).contains("17");
@@ -160,7 +160,7 @@ class RouteTest {
             {"route": "operations", "finales": ["operations"]}""");
         finish("13", "15", "17", "26", "27", "28");
 
-        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("You have finished the route for operations")
+        assertThat(learner.firstScreen()).containsIgnoringWhitespaces("You have finished the operations route")
             .doesNotContain("->");
     }
 

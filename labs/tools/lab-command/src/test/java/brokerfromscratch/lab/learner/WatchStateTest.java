@@ -54,7 +54,7 @@ class WatchStateTest {
     @DisplayName("n leads to the next lab when this one is done")
     void next() throws IOException {
         course.addLab("06", "fetch");
-        assertThat(press('n')).contains("This lab is not done");
+        assertThat(press('n')).contains("This lab isn't done");
         assertThat(state.nextLab()).isEmpty();
 
         course.finish();

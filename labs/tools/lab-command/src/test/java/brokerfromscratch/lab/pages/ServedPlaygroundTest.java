@@ -89,7 +89,7 @@ class ServedPlaygroundTest {
             assertThat(post(request).body()).startsWith("This move ended with java.lang.IllegalStateException: no leader")
                 .containsPattern("In your code: ServedPlaygroundTest.java, line \\d+");
         }
-        assertThat(post("exit").body()).isEqualTo("The process of the brokers ended during this move.");
+        assertThat(post("exit").body()).isEqualTo("The brokers' process exited during this move.");
         assertThat(post("kill").body()).isEqualTo("1 kill");
     }
 

@@ -33,9 +33,9 @@ class FinalesTest {
         playNight();
         playDemo();
 
-        assertThat(page(SOURCES)).containsSubsequence("I have finished the route for operations", "## A night on call",
+        assertThat(page(SOURCES)).containsSubsequence("I have finished the operations route", "## A night on call",
             "### Silence after the audit", "with no hint. Nothing was lost.", "AcksAll (lab 13); Authorizer (lab 27)",
-            "at attempt 2. That had a price:", "- 200 readings of \\<ships\\> are gone.", "only the course's code",
+            "at attempt 2. It came at a cost:", "- 200 readings of \\<ships\\> are gone.", "only the course's code",
             "exactly those sources", "My work in labs 26 and 28 did not take part", "## The finale, tried before");
         assertThat(page(Map.of("13", "changed", "27", "b"))).contains("does not have the sources of lab 13 as they were then");
         assertThat(finales().missing()).isEmpty();
@@ -58,7 +58,7 @@ class FinalesTest {
         playDemo();
 
         assertThat(finales().missing()).contains("incident night");
-        assertThat(page(SOURCES)).startsWith("I am on the route for operations, with labs 15, 17, 26 and 28 and its finale");
+        assertThat(page(SOURCES)).startsWith("I am on the operations route, with labs 15, 17, 26 and 28 and its finale");
     }
 
     @Test
@@ -79,7 +79,7 @@ class FinalesTest {
         playDemo();
 
         assertThat(page(Map.of("38", "a")))
-            .containsSubsequence("I have finished the route from scratch", "its examination", "## The finale, tried before");
+            .containsSubsequence("I have finished the route from scratch", "its exam.", "## The finale, tried before");
     }
 
     private void progress(String route, String finished, String finale) throws IOException {

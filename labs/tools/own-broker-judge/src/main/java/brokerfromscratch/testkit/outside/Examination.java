@@ -82,7 +82,7 @@ final class Examination {
 
     /** Plays the schedules of this seed and of the next ones. Returns the exit code. */
     int random(long seed) {
-        say("The examination: %d random schedules of %s, from seed %d on. It takes several minutes.", SCHEDULES,
+        say("The exam: %d random schedules of %s, from seed %d on. It takes several minutes.", SCHEDULES,
             count(Move.schedule(seed)), seed);
         for (var each : LongStream.range(0, SCHEDULES).map(i -> seed + i).toArray()) {
             var result = play("seed " + each, Move.schedule(each));
@@ -113,7 +113,7 @@ final class Examination {
                 return saved(conclude(result, null));
             }
         }
-        say("%nThis schedule passes now. The whole examination: %s", command);
+        say("%nThis schedule passes now. The whole exam: %s", command);
         tellOfCuts();
         return saved(PASSED);
     }
@@ -197,7 +197,7 @@ final class Examination {
 
     private void tellOfFolder() {
         var here = Path.of("").toAbsolutePath();
-        say("Each node's output.txt, settings and data stay here until the next examination:%n  %s",
+        say("Each node's output.txt, settings and data stay here until the next exam:%n  %s",
             shortest.folder().startsWith(here) ? here.relativize(shortest.folder()) : shortest.folder());
     }
 
