@@ -49,7 +49,7 @@ record LabStart(CourseLab lab, LearnerContext context) {
         if (chapter.leadsUpTo(section)) {
             terminal.say("  read    the background for this step first: press c in %s", LearnerContext.type("watch", lab.lab()));
         }
-        terminal.say("  IDE     open the folder labs as your project, not the one above it");
+        terminal.say("  IDE     open the labs folder as your project, not the one above it");
         terminal.say("  open    %s", place.apply(step));
         terminal.say("  then    %s   checks your code whenever you save", LearnerContext.type("watch", lab.lab()));
         terminal.say("  stuck?  %s", LearnerContext.type("hint", lab.lab(), step.number()));

@@ -139,7 +139,7 @@ record TaskStartText(TaskStart start, ReaderProject before, Result result) {
         var lab = start.lab();
         if (!tasks.isEmpty()) {
             if (start.tasks().allMatch(tasks::contains)) {
-                say("  IDE     open the folder labs as your project, not the one above it");
+                say("  IDE     open the labs folder as your project, not the one above it");
             }
             say("  test    %s, or %s whenever you save", LearnerContext.type("check", lab.lab(), start.step(), RulesRun.OPTION),
                 LearnerContext.type("watch"));

@@ -30,7 +30,6 @@ final class CommandGroups implements IHelpSectionRenderer {
           hint       Gives you a hint, and a bigger one each time you ask.
           solution   Shows our code for a step.
           moment     Lets an unmodified Kafka client use your code.
-
         ./lab --help --all lists the other commands.
         """;
 

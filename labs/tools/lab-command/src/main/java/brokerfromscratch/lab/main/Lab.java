@@ -111,7 +111,7 @@ final class Lab implements Callable<Integer> {
     private String route;
 
     @Option(names = "--pace", paramLabel = "PACE", arity = "0..1",
-        description = "List the small broker's paces, or choose one: tasks, lines or design.")
+        description = "List the paces, or choose one: tasks, lines or design.")
     private String pace;
 
     /** Programs read some of the output, so numbers must have the same digits in each locale. */

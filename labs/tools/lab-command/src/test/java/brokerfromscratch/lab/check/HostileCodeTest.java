@@ -91,7 +91,7 @@ class HostileCodeTest {
     @Test
     @DisplayName("a process that ends without a word is noticed")
     void halt() throws IOException {
-        assertThat(during("Runtime.getRuntime().halt(7); return n;").message()).contains("has ended (exit code 7)");
+        assertThat(during("Runtime.getRuntime().halt(7); return n;").message()).contains("exited (exit code 7)");
     }
 
     @Test

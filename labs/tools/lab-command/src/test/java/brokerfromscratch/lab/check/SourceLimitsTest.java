@@ -52,7 +52,7 @@ class SourceLimitsTest {
         expectRefusal("Part6.java", "at most 3000 kB in all");
 
         write("Part2", " ".repeat(500_000));
-        expectRefusal("Part2.java", "has 501 kB, but lab accepts at most 500 kB");
+        expectRefusal("Part2.java", "is 501 kB, but lab accepts at most 500 kB");
     }
 
     @Test

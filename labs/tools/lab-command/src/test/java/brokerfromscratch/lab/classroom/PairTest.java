@@ -64,7 +64,7 @@ class PairTest {
         var term = new Term(List.of(sent("hand-in.zip", "Student A & Student & Guest", 3)), ROSTER);
 
         assertThat(withPoints(term)).containsExactly("Guest 3", "Student 3", "Student A 3");
-        assertThat(notes(term, "Student A")).contains("Student fits several people", "Guest fits nobody");
+        assertThat(notes(term, "Student A")).contains("Student matches several people", "Guest matches nobody");
         assertThat(notes(new Term(List.of(sent(MOODLE, "Student B & Student C", 3)), ROSTER), "Student A"))
             .contains("Sent by Student A, whose name is not in the file");
     }

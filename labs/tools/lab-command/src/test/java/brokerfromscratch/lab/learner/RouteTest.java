@@ -226,7 +226,7 @@ class RouteTest {
 
         var advice = new RouteEnd(context, course.routes().get(0)).advice();
 
-        assertThat(advice).hasSize(2).first().asString().contains("does not end the short route", "lab 13");
+        assertThat(advice).hasSize(2).first().asString().contains("doesn't complete the short route", "lab 13");
         assertThat(learner.firstScreen()).contains(advice.get(1), "lab start 13");
     }
 

@@ -53,7 +53,7 @@ class WayTest {
     void firstLab() throws Exception {
         course.addLab("01", "records");
 
-        assertThat(course.say(new StartCommand())).startsWith("Lab 02-segments").contains("open the folder labs");
+        assertThat(course.say(new StartCommand())).startsWith("Lab 02-segments").contains("open the labs folder");
     }
 
     @Test
