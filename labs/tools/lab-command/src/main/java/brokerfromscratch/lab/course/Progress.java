@@ -98,6 +98,11 @@ public final class Progress {
         return read().labs.isEmpty();
     }
 
+    /** Returns true as long as the learner has neither begun a lab nor chosen a route. */
+    public boolean isUndecided() {
+        return isNew() && route().isEmpty();
+    }
+
     /** The number of the lab that was started last. */
     public Optional<String> current() {
         return Optional.ofNullable(read().current);
@@ -355,7 +360,8 @@ public final class Progress {
     /** Returns true if the task's quick test passes, or if its step has been green since {@code lab} last wrote the method. */
     boolean isProven(Piece task) {
         var saved = task(task);
-        return saved.passed() != null || saved.untestedStep() == null && lab(String.valueOf(task.lab())).wasEverGreen(task.step());
+        return saved.passed() != null
+            || saved.untestedStep() == null && lab(String.valueOf(task.lab())).wasEverGreen(task.step());
     }
 
     /** Saves the verdicts on tasks. They never change whether a step is green. */
