@@ -64,7 +64,7 @@ class PairTest {
         var term = new Term(List.of(sent("hand-in.zip", "Student A & Student & Guest", 3)), ROSTER);
 
         assertThat(withPoints(term)).containsExactly("Guest 3", "Student 3", "Student A 3");
-        assertThat(notes(term, "Student A")).contains("Student fits several people", "Guest fits nobody");
+        assertThat(notes(term, "Student A")).contains("Student matches several people", "Guest matches nobody");
         assertThat(notes(new Term(List.of(sent(MOODLE, "Student B & Student C", 3)), ROSTER), "Student A"))
             .contains("Sent by Student A, whose name is not in the file");
     }
@@ -74,7 +74,7 @@ class PairTest {
     void anonymous() {
         var term = new Term(List.of(sent("Participant_1_assignsubmission_file", "Student A & Student B", 3)), ROSTER);
 
-        assertThat(notes(term, "Participant_1")).contains("file of a pair").doesNotContain("Student");
+        assertThat(notes(term, "Participant_1")).contains("file is from a pair").doesNotContain("Student");
     }
 
     private static Stream<String> withPoints(Term term) {
