@@ -74,7 +74,7 @@ public final class Course {
 
     /** @param what a lab, or another argument of {@code lab start} */
     public static String howToBegin(String what) {
-        return "run %s start %s, and open the folder labs in your IDE".formatted(OperatingSystem.labCommand(), what);
+        return "run %s start %s, and open the labs folder in your IDE".formatted(OperatingSystem.labCommand(), what);
     }
 
     /** Returns the route to recommend, as long as the learner is undecided. */

@@ -35,7 +35,7 @@ public record DemoReport(Repository repository, BrokerCluster cluster, boolean m
         if (outcome.isBroken()) {
             terminal.say("The broker lost data: see BROKEN above.");
         } else if (outcome.unfinished().isPresent()) {
-            terminal.say("No line is lost, but the counts were not judged.");
+            terminal.say("No lines were lost, but the counts couldn't be checked.");
         } else if (!mine && Progress.of(repository).isUndecided()) {
             terminal.say("Next, build the small broker yourself, task by task:%n  %s.", Course.firstStep());
             terminal.say("Or see how Kafka itself does it: %s%n", LearnerContext.type("--route short"));

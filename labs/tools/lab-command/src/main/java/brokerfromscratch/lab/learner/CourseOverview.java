@@ -28,9 +28,9 @@ public final class CourseOverview {
         context.course().forNewcomer(context.progress())
             .ifPresentOrElse(route -> welcome(route, context), () -> showPlace(context));
         other("--route", "the other routes, and how to choose one", context);
-        other("--all", "the whole course, with each lab and its minutes", context);
+        other("--all", "every lab, and how long it takes", context);
         if (context.progress().isNew()) {
-            other("demo", "see the result: a broker is killed, and loses nothing", context);
+            other("demo", "see the result: a broker is killed and loses nothing", context);
             other("import DIR", "import your work from an older clone", context);
         }
         other("--help", "the commands", context);
@@ -59,8 +59,8 @@ public final class CourseOverview {
             isForApplications ? "applications with Kafka's own libraries" : "a broker for Kafka's own clients");
         var isFromScratch = context.course().route(context.progress()).filter(Route::isFromScratch).isPresent();
         var pace = context.progress().pace().map(each -> "You build it %s: %s.".formatted(each.title(), each.meaning()));
-        terminal.say(isFromScratch ? pace.orElse("You write all of it, guided line by line, or with a design of your own.")
-            : "You can begin anywhere, because our code replaces each lab that you leave out.");
+        terminal.say(isFromScratch ? pace.orElse("You write all of it, either line by line from the book or with your own design.")
+            : "You can start anywhere: our code fills in for any lab you skip.");
         terminal.say("");
         context.course().route(context.progress()).ifPresentOrElse(route -> show(route, context),
             () -> context.course().parts().forEach(part -> inOneLine(part, context)));

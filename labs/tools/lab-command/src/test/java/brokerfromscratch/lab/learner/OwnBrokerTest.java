@@ -154,7 +154,7 @@ class OwnBrokerTest {
         var course = course(root);
 
         assertThatThrownBy(() -> course.say(new StartCommand(), "33", "9", "--ours")).hasMessageContaining("no step 9");
-        assertThatThrownBy(() -> course.say(new StartCommand(), "98", "--tasks")).hasMessageContaining("labs 31 to 38");
+        assertThatThrownBy(() -> course.say(new StartCommand(), "02", "--tasks")).hasMessageContaining("labs 31 to 38");
         assertThatThrownBy(() -> course.say(new SolutionCommand(), "33", "--take")).hasMessageContaining("and a step");
         assertThatThrownBy(() -> course.say(new SolutionCommand(), "31", "1", "--take", "Frames", "Raft"))
             .hasMessageContaining("no Raft.java");

@@ -32,7 +32,7 @@ class WayTest {
     @DisplayName("fits on one screen, with one next step and the other commands")
     void welcome() throws Exception {
         assertThat(course.firstScreen()).containsSubsequence("You build a broker", "the short route: 0 of 6 evenings done",
-            "-> 02 segments", "the finale", "lab start 02, and open the folder labs in your IDE.", "lab --route", "lab --all",
+            "-> 02 segments", "the finale", "lab start 02, and open the labs folder in your IDE.", "lab --route", "lab --all",
             "lab demo", "lab import", "lab --help");
         assertThat(course.firstScreen().lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
 

@@ -153,10 +153,10 @@ class ComparisonTest {
         project = OURS.programAfter(33, 2);
         project.replaceAll((name, text) -> text.replace("ArrayList", "LinkedList").replace("1024", "1000")
             .replace("< 0", "<= 0"));
-        edit("Journal", "!= crcOf", "== crcOf");
+        edit("Journal", "file.length() > end()", "file.length() < end()");
 
         var text = afterFailureOf(33, 2);
-        assertThat(text).containsSubsequence("== crcOf", "more.");
+        assertThat(text).containsSubsequence("< end()", "more.");
         assertThat(text.lines()).hasSizeLessThan(16).allMatch(line -> line.length() < 80);
     }
 
