@@ -26,7 +26,7 @@ public final class Build {
     private static final String IN_AN_ARCHIVE = """
 
 
-        This folder comes from an archive, and needs a build only because a file of the broker or the tools was changed or lost.
+        This folder comes from an archive and needs a build only because a broker or tool file was changed or lost.
         To continue without one, unpack the archive into another folder. There, `./lab import THIS-FOLDER` copies your work.""";
 
     private final Path root;
@@ -80,7 +80,7 @@ public final class Build {
         if (isFirst) {
             say("First run: Maven downloads libraries and builds the broker and tools, just once.");
         } else if (Files.exists(building)) {
-            say("The last build did not finish: building again.");
+            say("The last build didn't finish: building again.");
         } else {
             say("Files have changed: building again.");
         }

@@ -55,13 +55,13 @@ public final class HelpPages {
         var rows = Files.readAllLines(root.resolve("labs/tools/incidents/README.md")).stream().map(INCIDENT::matcher)
             .filter(row -> row.matches()).toList();
         var lines = new ArrayList<>(List.of(
-            "Each incident is a running cluster with a problem. Find the cause, and repair it in any way that works.", ""));
+            "Each incident is a running cluster with a problem. Find the cause and repair it in any way that works.", ""));
         rows.forEach(row -> lines.add("  %-12s %-8s %s%s".formatted(row.group(1), row.group(2),
             repaired.isEmpty() ? "" : "%-10s".formatted(repaired.contains(row.group(1)) ? "repaired" : ""), row.group(3))));
         lines.add("");
         lines.add(rows.stream().map(row -> row.group(1)).filter(not(repaired::contains)).findFirst()
             .map(name -> (repaired.isEmpty() ? "Begin with" : "Next") + ": ./lab incident " + name)
-            .orElse("You have repaired all of them."));
+            .orElse("You've repaired all of them."));
         lines.add("For a surprise: ./lab incident random");
         lines.add("Three in a row, with your own code: ./lab incident night");
         return lines;

@@ -23,7 +23,7 @@ public record Repository(Path root) {
     public static Repository ofThisCommand() {
         var root = System.getProperty("lab.root");
         if (root == null) {
-            throw new LabException("do not start this jar directly; use the script `lab` in the repository's folder");
+            throw new LabException("don't start this jar directly; use the `lab` script in the repository's folder");
         }
         return new Repository(Path.of(root));
     }

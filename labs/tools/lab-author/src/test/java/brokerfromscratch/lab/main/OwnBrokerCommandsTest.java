@@ -100,7 +100,7 @@ class OwnBrokerCommandsTest {
         assertThat(lab(0, "run start 2")).doesNotContain("old code");
         assertThat(running.children()).hasSize(3);
         replace("Main.java", "ready: ", "listening: ");
-        assertThat(lab(0, "run restart 2")).contains("runs the old code");
+        assertThat(lab(0, "run restart 2")).contains("running the old code");
     }
 
     @Test

@@ -22,7 +22,7 @@ final class CheckInProgress {
     /** A moment may take longer, because it starts and kills processes. */
     private static final int MOMENT_LIMITS = 3;
     /** Kafka's clients have time limits of their own. */
-    static final String BUSY = "The computer is busy, so this may not be the fault of your code. Try again when other "
+    static final String BUSY = "The computer is busy, so this may not be your code's fault. Try again when other "
         + "programs are using less CPU.";
     private static final String TODO = "minibroker.runtime.TodoError: ";
 
@@ -194,14 +194,14 @@ final class CheckInProgress {
         var message = CheckResult.TOOK_TOO_LONG + " " + limitMsOf(running) / 1_000 + " s"
             + (where.isEmpty() ? "; none of your code was running then" : ": your code was still in " + where.get(0));
         return running.check.ended(Status.FAILED, message).in(where).suspecting(where.isEmpty()
-            ? "It waited for something that never happened. Which code should have triggered it?"
+            ? "It was waiting for something that never happened. Which code should have triggered it?"
             : ofCheck.isEmpty() || state == Thread.State.RUNNABLE
             ? "Is it an endless loop? What should make its condition false?" : whyItWaits(state));
     }
 
     private String whyItWaits(Thread.State state) {
         if (state != Thread.State.BLOCKED) {
-            return "It was sleeping or waiting there, and never woke up.";
+            return "It was sleeping or waiting there and never woke up.";
         }
         var waiting = ManagementFactory.getThreadMXBean().getThreadInfo(mainThread.getId());
         return "It waited there for a lock%s. Is the lock's owner waiting for this thread?".formatted(

@@ -24,7 +24,7 @@ final class CompileError {
         Map.entry("compiler.err.unreachable.stmt",
             "this line is never reached; is there still a `throw todo(...)` before it?"),
         Map.entry("compiler.err.unreported.exception.need.to.catch.or.throw",
-            "this can throw a checked exception; the method must catch it, or declare it with `throws`"),
+            "this can throw a checked exception; the method must catch it or declare it with `throws`"),
         Map.entry("compiler.err.var.might.not.have.been.initialized",
             "the variable may not have a value yet when this line is reached"),
         Map.entry("compiler.err.already.defined", "this name is already in use"),

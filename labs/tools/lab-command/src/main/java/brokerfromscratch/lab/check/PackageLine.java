@@ -34,7 +34,7 @@ public final class PackageLine {
                 "Save the file as UTF-8. Most editors show the encoding at the bottom of the window.")));
         }
         return text.isBlank() ? Optional.of(new Problem(Kind.FILE_MISSING, List.of(shown + " is empty",
-            "Without its class, the finished layer's would be checked instead of yours."))) : wrong(text, shown, wanted);
+            "Without its class, the finished layer's class would be checked instead of yours."))) : wrong(text, shown, wanted);
     }
 
     private static byte[] read(Path file) {
@@ -60,7 +60,8 @@ public final class PackageLine {
         var line = has.isEmpty() ? 1 : lineAt(text, found.start(1));
         return Optional.of(new Problem(Kind.WRONG_PACKAGE, List.of(shown + ":" + line,
             (has.isEmpty() ? "has no package line" : "has `package " + has + ";`") + ", but needs `package " + wanted + ";`",
-            "In a different package, it's a different class, so the finished layer's would be checked instead of yours.")));
+            "In a different package, it's a different class, so the class from the finished layer would be checked "
+                    + "instead of yours.")));
     }
 
     /** Returns {@code minibroker/segment}. */

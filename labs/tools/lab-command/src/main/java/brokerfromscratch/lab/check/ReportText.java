@@ -112,7 +112,7 @@ public sealed class ReportText {
         }));
         problem.lines().forEach(line -> lines.add("  " + line));
         if (problem.kind() == Problem.Kind.CHECKS_DO_NOT_COMPILE) {
-            lines.add("  Do not change the checks in src/test/java; `git diff` shows if one has changed.");
+            lines.add("  Don't change the checks in src/test/java; `git diff` shows if one has changed.");
         }
         lines.add("No check was run.");
     }
@@ -145,7 +145,8 @@ public sealed class ReportText {
     private void pageAfter(CheckResult shown) {
         if (shown.status() == Status.FAILED && !shown.isReview() && !shown.suspicion().contains(PAGE)) {
             report.ofStep(shown.step()).stream().flatMap(check -> check.suspicion().lines()).filter(line -> line.startsWith(PAGE))
-                .findFirst().ifPresent(page -> lines.addAll(List.of("A simulated run with your code fails, too", "  " + page, "")));
+                .findFirst()
+                .ifPresent(page -> lines.addAll(List.of("A simulated run with your code fails, too", "  " + page, "")));
         }
     }
 
@@ -365,7 +366,7 @@ public sealed class ReportText {
             tooLong.filter(check -> !firstOpen().equals(tooLong))          // it is already shown in full
                 .ifPresent(check -> lines.add("    %s: %s".formatted(check.title(), check.message())));
         } else if (count > 0) {
-            lines.add("  %d checks were not run, because too many earlier checks made the process exit.".formatted(count));
+            lines.add("  %d checks were not run because too many earlier checks made the process exit.".formatted(count));
         }
     }
 

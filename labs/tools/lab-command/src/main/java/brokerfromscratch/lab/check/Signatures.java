@@ -109,7 +109,7 @@ final class Signatures {
             if (type == null || Trees.instance(task).getPath(type) == null) {
                 return Optional.of(new Problem(Kind.NOT_YOURS, List.of(line.place() + " (of the starter)",
                     "declares the " + kindAndName(line) + ", but it is missing now.",
-                    "Without it, the finished layer's would be checked instead of yours. Restore it: "
+                    "Without it, the finished layer's version would be checked instead of yours. Restore it: "
                         + readable(line.signature()))));
             }
             var have = declared.computeIfAbsent(line.className(), name -> Declared.of(type, task));

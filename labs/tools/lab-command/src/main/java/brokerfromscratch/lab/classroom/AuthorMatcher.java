@@ -52,13 +52,14 @@ final class AuthorMatcher {
 
     private static Match withOtherName(Grade.Origin origin, Match sender) {
         return Names.plain(origin.signed()).isEmpty() || Names.isSame(origin.signed(), origin.name())
-            || origin.sender().hidesName() ? sender : sender.withNote("The hand-in file has the name " + origin.signed() + ".");
+            || origin.sender().hidesName() ? sender
+            : sender.withNote("The hand-in file contains the name " + origin.signed() + ".");
     }
 
     /** Under anonymous grading, the names in a file stay hidden for as long as that of its sender does. */
     private Match withPartners(Grade.Origin origin, Match sender) {
         var isHidden = origin.sender().hidesName() && Names.isSame(sender.people().get(0), origin.sender().label());
-        return isHidden ? sender.withNote("This file is from a pair, and counts for both once the roster names its sender.")
+        return isHidden ? sender.withNote("This file is from a pair and counts for both once the roster names its sender.")
             : pairs.match(origin, sender);
     }
 
@@ -108,7 +109,7 @@ final class AuthorMatcher {
     private Match other(Grade grade) {
         var origin = grade.origin();
         if (isAmbiguous(origin)) {
-            return new Match(List.of(origin.sender().label()), false, "The name does not identify anyone. In a roster, write "
+            return new Match(List.of(origin.sender().label()), false, "The name doesn't identify anyone. In a roster, enter "
                 + origin.sender().label() + " in this person's Alias column.");
         }
         var name = isCanvas(origin) ? firstNameInCanvas(grade) : origin.name();

@@ -30,7 +30,7 @@ record ExtraChecks(Map<CourseLab, Map<String, String>> byLab) {
         sources.forEach((path, text) -> {
             var inPackage = PackageLine.folderIn(text);
             var lab = course.labs().stream().filter(each -> each.exists() && each.packageOfChecks().equals(inPackage))
-                .findFirst().orElseThrow(() -> new WrongUse(path + " needs the package of the checks of its lab"));
+                .findFirst().orElseThrow(() -> new WrongUse(path + " must be in the same package as its lab's checks"));
             if (!path.endsWith("Check.java") && (text.contains("@Test") || text.contains("@Step"))) {
                 throw new WrongUse(path + " would not run: the name of a class with checks must end with Check");
             }

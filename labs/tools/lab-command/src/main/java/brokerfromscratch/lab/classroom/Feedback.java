@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  */
 final class Feedback {
     static final String FOLDER = "feedback";
-    static final String RULES = "Each check that passes earns one point. The points of stretch steps are optional. "
-        + "The moment belongs to the core, and counts when all core steps are green.";
+    static final String RULES = "Each check that passes earns one point. Points for stretch steps are optional. "
+        + "The moment is part of the core and counts once all core steps are green.";
 
     private static final String PREFIX = "feedback-";
 
@@ -81,7 +81,7 @@ final class Feedback {
         return TableEscapes.page("Feedback for " + person, "<p>" + total + RULES + "</p>\n" + each(labs, lab -> heading(lab)
             + term.counted(person, lab).filter(row -> row.grade().state() != Grade.State.MISSING)
                 .map(row -> !row.isUncertain() ? section(row)
-                    : "<p>Several files have your name. Each has a page of its own.</p>\n")
+                    : "<p>Several files have your name. Each has its own page.</p>\n")
                 .orElse("<p>Nothing was handed in.</p>\n")));
     }
 

@@ -29,8 +29,8 @@ import picocli.CommandLine.Parameters;
     "Grades hand-in files, zip files, clones, or a download from Moodle or Canvas, and adds the results to a grade book.",
     "It writes tables as CSV and as a page, with everyone's totals, plus one feedback page per person.",
     GradeCommand.WARNING,
-    "Each submission runs in a process of its own, with 256 MB of heap and 10 s for each check (30 s for the moment).",
-    "After an interruption, the same command resumes. The exit code is 3 if something must be run again.",
+    "Each submission runs in its own process, with 256 MB of heap and 10 s for each check (30 s for the moment).",
+    "If it's interrupted, run the same command to resume. The exit code is 3 if something must be run again.",
     "Example: ./lab grade ../week-1 --lab 02 --out ../grades --roster ../class.csv"})
 public final class GradeCommand implements Callable<Integer> {
     static final String WARNING = "This runs other people's code as you: it can read your files and use your network.%n"
@@ -45,26 +45,27 @@ public final class GradeCommand implements Callable<Integer> {
     @Option(names = "--lab", paramLabel = "NN", description = "Grade only this lab (default: every lab that has work in it).")
     private String lab;
 
-    @Option(names = "--checks", paramLabel = "DIR", description = "Add the checks in this folder to those of the labs.")
+    @Option(names = "--checks", paramLabel = "DIR", description = "Add the checks in this folder to the labs' own checks.")
     private Path checks;
 
     @Option(names = "--out", paramLabel = "DIR",
-        description = "The folder of the grade book (default: " + OUT + " in FOLDER, or beside one file or clone).")
+        description = "The grade book's folder (default: " + OUT + " in FOLDER, or next to a single file or clone).")
     private Path out;
 
     @Option(names = "--roster", paramLabel = "CSV",
         description = "The class list, with a Name column, or First name and Last name. The grade book remembers it. "
-            + "If it is an export of grades from Moodle or Canvas, you get a file to import for each lab.")
+            + "If it's a grade export from Moodle or Canvas, you get a file to import for each lab.")
     private Path roster;
 
     @Option(names = "--with-optional",
-        description = "In the files to import, full marks need the stretch steps, too (default: only the core counts).")
+        description = "Require the stretch steps for full marks in the import files (default: only the core counts).")
     private boolean withOptional;
 
-    @Option(names = "--jobs", paramLabel = "N", description = "How many to grade at a time (default: 2; on one core, 1).")
+    @Option(names = "--jobs", paramLabel = "N", description = "How many submissions to grade at a time (default: 2, or 1 on a "
+            + "single core).")
     private int jobs = Math.min(2, Runtime.getRuntime().availableProcessors());
 
-    @Option(names = "--again", description = "Forget the saved outcomes, and run everything again.")
+    @Option(names = "--again", description = "Discard the saved results and run everything again.")
     private boolean again;
 
     @Override
@@ -95,7 +96,7 @@ public final class GradeCommand implements Callable<Integer> {
             people.remarks().forEach(remark -> terminal.say("  %s", remark));
         }
         Runtime.getRuntime().addShutdownHook(new Thread(runner::stop));
-        terminal.say("%s%nYou can stop with Ctrl-C. The same command then continues.%n", WARNING.formatted());
+        terminal.say("%s%nYou can stop with Ctrl-C. Run the same command again to continue.%n", WARNING.formatted());
         try {
             var submissions = inbox.read(sent, course, only, work.resolve("unpacked"));
             var scorers = scorers(submissions, extra, runner, terminal);
@@ -135,7 +136,7 @@ public final class GradeCommand implements Callable<Integer> {
     private void keepOlderTable(Terminal terminal) throws IOException {
         var copy = out.resolve("grades-before.csv");
         if (Files.exists(out.resolve(GradeTable.CSV)) && !Files.exists(out.resolve(GradeBook.FOLDER)) && !Files.exists(copy)) {
-            terminal.say("The table that was there is kept as %s.", Files.copy(out.resolve(GradeTable.CSV), copy));
+            terminal.say("The previous table was saved as %s.", Files.copy(out.resolve(GradeTable.CSV), copy));
         }
     }
 

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "hand-in", description = {
     "Makes one file for your instructor, with your sources for a lab, their results and the course version.",
-    "It checks your code first. You can hand in a lab that is not finished. Nothing is sent anywhere.",
+    "It checks your code first. You can hand in an unfinished lab. Nothing is sent anywhere.",
     "Example: ./lab hand-in 02 --name \"YOUR NAME\"",
     "Example: ./lab hand-in --publish ../my-broker"})
 public final class HandInCommand implements Callable<Integer> {
@@ -39,21 +39,22 @@ public final class HandInCommand implements Callable<Integer> {
     private String typed;
 
     @Option(names = "--name", paramLabel = "NAME",
-        description = "Your name, or a pair's names as \"A & B\" (default: it asks; in a script, your login name).")
+        description = "Your name, or a pair's names as \"A & B\" (default: ask, or use your login name in a script).")
     private String name;
 
     @Option(names = "--out", paramLabel = "DIR", description = "The folder for the file (default: the current one).")
     private Path out = Path.of("");
 
     @Option(names = "--publish", paramLabel = "DIR", description = "Write a folder for GitHub instead: a README with what "
-        + "passed, recordings, and your sources. Without NN, it covers every lab you've worked on. Only --name adds your name.")
+        + "passed, recordings, and your sources. Without NN, it covers every lab you've worked on. Your name is included only "
+        + "if you pass --name.")
     private Path publish;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         var context = LearnerContext.ofThisCommand();
         if (publish != null && !out.toString().isEmpty()) {
-            throw new WrongUse("--out is for the file, and --publish makes none: choose one of them");
+            throw new WrongUse("--out is for the hand-in file, but --publish doesn't create one: choose one of them");
         }
         try (var engine = CheckEngine.open(context.repository())) {
             if (publish == null) {
@@ -79,7 +80,7 @@ public final class HandInCommand implements Callable<Integer> {
         sheet.given().forEach(step -> terminal.say("Step %d was filled in by `lab start --step`: its finished code earns no "
             + "points.", step));
         ReaderFiles.below(lab.sourceRoot().resolveSibling("resources")).forEach(resource ->
-            terminal.say("Your resource %s is left out, because only sources are graded.", resource));
+            terminal.say("Your resource %s was left out because only sources are graded.", resource));
 
         var file = out.resolve("hand-in-%s-%s.zip".formatted(lab.lab(), TextFiles.forFileName(sheet.name())));
         TextFiles.write(file, zipped(entries));
@@ -117,7 +118,7 @@ public final class HandInCommand implements Callable<Integer> {
             ReportText.of(report, lab.home(), false, false, terminal.showsBlocks()).forEach(line -> terminal.say("%s", line));
             return Optional.of(TextFiles.JSON.writeValueAsBytes(ResultsFile.content(report)));
         } catch (NotJudged e) {
-            terminal.say("The file can be graded, but has no results: %s", e.getMessage());
+            terminal.say("The file can be graded but has no results: %s", e.getMessage());
             return Optional.empty();
         }
     }

@@ -95,9 +95,9 @@ record LabScorer(CourseLab lab, AnswerKey key, Map<String, String> extra, List<O
         Predicate<Integer> finished = step -> key.hasFinishedCode(step, submission.written());
         var missing = String.join(", ", submission.work().missing());
         return Stream.of(submission.notes().stream(),
-            Stream.of("Missing or empty, and graded as not written: " + missing + ".").filter(any -> !missing.isEmpty()),
+            Stream.of("Missing or empty, so graded as not written: " + missing + ".").filter(any -> !missing.isEmpty()),
             note("No points for the finished code from `lab start --step`", given.and(finished)),
-            note("Filled in by `lab start --step`, and changed since", given.and(finished.negate())),
+            note("Filled in by `lab start --step` and changed afterward", given.and(finished.negate())),
             note("Has our code, which the book's guided way prints",
                 step -> key.isPrinted() && !leavesTaskToReader(tasksAround(step, tasks)) && finished.test(step)),
             key.percentOurs(submission.written())

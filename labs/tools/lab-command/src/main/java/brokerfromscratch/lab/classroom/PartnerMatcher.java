@@ -53,7 +53,7 @@ record PartnerMatcher(NameIndex roster, NameIndex others) {
             notes.add("Sent by %s%s.".formatted(String.join(" & ", sender.people()),
                 own.isPresent() ? "" : ", whose name is not in the file"));
         }
-        notes.add("It has the names %s, and counts for %s.".formatted(String.join(" & ", names(origin)),
+        notes.add("It contains the names %s and counts for %s.".formatted(String.join(" & ", names(origin)),
             people.size() == 2 ? "both" : String.join(" & ", people)));
         partners.stream().filter(name -> !roster.isEmpty() && inRoster(name).size() != 1).forEach(name -> notes.add(
             "%s matches %s in the roster: enter it in the right person's Alias column.".formatted(name,

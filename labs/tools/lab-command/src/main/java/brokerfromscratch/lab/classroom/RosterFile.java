@@ -85,9 +85,9 @@ final class RosterFile {
         if (isRepeated) {
             remark(index, "is read as the same person as an earlier row (if two people share a name, add an ID or Email)");
         } else if (row.stream().skip(sheet.header().size()).anyMatch(cell -> !cell.isEmpty())) {
-            remark(index, "has more cells than the header, and is read as " + name(row));
+            remark(index, "has more cells than the header and is read as " + name(row));
         } else if (writtenName(row).isEmpty() && !sheet.isWorksheet()) {
-            remark(index, "has no name, and is read as " + name(row));
+            remark(index, "has no name and is read as " + name(row));
         }
     }
 

@@ -54,7 +54,7 @@ record Submission(String file, Sender sender, CoverSheet sheet, CourseLab lab, W
         var tasks = new TreeMap<>(work.tasks);
         tasks.putAll(later.work.tasks);
         var otherName = sheet.name().isEmpty() || sheet.name().equals(later.sheet.name()) ? List.<String>of()
-            : List.of("An earlier hand-in file has the name " + sheet.name() + ". Only the names in the last one count.");
+            : List.of("An earlier hand-in file contains the name " + sheet.name() + ". Only the names in the last one count.");
         return new Submission(file, sender, later.sheet, lab, new Work(both, missing, joined(given(), later.given()), tasks),
             joined(notes, later.notes), null).withNotes(replaced).withNotes(otherName);
     }

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 final class TaskTable {
     static final String CSV = "tasks.csv";
 
-    private static final String RULES = "Each task is tested on its own, with our answers in place of the other open or failing "
-        + "ones. The course provides the code around the tasks. These results don't change the points.";
+    private static final String RULES = "Each task is tested on its own, with our answers in place of any other open or failing "
+        + "tasks. The course provides the code around the tasks. These results don't change the points.";
 
     private TaskTable() {}
 

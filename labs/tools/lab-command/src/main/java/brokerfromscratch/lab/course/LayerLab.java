@@ -104,7 +104,7 @@ public final class LayerLab extends CourseLab {
     public CheckJob check(String commandOrNull, boolean debug, boolean all) {
         var job = check();
         if (commandOrNull != null) {
-            throw new WrongUse("--command is for labs 31 to 38. The checks of lab %s call your Java classes".formatted(lab()));
+            throw new WrongUse("--command is for labs 31 to 38. The checks for lab %s call your Java classes".formatted(lab()));
         }
         return job.withDebug(debug);
     }

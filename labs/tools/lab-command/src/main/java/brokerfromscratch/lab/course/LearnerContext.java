@@ -33,7 +33,7 @@ public record LearnerContext(Repository repository, Course course, Progress prog
         var lab = lab(typedOrNull);
         lab.rejectChapterOnly();
         if (!lab.exists()) {
-            throw new LabException("lab %s is planned, but does not exist yet%s. Labs that exist: %s".formatted(lab.folder(),
+            throw new LabException("lab %s is planned but doesn't exist yet%s. Labs that exist: %s".formatted(lab.folder(),
                 lab.hasSolution() ? "; the broker uses its finished layer" : "", course.existing()));
         }
         return lab;
@@ -43,7 +43,7 @@ public record LearnerContext(Repository repository, Course course, Progress prog
     public CourseLab labForStep(String command, String typedOrNull, String typedStepOrNull) {
         if (typedOrNull != null && typedStepOrNull == null && typedOrNull.matches("\\d") && !lab(typedOrNull).exists()) {
             progress.current().filter(current -> lab(current).exists()).ifPresent(current -> {
-                throw new WrongUse("lab %s is planned, but does not exist yet. Step %s of lab %s: %s".formatted(
+                throw new WrongUse("lab %s is planned but doesn't exist yet. Step %s of lab %s: %s".formatted(
                     lab(typedOrNull).folder(), typedOrNull, current, type(command, current, typedOrNull)));
             });
         }

@@ -22,7 +22,7 @@ record TaskStartText(TaskStart start, ReaderProject before, Result result) {
 
     String refusal() {
         var error = result.error().orElseThrow();
-        var lines = new ArrayList<>(List.of("nothing has changed, because your answers wouldn't compile in this step's program:",
+        var lines = new ArrayList<>(List.of("nothing has changed because your answers wouldn't compile in this step's program:",
             "  " + StarterFiles.simple(error.place().path()) + ": " + error.place().text()));
         error.message().lines().forEach(line -> lines.add("    " + line));
         if (!result.replaced().isEmpty()) {

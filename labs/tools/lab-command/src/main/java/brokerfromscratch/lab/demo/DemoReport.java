@@ -58,7 +58,7 @@ public record DemoReport(Repository repository, BrokerCluster cluster, boolean m
 
     private void tellFindings(List<Finding> findings) {
         if (findings.isEmpty()) {
-            terminal.tell("lines", "each acknowledged line is in the topic exactly once, in the order in which it was sent");
+            terminal.tell("lines", "each acknowledged line is in the topic exactly once, in the order it was sent");
             return;
         }
         var countByGuarantee = findings.stream().collect(Collectors.groupingBy(Finding::guarantee, Collectors.counting()));
@@ -79,7 +79,7 @@ public record DemoReport(Repository repository, BrokerCluster cluster, boolean m
         if (outcome.unfinished().isPresent()) {
             terminal.tell("words", "not judged: %s", outcome.unfinished().get());
         } else if (outcome.tooFew() == 0 && outcome.tooMany() == 0) {
-            terminal.tell("words", "the count of each word is exact, compared with a count without Kafka");
+            terminal.tell("words", "every word count matches a count made without Kafka");
         }
     }
 

@@ -63,7 +63,7 @@ public final class Finale {
     private int run(int count, boolean keep) throws IOException, InterruptedException {
         Files.deleteIfExists(keptStory());
         mine.problems().forEach(this::say);
-        say("First, a simulation puts your broker code through its worst moments.");
+        say("First, a simulation puts your broker code through worst-case scenarios.");
         var simulated = FinaleTrials.simulate(recorded.sources().keySet(), mine.classPath(), folder);
         story.add(simulated.story());
         if (simulated.exitCode() != 0) {
@@ -71,7 +71,8 @@ public final class Finale {
             return simulated.exitCode();
         }
         say(("Now each of three real brokers runs your code and records its calls. Kafka Streams counts the words in %d lines "
-            + "of this repository's own texts. Halfway, we kill the broker that is controller and leader.").formatted(count));
+            + "of text from this repository. Halfway through, we kill the broker that is both controller "
+            + "and leader.").formatted(count));
         var cluster = cluster();
         try {
             return demonstrate(cluster, recorded.classPath(), count, keep);
@@ -108,8 +109,8 @@ public final class Finale {
     }
 
     private FinaleTrials sail(List<Path> classPath) throws IOException, InterruptedException {
-        say("Last, two ships' readings pass through clients, schemas, windows and a watchdog, on three new brokers. We kill the "
-            + "leader.");
+        say("Finally, readings from two ships pass through clients, schemas, windows and a watchdog on three new brokers. "
+            + "We kill the leader.");
         return FinaleTrials.voyage(classPath, folder.resolve(CALLS));
     }
 

@@ -12,12 +12,12 @@ import java.util.stream.Stream;
 
 /** The last words of the finale. They give the learner credit only for the steps whose code was used. */
 record FinaleEnding(LearnerContext context, WrittenMethods written) {
-    private static final String KEPT = "Three brokers ran with your code, while Kafka Streams counted the words in lines of "
-        + "text. Halfway, the broker that was controller and leader was killed. The cluster kept each acknowledged line and "
-        + "stored none twice, and each word was counted once.";
+    private static final String KEPT = "Three brokers ran with your code while Kafka Streams counted the words in lines of "
+        + "text. Halfway through, the broker that was both controller and leader was killed. The cluster kept every "
+        + "acknowledged line and stored none twice, and each word was counted once.";
     private static final String SAILED = "Temperature readings from two ships passed through clients, schemas and windows "
-        + "while a leader was killed, and each hourly report was exact. A watchdog reported each silence of a container once, "
-        + "and lost no damaged record.";
+        + "while a leader was killed, and each hourly report was exact. A watchdog reported exactly once whenever a "
+        + "container went silent, and it lost no damaged records.";
 
     /** True if the route or the learner's code has a lab that only the voyage runs. */
     boolean hasVoyage() {

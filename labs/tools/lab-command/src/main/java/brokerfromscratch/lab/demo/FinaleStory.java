@@ -57,7 +57,7 @@ final class FinaleStory {
             votes.stream().flatMap(vote -> last(calls.of("OffsetAndEpoch.compareTo", ANY, ANY).filter(vote::follows),
                 "compared the candidate's log with its own")),
             first(votes.stream(), "gave that candidate its vote"),
-            first(Stream.of(win), "had a majority, and became the controller"),
+            first(Stream.of(win), "won a majority and became the controller"),
             first(afterKill(calls.of("InSyncReplicas.<init>", ANY, ANY)), "began to lead a partition")));
     }
 
@@ -74,7 +74,7 @@ final class FinaleStory {
         moments.add(first(calls.of("ProducerState.admit", header, "Accepted.*"), "accepted its batch as the producer's next"));
         if (repeated(batch).findAny().isPresent()) {
             moments.add(at(times.killed(), "Broker %d is killed, and the producer has no response."));
-            moments.add(first(repeated(batch), "got the retry, and had this batch already"));
+            moments.add(first(repeated(batch), "got the retry but already had this batch"));
         }
         moments.add(last(calls.of("Fencing.commitError", ".*word-count.*", "NONE"), "allowed the word count's last commit"));
         events.addAll(inOrder(moments));
@@ -110,7 +110,7 @@ final class FinaleStory {
         var cuts = calls.of("Segment.recover", ANY, "[1-9]\\d*").filter(isVictims).limit(1).toList();
         var copies = calls.of("LogCopy.answered", "[1-9].*", ANY).filter(isVictims);
         var events = new ArrayList<>(inOrder(List.of(at(times.restarted(), "Broker %d starts again, with a torn file."),
-            first(cuts.stream(), "opened the file, and cut off its tail"),
+            first(cuts.stream(), "opened the file and cut off its tail"),
             first(copies.filter(copy -> cuts.stream().allMatch(copy::follows)), "copied batches that it had missed"),
             last(calls.of("InSyncReplicas.propose", ".*, [1-9]\\d*", "\\[\\d, \\d, \\d]").filter(isLater),
                 "proposed that all three are in sync"))));

@@ -24,7 +24,7 @@ record FinaleTrials(int exitCode, StoryPart story) {
         var file = folder.resolve("simulation.tsv");
         var command = ChildProcess.java(ChildProcess.joined(classPath), List.of(QUIET), MAIN,
             Stream.concat(Stream.of(file.toString()), labs.stream()).toList());
-        return read("The worst moments, in a seeded simulation", file,
+        return read("Worst-case scenarios in a seeded simulation", file,
             ChildProcess.run(command, SIMULATION_SECONDS, "the simulation did not end. Does your code have an endless loop?"));
     }
 

@@ -76,7 +76,7 @@ final class Outage {
             var topic = describe(admin);
             var leader = crash.kill(cluster, admin, topic);
             var killedNanos = System.nanoTime();
-            terminal.tell("SIGKILL", "broker %d was killed, which led %d of the %d partitions; %s", leader,
+            terminal.tell("SIGKILL", "broker %d was killed while leading %d of the %d partitions; %s", leader,
                 topic.partitions().stream().filter(partition -> isLedBy(leader, partition)).count(), topic.partitions().size(),
                 progress());
             awaitAll(cluster, "other brokers lead all partitions", partition -> !isLedBy(leader, partition));
@@ -93,7 +93,8 @@ final class Outage {
         try (var admin = adminOf(cluster)) {
             while (!describe(admin).partitions().stream().allMatch(condition)) {
                 if (System.nanoTime() - began > PATIENCE.toNanos()) {
-                    throw new NotJudged("the demo timed out after %d s, waiting until %s".formatted(PATIENCE.toSeconds(), what));
+                    throw new NotJudged("the demo timed out after %d s while waiting until %s"
+                        .formatted(PATIENCE.toSeconds(), what));
                 }
                 TimeUnit.MILLISECONDS.sleep(20);
             }

@@ -14,9 +14,9 @@ import picocli.CommandLine.Parameters;
 
 /** Runs the failure at the beginning of a chapter: a program on the finished layer, into which a mistake was put. */
 @Command(name = "break", description = {
-    "Shows the failure that opens a chapter, by running the finished layer with one bug in it.",
-    "The output is always the same. Your files do not change.",
-    "In labs 31 to 38, it runs our broker from before that lab, and ports and ids vary.",
+    "Shows the failure that opens a chapter. It runs the finished layer with one bug added.",
+    "The output is always the same. Your files aren't changed.",
+    "In labs 31 to 38, it runs our broker from before that lab; ports and ids vary.",
     "Chapter 19 has several failures: ./lab break 19 lists them. They run on three brokers, so their numbers vary."})
 public final class BreakCommand implements Callable<Integer> {
     @Parameters(index = "0", arity = "0..1", paramLabel = "NN",
@@ -24,7 +24,7 @@ public final class BreakCommand implements Callable<Integer> {
     private String typed;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "FAILURE",
-        description = "One of the failures of chapter 19, for example acks. Without it, they are listed.")
+        description = "One of chapter 19's failures, for example acks. Omit it to list them.")
     private String failure;
 
     @Override

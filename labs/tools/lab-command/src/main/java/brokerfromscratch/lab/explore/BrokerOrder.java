@@ -29,7 +29,7 @@ record BrokerOrder(Action action, int brokerId, Map<String, String> settings) {
         }
         var action = Action.valueOf(words.group(1).toUpperCase(Locale.ROOT));
         if (!settings.isEmpty() && (action == Action.STOP || action == Action.WIPE)) {
-            throw new WrongUse("--override is for start and restart, and not for " + words.group(1));
+            throw new WrongUse("--override is for start and restart, not for " + words.group(1));
         }
         return new BrokerOrder(action, Integer.parseInt(words.group(2)), settings);
     }

@@ -56,7 +56,7 @@ record ClusterRun(Repository repository, BrokerCluster cluster, Terminal termina
 
     private void start() throws IOException {
         BrokerCleanup.stopping(cluster.brokers());
-        terminal.say("Starting three brokers. Their data and their logs are in %s.", repository.show(cluster.data()));
+        terminal.say("Starting three brokers. Their data and logs are in %s.", repository.show(cluster.data()));
         cluster.start();
         for (int id = 1; id <= cluster.brokers().size(); id++) {
             var broker = cluster.broker(id);

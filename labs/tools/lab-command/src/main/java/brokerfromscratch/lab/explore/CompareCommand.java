@@ -18,13 +18,13 @@ import picocli.CommandLine.Parameters;
 /** Starts a program of the testkit that runs the same scenario on two brokers. */
 @Command(name = "compare", description = {
     "Runs the same scenario on your broker and on Apache Kafka, and compares responses, files and times.",
-    "Differences are marked. If Apache Kafka is missing, you are asked whether to download it.",
+    "Differences are marked. If Apache Kafka is missing, the command offers to download it.",
     "Example: ./lab compare 02"})
 public final class CompareCommand implements Callable<Integer> {
     private static final int SECONDS = 180;
 
     @Parameters(arity = "0..1", paramLabel = "NN",
-        description = "The lab with the scenario, for example 02 (default: the current one).")
+        description = "The lab whose scenario to run, for example 02 (default: the current one).")
     private String typed;
 
     @Option(names = "--reference", description = "Use the finished broker without your code.")

@@ -20,8 +20,8 @@ import picocli.CommandLine.Parameters;
 /** Runs a worker of Kafka Connect until Ctrl-C, gives it connectors, and reports their states. */
 @Command(name = "connect", description = {
     "Starts a Kafka Connect worker with the FileStreamSource and FileStreamSink connectors.",
-    "It is downloaded on first use. It runs in distributed mode, so connectors and offsets are kept in topics, and are "
-        + "still there at the next start. Keys and values are strings. Ctrl-C stops it."})
+    "Connect is downloaded on first use. It runs in distributed mode, so connectors and offsets are kept in topics and survive "
+        + "a restart. Keys and values are strings. Ctrl-C stops it."})
 public final class ConnectCommand implements Callable<Integer> {
     @Option(names = "--bootstrap-server", paramLabel = "HOST:PORT", defaultValue = "127.0.0.1:9092",
         description = "The broker (default: ${DEFAULT-VALUE}).")
@@ -35,8 +35,8 @@ public final class ConnectCommand implements Callable<Integer> {
     private Path workerFile;
 
     @Parameters(arity = "0..*", paramLabel = "CONNECTOR",
-        description = "A properties file with name, connector.class and the other settings of a connector. It replaces a "
-            + "connector with that name.")
+        description = "A properties file with a connector's name, connector.class and other settings. It replaces any "
+            + "connector with the same name.")
     private List<Path> connectorFiles = List.of();
 
     @Override
@@ -58,7 +58,7 @@ public final class ConnectCommand implements Callable<Integer> {
 
     private static int run(ConnectWorker worker, List<Map<String, String>> wanted, Repository repository, Terminal terminal)
             throws IOException, InterruptedException {
-        terminal.say("Starting a worker. Its settings and its log are in %s.",
+        terminal.say("Starting a worker. Its settings and log are in %s.",
             repository.show(worker.settingsFile().getParent()));
         worker.start();
         var connectors = new Connectors(worker, terminal);

@@ -36,7 +36,7 @@ final class Connectors {
         var settings = PropertiesFile.read(file);
         for (var needed : List.of("name", "connector.class")) {
             if (settings.getOrDefault(needed, "").isEmpty()) {
-                throw new LabException("%s describes no connector: it has no line %s=...".formatted(file, needed));
+                throw new LabException("%s doesn't describe a connector: it has no line %s=...".formatted(file, needed));
             }
         }
         return settings;

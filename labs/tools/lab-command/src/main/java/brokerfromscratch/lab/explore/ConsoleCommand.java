@@ -22,29 +22,30 @@ import picocli.CommandLine.Option;
 /** Starts the program in labs/tools/web-console. It has its own process, because it has its own libraries. */
 @Command(name = "console", description = {
     "Shows a cluster at work in your browser, with buttons that kill, pause, stop and start its brokers.",
-    "It starts three new brokers, which stop when it does. The next start deletes their data."})
+    "It starts three new brokers, which stop when the console does. Their data is deleted the next time you start it."})
 public final class ConsoleCommand implements Callable<Integer> {
     @Option(names = "--bootstrap", paramLabel = "HOST:PORT",
-        description = "Start no brokers, and show the cluster of this broker, which can be Apache Kafka. "
+        description = "Show this broker's cluster instead of starting one. Apache Kafka works, too. "
             + "Separate several addresses with commas.")
     private String bootstrap;
 
     @Option(names = "--command-config", paramLabel = "FILE",
-        description = "With --bootstrap: a client's properties file, for a cluster with TLS or logins.")
+        description = "With --bootstrap: a client properties file for a cluster that uses TLS or logins.")
     private Path commandConfig;
 
-    @Option(names = "--no-browser", description = "Only print the address. Otherwise, a terminal on a desktop also opens it.")
+    @Option(names = "--no-browser", description = "Only print the address. By default, it also opens in your browser if you're "
+            + "on a desktop.")
     private boolean noBrowser;
 
     @Option(names = "--port", paramLabel = "P",
-        description = "The port for the browser (default: 8090, or a free one if that is in use).")
+        description = "The web server's port (default: 8090, or a free one if that is in use).")
     private Integer port;
 
     @Option(names = "--mine",
         description = "In each broker, use your code for the green steps and the finished code for everything else.")
     private boolean mine;
 
-    @Option(names = "--no-serve", description = "Start nothing. The first call of any command builds the console.")
+    @Option(names = "--no-serve", description = "Don't start anything. The console is built the first time you run any command.")
     private boolean noServe;
 
     @Override
@@ -53,13 +54,13 @@ public final class ConsoleCommand implements Callable<Integer> {
             throw new WrongUse("--port must be between 0 and 65535, but was " + port);
         }
         if (mine && bootstrap != null) {
-            throw new WrongUse("--mine starts brokers with your code, and --bootstrap starts none: choose one of them");
+            throw new WrongUse("--mine starts brokers with your code, but --bootstrap doesn't start any: choose one of them");
         }
         if (commandConfig != null && bootstrap == null) {
             throw new WrongUse("--command-config is for logging in to a running cluster, so it needs --bootstrap");
         }
         if (noServe) {                                               // the script has built it before this command began
-            System.out.println("The console is built. It needs no network from now on.");
+            System.out.println("The console is built. From now on, it works offline.");
             return 0;
         }
         var repository = Repository.ofThisCommand();
@@ -94,7 +95,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         whose.forEach(System.err::println);
         var folder = DemoFolder.fresh(repository.root().resolve("target/console"), ProcessHandle.current().pid()).resolve("data");
         RunningClusters.of(repository).add(ProcessHandle.current(), "console", folder);
-        System.out.println("Starting three brokers. Their data and their logs are in " + repository.show(folder) + ".");
+        System.out.println("Starting three brokers. Their data and logs are in " + repository.show(folder) + ".");
         var arguments = new ArrayList<>(
             List.of("start", folder.toString(), ChildProcess.joined(classPath), repository.brokerJar().toString()));
         whose.forEach(line -> arguments.add(line.replace('"', '\'')));         // Windows removes quotation marks from arguments

@@ -28,8 +28,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 @Command(name = "demo", description = {
-    "Counts the words of this repository's texts with Kafka Streams, and kills a broker halfway.",
-    "Fails if an acknowledged line is lost, duplicated or out of order, or if the count of a word is not exact."})
+    "Uses Kafka Streams to count the words in this repository's text and kills a broker halfway through.",
+    "Fails if an acknowledged line is lost, duplicated or out of order, or if any word count is wrong."})
 public final class DemoCommand implements Callable<Integer> {
     /** Each group of the demo has one member, so it need not wait three seconds for others. */
     private static final Map<String, String> NO_WAIT_FOR_MEMBERS = Map.of("group.initial.rebalance.delay.ms", "0");
@@ -37,11 +37,11 @@ public final class DemoCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--keep", description = "Leave the broker running, and show how to connect to it.")
+    @Option(names = "--keep", description = "Leave the broker running and show how to connect to it.")
     private boolean keep;
 
     @Option(names = "--brokers", paramLabel = "N", defaultValue = "1",
-        description = "1, or 3 for a cluster whose leader is killed (default: ${DEFAULT-VALUE}).")
+        description = "The number of brokers: 1, or 3 for a cluster whose leader is killed (default: ${DEFAULT-VALUE}).")
     private int brokers;
 
     @Option(names = "--mine",
@@ -53,8 +53,8 @@ public final class DemoCommand implements Callable<Integer> {
         description = "How many lines to send (default: ${DEFAULT-VALUE}).")
     private int count;
 
-    @Option(names = "--speed", description = "Instead, measure on this machine what makes Kafka fast: appending, the page "
-        + "cache, sendfile, batches and compression.")
+    @Option(names = "--speed", description = "Skip the word count and measure what makes Kafka fast on this machine: "
+        + "appending, the page cache, sendfile, batches and compression.")
     private boolean speed;
 
     @Override
@@ -105,7 +105,8 @@ public final class DemoCommand implements Callable<Integer> {
     private int demonstrate(Repository repository, BrokerCluster cluster, WordCountRun.Starter wordCount, BrokerCleanup ending,
             Terminal terminal) throws IOException, InterruptedException {
         var began = System.nanoTime();
-        terminal.say("Kafka Streams counts the words in %d lines of this repository's own texts. Halfway, %s is killed.", count,
+        terminal.say("Kafka Streams counts the words in %d lines of text from this repository. Halfway through, "
+                + "%s is killed.", count,
             brokers == 1 ? "the broker" : "the leader");
         terminal.say("");
         var outcome = new Demo(repository, cluster, wordCount, terminal).run(count);

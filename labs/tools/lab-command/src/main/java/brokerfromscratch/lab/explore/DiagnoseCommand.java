@@ -24,9 +24,9 @@ import picocli.CommandLine.Spec;
 /** A puzzle: the learner finds out which bug a broker has, by looking at it from outside. */
 @Command(name = "diagnose", description = {
     "Starts a broker with a bug, injects some faults, and asks you which invariant is broken.",
-    "Examine it with ./lab look, ./lab kafka, kcat, or in its files.",
+    "Examine it with ./lab look, ./lab kafka or kcat, or read its files.",
     "Consecutive seeds have different bugs. Ctrl-C stops everything.",
-    "Exit code 1 if your answer is wrong."})
+    "The exit code is 1 if your answer is wrong."})
 public final class DiagnoseCommand implements Callable<Integer> {
     /** A lab that is an application has this program beside its checks. It runs the application and prints what can be seen. */
     private static final String APPLICATION = "Puzzle";
@@ -66,7 +66,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
         if (!Files.exists(lab.program(APPLICATION))) {
             return examineBroker(diagnosis, chosenSeed, repository, lab);
         }
-        terminal.say("We have put one bug into this code.");
+        terminal.say("We've put one bug into this code.");
         terminal.say("");
         lab.run(lab.packageName() + "." + APPLICATION, diagnosis.mistake());
         terminal.say("");

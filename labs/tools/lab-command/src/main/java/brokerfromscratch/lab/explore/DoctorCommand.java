@@ -27,8 +27,8 @@ import javax.tools.ToolProvider;
 import picocli.CommandLine.Command;
 
 @Command(name = "doctor", description = {
-    "Tries a lab, JShell and Maven, and checks Java, disk, port and proxy. Explains how to fix any problems.",
-    "It needs no network, and changes neither your code nor your progress. The exit code is 1 if the labs cannot work."})
+    "Tests a lab, JShell and Maven, checks Java, disk space, the port and the proxy, and explains how to fix any problems.",
+    "It works offline and doesn't change your code or progress. The exit code is 1 if the labs can't run."})
 public final class DoctorCommand implements Callable<Integer> {
     private static final int OLDEST_JAVA = 17;
     private static final int NEWEST_TESTED_JAVA = 25;
@@ -66,8 +66,8 @@ public final class DoctorCommand implements Callable<Integer> {
         }
         var failed = findings.stream().anyMatch(finding -> finding.level() == Level.FAIL);
         terminal.say("");
-        terminal.say(failed ? "The labs cannot work yet. Fix the problems marked fail."
-            : "This machine has everything that the labs need.");
+        terminal.say(failed ? "The labs can't run yet. Fix the problems marked fail."
+            : "This machine has everything the labs need.");
         return failed ? 1 : 0;
     }
 
@@ -78,7 +78,7 @@ public final class DoctorCommand implements Callable<Integer> {
         }
         return feature <= NEWEST_TESTED_JAVA ? new Finding(Level.OK, "Java", found, "")
             : new Finding(Level.WARN, "Java", found,
-                "Versions 17 to 25 are tested. If something does not work, try one of them.");
+                "Versions 17 to 25 are tested. If something doesn't work, try one of them.");
     }
 
     /** Returns a warning if the command {@code mvn} uses a Java that is not tested. */
@@ -87,7 +87,8 @@ public final class DoctorCommand implements Callable<Integer> {
             return Optional.empty();
         }
         return Optional.of(new Finding(Level.WARN, "mvn", "runs on Java " + feature + ", but only 17 to 25 are tested",
-            "Set JAVA_HOME to the folder of a tested JDK. Without that, Homebrew's Maven uses its own, the newest."));
+            "Set JAVA_HOME to the folder of a tested JDK. Otherwise, Homebrew's Maven uses its own JDK, which is the "
+                    + "newest one."));
     }
 
     /** Judges a command that was tried. It keeps the output of a failure, which may not happen a second time. */
@@ -102,7 +103,7 @@ public final class DoctorCommand implements Callable<Integer> {
     }
 
     private static Finding checks(Repository repository) throws IOException {
-        return tried(repository, "labs", "our code of lab 02 compiles, and runs in a broker with a Kafka client",
+        return tried(repository, "labs", "our code for lab 02 compiles and runs in a broker with a Kafka client",
             ChildProcess.lab(repository, "moment", "02", "--finished"));
     }
 
@@ -121,7 +122,7 @@ public final class DoctorCommand implements Callable<Integer> {
         var missing = parts.keySet().stream().filter(part -> !parts.get(part)).sorted().toList();
         return missing.isEmpty() ? new Finding(Level.OK, "offline", "book, slides, Kafka's tools and MirrorMaker are here", "")
             : new Finding(Level.WARN, "offline", "missing or outdated: " + String.join(", ", missing),
-                "Maven fetches them when you use them, which needs a network. An archive of the course has them all.");
+                "Maven will download them on first use, so you'll need a network. The course archive includes them all.");
     }
 
     /** Tries what an IDE does when it opens {@code labs}. The lab command itself needs no Maven after its build. */
@@ -145,7 +146,7 @@ public final class DoctorCommand implements Callable<Integer> {
     static Finding disk(long freeMb) {
         var found = freeMb + " MB free";
         if (freeMb < 200) {
-            return new Finding(Level.FAIL, "disk", found, "The labs need 200 MB. Free some space.");
+            return new Finding(Level.FAIL, "disk", found, "The labs need 200 MB. Free up some space.");
         }
         if (freeMb < 1_000) {
             return new Finding(Level.WARN, "disk", found, "That's enough for now. Kafka's tools and some demos need 1 GB.");
@@ -158,7 +159,7 @@ public final class DoctorCommand implements Callable<Integer> {
             return new Finding(Level.OK, "port " + port, "free", "");
         }
         return new Finding(Level.WARN, "port " + port, "in use",
-            running.orElse("Perhaps a broker is running: %1$s look. For another port: %1$s run --port P"
+            running.orElse("A broker may be running: %1$s look. For another port: %1$s run --port P"
                 .formatted(OperatingSystem.labCommand())));
     }
 
@@ -173,7 +174,7 @@ public final class DoctorCommand implements Callable<Integer> {
         var variable = Stream.of("HTTPS_PROXY", "https_proxy", "HTTP_PROXY", "http_proxy").filter(environment::containsKey)
             .findFirst();
         return variable.isEmpty() ? new Finding(Level.OK, "proxy", "none", "")
-            : new Finding(Level.WARN, "proxy", variable.get() + " is set, but Maven does not use it",
+            : new Finding(Level.WARN, "proxy", variable.get() + " is set, but Maven doesn't use it",
                 "If downloads fail, put the proxy into " + settings + ".");
     }
 }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     "Opens JShell with the broker's classes and short commands: cluster(1), produce(topic, value), consume(topic); "
         + "help() lists them all.",
     "With a lab number, it uses your code as soon as it compiles, even while a step is red.",
-    "With a lab from 31 to 38, it starts the small broker from your code, with no data, and the commands use it.",
+    "With a lab from 31 to 38, it starts an empty small broker built from your code, and the commands connect to it.",
     "It can also read from a pipe: cat labs/02-segments/explore.jsh | ./lab jshell 02"})
 public final class JShellCommand implements Callable<Integer> {
     private static final List<String> FAST_START = List.of("-R-XX:TieredStopAtLevel=1", "-R-XX:+UseSerialGC");
@@ -43,7 +43,7 @@ public final class JShellCommand implements Callable<Integer> {
     private Integer brokers;
 
     @Option(names = "--script", paramLabel = "FILE",
-        description = "Run this file, show JShell's output, and exit, with code 1 if a line failed.")
+        description = "Run this file, show JShell's output, and exit. The exit code is 1 if a line failed.")
     private Path script;
 
     @Override
@@ -59,7 +59,7 @@ public final class JShellCommand implements Callable<Integer> {
         var lab = named == null ? null : named.layerFor("jshell");
         if (lab != null && !lab.hasSolution()) {
             lab.rejectChapterOnly();
-            throw new LabException("lab " + lab.folder() + " is planned, but has no layer yet");
+            throw new LabException("lab " + lab.folder() + " is planned but has no layer yet");
         }
         var work = repository.root().resolve("target/lab/jshell" + (lab == null ? "" : "-" + lab.lab()));
         var classPath = new ArrayList<>(classPath(repository, lab));

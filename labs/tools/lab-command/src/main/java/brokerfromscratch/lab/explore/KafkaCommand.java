@@ -50,7 +50,7 @@ public final class KafkaCommand implements Callable<Integer> {
     }
 
     private static void list(Terminal terminal) {
-        terminal.say("Apache Kafka's own tools. They work with any Kafka broker, and their options are in Kafka's manual:");
+        terminal.say("Apache Kafka's own tools. They work with any Kafka broker, and Kafka's manual describes their options:");
         terminal.say("");
         for (var tool : KafkaTool.values()) {
             terminal.say("  %-28s %s", tool.title(), tool.about);

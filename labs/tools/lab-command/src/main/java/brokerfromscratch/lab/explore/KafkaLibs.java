@@ -62,11 +62,11 @@ public record KafkaLibs(Repository repository, Path folder) {
 
     /** @param agreed do not ask the user */
     void download(boolean agreed, Terminal terminal) throws IOException, InterruptedException {
-        terminal.say("Apache Kafka's jars are missing. Maven downloads them once, up to %d MB, to %s.",
+        terminal.say("Apache Kafka's jars are missing. Maven will download them (up to %d MB) to %s. This happens only once.",
             MEGABYTES, repository.show(folder));
         if (!agreed && !agrees(terminal)) {
-            throw new LabException("nothing was downloaded. With --yes, the jars are downloaded without asking, "
-                + "and --libs DIR uses jars that you already have");
+            throw new LabException("nothing was downloaded. Use --yes to download the jars without being "
+                + "asked, or --libs DIR if you already have them");
         }
         terminal.say("This can take a few minutes ...");
         // So the folder never has only some of the jars, even if another terminal downloads them at the same time.

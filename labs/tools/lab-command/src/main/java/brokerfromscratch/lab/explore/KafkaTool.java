@@ -9,7 +9,7 @@ import java.util.Optional;
 /** The command-line tools of Apache Kafka that are useful here, and their main classes. */
 enum KafkaTool {
     TOPICS("org.apache.kafka.tools.TopicCommand", Bootstrap.LAST, "creates, lists, describes and deletes topics"),
-    CONSOLE_PRODUCER("org.apache.kafka.tools.ConsoleProducer", Bootstrap.LAST, "sends each line that you type as a record"),
+    CONSOLE_PRODUCER("org.apache.kafka.tools.ConsoleProducer", Bootstrap.LAST, "sends each line you type as a record"),
     CONSOLE_CONSUMER("org.apache.kafka.tools.consumer.ConsoleConsumer", Bootstrap.LAST, "prints records as they arrive"),
     CONSUMER_GROUPS("org.apache.kafka.tools.consumer.group.ConsumerGroupCommand", Bootstrap.LAST, "groups, offsets and lag"),
     CONSOLE_SHARE_CONSUMER("org.apache.kafka.tools.consumer.ConsoleShareConsumer", Bootstrap.LAST, "a member of a share group"),

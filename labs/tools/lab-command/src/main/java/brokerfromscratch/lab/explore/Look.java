@@ -107,7 +107,7 @@ final class Look {
         try {
             return future.get();
         } catch (ExecutionException e) {
-            throw new LabException("something accepts connections there, but does not respond like a Kafka broker: "
+            throw new LabException("something accepts connections there but doesn't respond like a Kafka broker: "
                 + e.getCause().getMessage(), e);
         }
     }

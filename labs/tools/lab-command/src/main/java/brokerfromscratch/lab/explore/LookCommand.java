@@ -19,8 +19,8 @@ import picocli.CommandLine.Spec;
 
 /** Shows the state of a cluster. */
 @Command(name = "look", description = {
-    "Shows a broker's cluster, brokers and topics, and the leader, offsets and size of each partition.",
-    "It is an ordinary Kafka client, so it works with any Kafka broker."})
+    "Shows a cluster's brokers and topics, with each partition's leader, offsets and size.",
+    "It's an ordinary Kafka client, so it works with any Kafka broker."})
 public final class LookCommand implements Callable<Integer> {
     private static final int PATIENCE_MS = 5_000;
 
@@ -28,7 +28,7 @@ public final class LookCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Option(names = "--bootstrap", paramLabel = "HOST:PORT", defaultValue = "127.0.0.1:9092",
-        description = "A broker of the cluster (default: ${DEFAULT-VALUE}).")
+        description = "The address of any broker in the cluster (default: ${DEFAULT-VALUE}).")
     private String bootstrap;
 
     @Override

@@ -15,11 +15,11 @@ final class MetricsOption {
     private static final int LAST_PORT = 65_535;
 
     @Option(names = "--metrics",
-        description = "Show Kafka's metrics for Prometheus, at http://127.0.0.1:9404/metrics. Other brokers use the next ports.")
+        description = "Serve Kafka's metrics for Prometheus at http://127.0.0.1:9404/metrics. Other brokers use the next ports.")
     private boolean isOn;
 
     @Option(names = "--metrics-port", paramLabel = "P",
-        description = "The same, on a port other than 9404; 0 lets the system choose.")
+        description = "Serve the metrics on this port instead of 9404; 0 lets the system choose.")
     private Integer port;
 
     /** Returns the command line of the brokers, with the exporter if it was asked for. Each address is printed at the start. */

@@ -28,8 +28,8 @@ final class OverrideOption {
         "advertised.listeners", "controller.listener.names", "controller.quorum.voters", "coordination", "zookeeper.connect");
 
     @Option(names = "--override", paramLabel = "NAME=VALUE",
-        description = "A setting for each broker, for this start only, such as num.partitions=3. Repeat the option for more. "
-            + "mini-broker/SETTINGS.md lists them.")
+        description = "Change a setting on every broker for this run only, such as num.partitions=3. Repeat the option for "
+            + "more settings. mini-broker/SETTINGS.md lists them.")
     private List<String> typed = new ArrayList<>();
 
     private final Map<String, String> settings = new LinkedHashMap<>();
@@ -61,7 +61,7 @@ final class OverrideOption {
             return;
         }
         throw new WrongUse(page.adviceFor(name).orElse(
-            (isKafkas ? name + " is a setting of Apache Kafka that this broker does not have" : "there is no setting " + name)
+            (isKafkas ? name + " is an Apache Kafka setting that this broker doesn't have" : "there is no setting " + name)
                 + "; " + SettingsPage.FILE + " lists the settings"));
     }
 

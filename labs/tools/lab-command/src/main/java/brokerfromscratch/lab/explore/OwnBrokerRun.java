@@ -25,7 +25,7 @@ final class OwnBrokerRun implements LiveNode.Watcher {
     private static final int INTERRUPTED = 130;
     private static final int SLOW_START_SECONDS = 10;
     private static final String OLD_CODE = """
-        , but it runs the old code.
+        , but it's running the old code.
         Your sources have changed. To use them, press Ctrl-C in the first terminal and run that command again.""";
     private static final String WIPED = ". It has forgotten its vote and its journal, so acknowledged records can be lost";
 
@@ -125,7 +125,7 @@ final class OwnBrokerRun implements LiveNode.Watcher {
             terminal.say("Broker %d exited with code %d. To start it again: %s", id, exitCode, order("start", id));
             return;
         }
-        terminal.say("Broker %d exited with code %d, but a broker should run until you stop it.", id, exitCode);
+        terminal.say("Broker %d exited with code %d, but a broker should keep running until you stop it.", id, exitCode);
         try {
             control.close();
         } catch (IOException e) {

@@ -19,11 +19,11 @@ final class RegistryOption {
     private static final int USUAL_PORT = 8081;
 
     @Option(names = "--registry",
-        description = "Start the schema registry of lab 40, too, at http://127.0.0.1:8081. It is for learning and tests.")
+        description = "Also start lab 40's schema registry at http://127.0.0.1:8081. It's meant for learning and testing.")
     private boolean isOn;
 
     @Option(names = "--registry-port", paramLabel = "P",
-        description = "The same, on a port other than 8081; 0 lets the system choose.")
+        description = "Start the registry on this port instead of 8081; 0 lets the system choose.")
     private Integer port;
 
     boolean isOn() {

@@ -39,14 +39,14 @@ import picocli.CommandLine.Spec;
  */
 @Command(name = "run", description = {
     "Starts a broker for any Kafka client. When it accepts connections, it prints \"ready: 127.0.0.1:PORT\".",
-    "Ctrl-C stops it cleanly. Its data is kept for the next start. With --brokers 3, it starts a cluster of three processes.",
+    "Ctrl-C stops it cleanly. Its data is kept for the next run. With --brokers 3, it starts a cluster of three processes.",
     "In a second terminal, a SUBCOMMAND acts on one broker in that cluster. If you used --data, pass it again:",
     "  stop ID      stops it cleanly",
-    "  start ID     starts it again; with --override, it keeps those settings until the cluster ends",
+    "  start ID     starts it again; with --override, it keeps those settings until the cluster stops",
     "  restart ID   does both",
     "  wipe ID      deletes all data of a stopped broker, as if its disk were replaced",
     "With a lab from 31 to 38, it compiles your code, starts the small broker instead, and shows its output. "
-        + "From lab 36 on, that can be three nodes. The subcommands are the same, but stop kills the node."})
+        + "From lab 36 on, it can start three nodes. The subcommands are the same, but stop kills the node."})
 public final class RunCommand implements Callable<Integer> {
     /** Tells the script to replace itself with the command line that was printed. */
     static final int EXEC_OUTPUT = 100;
@@ -64,15 +64,15 @@ public final class RunCommand implements Callable<Integer> {
     private Path data;
 
     @Option(names = "--brokers", paramLabel = "N", defaultValue = "1",
-        description = "1, or 3 for a cluster that replicates everything (default: ${DEFAULT-VALUE}). The others use the ports "
-            + "P+100 and P+200, and each uses the next port for the cluster itself.")
+        description = "The number of brokers: 1, or 3 for a cluster that replicates everything (default: ${DEFAULT-VALUE}). The "
+            + "other two use ports P+100 and P+200. Each broker also uses the next port up for cluster traffic.")
     private int brokers;
 
     @Option(names = "--mine",
         description = "In each broker, use your code for the green steps and the finished code for everything else.")
     private boolean mine;
 
-    @Option(names = "--finished", description = "With NN: start our small broker as it is after that lab, not yours.")
+    @Option(names = "--finished", description = "With NN: start our small broker instead of yours, as it stands after that lab.")
     private boolean finished;
 
     @Option(names = "--empty", description = "With NN: first delete the data from earlier runs.")

@@ -34,8 +34,8 @@ final class SecureOption {
     private static final List<String> USERS = List.of("admin", "alice");
 
     @Option(names = "--secure",
-        description = "Use TLS, passwords and ACLs. Writes the settings of two clients to target/secure: admin may do "
-            + "everything, and alice nothing yet. target/secure/new has a certificate from a second authority, "
+        description = "Use TLS, passwords and ACLs. Writes settings for two clients to target/secure: admin can do "
+            + "everything, and alice has no permissions yet. target/secure/new has a certificate from a second authority, "
             + "for chapter 27.")
     private boolean secure;
 

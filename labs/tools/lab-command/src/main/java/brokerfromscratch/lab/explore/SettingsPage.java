@@ -39,7 +39,7 @@ record SettingsPage(Map<String, String> brokerNames) {
 
     /** Returns what to do with a setting of topics or groups; empty for an unknown name. */
     Optional<String> adviceFor(String name) {
-        return Optional.ofNullable(brokerNames.get(name)).map(ofBroker -> name + " is a setting of one topic or group. "
+        return Optional.ofNullable(brokerNames.get(name)).map(ofBroker -> name + " is a per-topic or per-group setting. "
             + (ofBroker.equals(NONE) ? "Set it with ./lab kafka configs" : "For all of them, use " + ofBroker));
     }
 }

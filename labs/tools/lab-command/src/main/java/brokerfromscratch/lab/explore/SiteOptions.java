@@ -14,12 +14,12 @@ import picocli.CommandLine.Option;
 /** The options of {@code lab run} that choose two sites. */
 final class SiteOptions {
     @Option(names = "--sites", paramLabel = "N",
-        description = "1 (default), or 2 for the clusters east (port P) and west (P+1000), which Apache's MirrorMaker 2 copies "
-            + "into each other. It is downloaded on first use. Each broker uses the next three ports, too. The default for "
-            + "--data is then target/sites.")
+        description = "The number of sites: 1 (default) or 2. With 2, Apache's MirrorMaker 2 copies data both ways between the "
+            + "clusters east (port P) and west (P+1000). MirrorMaker is downloaded on first use. Each broker uses the next "
+            + "three ports, too. The default for --data is then target/sites.")
     private int sites = 1;
 
-    @Option(names = "--apache", description = "With --sites 2: west is Apache Kafka.")
+    @Option(names = "--apache", description = "With --sites 2: run Apache Kafka as the west site.")
     private boolean apache;
 
     @Mixin
@@ -41,7 +41,7 @@ final class SiteOptions {
             throw new WrongUse("--apache needs --sites 2");
         }
         if (areTwo() && coordination.isZooKeeper()) {
-            throw new WrongUse("--sites 2 does not work with --coordination zookeeper; choose one of them");
+            throw new WrongUse("--sites 2 doesn't work with --coordination zookeeper; choose one of them");
         }
     }
 

@@ -8,10 +8,11 @@ import picocli.CommandLine.Option;
 
 /** The options of commands that need Apache Kafka's jars. */
 public final class WhichKafka {
-    @Option(names = "--yes", description = "Download Apache Kafka's jars without asking, if they are missing.")
+    @Option(names = "--yes", description = "If Apache Kafka's jars are missing, download them without asking.")
     private boolean yes;
 
-    @Option(names = "--libs", paramLabel = "DIR", description = "Use Apache Kafka's jars in this folder; download nothing.")
+    @Option(names = "--libs", paramLabel = "DIR", description = "Use the Apache Kafka jars in this folder instead of "
+            + "downloading them.")
     private Path named;
 
     /** Returns the jars. If they are missing, it asks the user whether to download them. */

@@ -13,8 +13,8 @@ import picocli.CommandLine.Parameters;
 
 /** Runs Apache ZooKeeper's own shell, which its distribution calls {@code zkCli.sh}. */
 @Command(name = "zookeeper", description = {
-    "Opens ZooKeeper's own shell, for a cluster started with lab run --coordination zookeeper.",
-    "With a COMMAND, it runs only that one. Example: ./lab zookeeper get /controller"})
+    "Opens ZooKeeper's own shell for a cluster started with lab run --coordination zookeeper.",
+    "With a COMMAND, it runs just that command. Example: ./lab zookeeper get /controller"})
 public final class ZooKeeperCommand implements Callable<Integer> {
     @Option(names = "--server", paramLabel = "HOST:PORT", defaultValue = "127.0.0.1:" + ZooKeeperEnsemble.USUAL_PORT,
         description = "The ZooKeeper servers, as in zookeeper.connect (default: ${DEFAULT-VALUE}).")

@@ -21,16 +21,17 @@ final class ZooKeeperOptions {
     private enum Kind { raft, zookeeper }
 
     @Option(names = "--coordination", paramLabel = "KIND",
-        description = "raft (default), or zookeeper for three brokers whose metadata is in Apache ZooKeeper. It listens at "
-            + "port 2181, or at any free one if you choose another --port. The default for --data is then "
-            + "target/cluster-zookeeper.")
+        description = "How the brokers coordinate: raft (default), or zookeeper for three brokers that keep their metadata in "
+            + "Apache ZooKeeper. ZooKeeper listens on port 2181, or on any free port if you choose another --port. The default "
+            + "for --data is then target/cluster-zookeeper.")
     private Kind kind = Kind.raft;
 
     @Option(names = "--zookeepers", paramLabel = "N",
-        description = "1 or 3 ZooKeeper servers (default: as many as the data folder has, or 1).")
+        description = "The number of ZooKeeper servers: 1 or 3 (default: as many as the data folder has, or 1).")
     private Integer servers;
 
-    @Option(names = "--zookeeper-connect", paramLabel = "HOST:PORT", description = "Use this ZooKeeper, and do not start one.")
+    @Option(names = "--zookeeper-connect", paramLabel = "HOST:PORT", description = "Connect to this ZooKeeper instead of "
+            + "starting one.")
     private String connect;
 
     boolean isZooKeeper() {
@@ -69,7 +70,7 @@ final class ZooKeeperOptions {
         }
         var terminal = Terminal.ofThisProcess();
         if (connect != null) {
-            terminal.say("The brokers wait until ZooKeeper at %s accepts them.", connect);
+            terminal.say("The brokers will wait until ZooKeeper at %s accepts them.", connect);
             return new ClusterRun(repository, BrokerCluster.withZooKeeper(folder, port, command, connect), terminal).run();
         }
         var size = sizeFor(folder);
@@ -82,7 +83,7 @@ final class ZooKeeperOptions {
     private int sizeFor(Path folder) {
         var before = ZooKeeperEnsemble.sizeIn(folder);
         if (!ZooKeeperEnsemble.hasDataIn(folder) && anyBrokerHas(folder, "metadata-in-zookeeper")) {
-            throw refused(folder, "has its metadata in a ZooKeeper whose data is missing in this folder",
+            throw refused(folder, "has its metadata in a ZooKeeper whose data is missing from this folder",
                 "Put that data back, name its servers with --zookeeper-connect");
         }
         if (before != 0 && servers != null && servers != before) {

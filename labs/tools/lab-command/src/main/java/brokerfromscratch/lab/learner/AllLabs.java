@@ -72,7 +72,7 @@ final class AllLabs {
         }
         mine.inWords().forEach(line -> terminal.say("%s", line));
         terminal.say("Now let's run it all together: Kafka clients use three brokers with your code, "
-            + "and one of them is killed ...");
+            + "and one broker is killed ...");
         var whole = new WholeBroker(repository);
         var problems = whole.problemsWith(mine.classPath());
         if (problems.isEmpty()) {

@@ -48,14 +48,14 @@ public final class CheckCommand implements Callable<Integer> {
     @Parameters(index = "1", arity = "0..1", paramLabel = "STEP", description = "Check only this step.")
     private Integer step;
 
-    @Option(names = "--all", description = "Show all checks that do not pass, not only the first.")
+    @Option(names = "--all", description = "Show all checks that don't pass, not just the first.")
     private boolean all;
 
-    @Option(names = "--mine", description = "Check all labs that you have started, and then run all of your code together: "
-        + "Kafka clients use three brokers with it, and one of them is killed.")
+    @Option(names = "--mine", description = "Check every lab you've started, then run all your code together: "
+        + "Kafka clients use three brokers that run it, and one broker is killed.")
     private boolean mine;
 
-    @Option(names = "--debug", description = "Wait for a debugger, and turn off the time limits. "
+    @Option(names = "--debug", description = "Wait for a debugger and turn off the time limits. "
         + "Other users of this computer can also connect to its port and run code as you.")
     private boolean debug;
 
@@ -67,7 +67,7 @@ public final class CheckCommand implements Callable<Integer> {
     private String command;
 
     @Option(names = "--exam", description = "Lab 38: run the exam. It kills, pauses and cuts off your nodes in random "
-        + "schedules, and checks what the clients were told. With --seed, it starts with that schedule.")
+        + "schedules and checks what the clients were told. With --seed, it starts with that schedule.")
     private boolean exam;
 
     @Option(names = "--schedule", paramLabel = "MOVES",
@@ -77,7 +77,7 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(names = RulesRun.OPTION, description = "Labs 31 to 38: run the quick tests of the lab, or of one step's tasks.")
     private boolean rules;
 
-    @Option(names = "--sources", paramLabel = "DIR", hidden = true, description = "Check these sources instead: for authors.")
+    @Option(names = "--sources", paramLabel = "DIR", hidden = true, description = "For authors: check these sources instead.")
     private Path sources;
 
     @Override
@@ -181,7 +181,7 @@ public final class CheckCommand implements Callable<Integer> {
 
     private int checkMine(Repository repository, Terminal terminal) throws IOException, InterruptedException {
         if (typed != null) {
-            throw new WrongUse("--mine checks all labs that you have started, so it cannot be combined with lab '%s'"
+            throw new WrongUse("--mine checks every lab you've started, so it cannot be combined with lab '%s'"
                 .formatted(typed));
         }
         return new AllLabs(repository, terminal).check() ? 0 : 1;

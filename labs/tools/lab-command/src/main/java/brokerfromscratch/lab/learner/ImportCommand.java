@@ -29,12 +29,12 @@ import picocli.CommandLine.Parameters;
  * make, so it needs neither Git nor the history, and an unpacked archive will do.
  */
 @Command(name = "import", description = {
-    "Copies your files and progress from an older clone, without changing that clone.",
+    "Copies your files and progress from an older clone without changing that clone.",
     "Anything you've written here is kept. If a lab has a new edition, your old files are saved and the lab starts over.",
     "To update, clone the new version and import the old one. Or run `git pull` in the old one, if Git allows it.",
     "Example: ./lab import ../old-clone"})
 public final class ImportCommand extends LearnerCommand {
-    @Parameters(paramLabel = "OLD-FOLDER", description = "The folder of the older clone, or of an unpacked archive.")
+    @Parameters(paramLabel = "OLD-FOLDER", description = "The path to the older clone or an unpacked archive.")
     private Path typed;
 
     /** A lab in the older clone: its starters and the files that the learner has changed. */

@@ -41,7 +41,7 @@ public final class MomentCommand extends LearnerCommand {
     @Option(names = "--mirror-maker", description = "Lab 29: use Apache's MirrorMaker 2, which is downloaded on first use.")
     private boolean mirrorMaker;
 
-    @Option(names = "--finished", description = "Use the lab's finished code instead of yours. Your progress does not change.")
+    @Option(names = "--finished", description = "Use the lab's finished code instead of yours. Your progress doesn't change.")
     private boolean finished;
 
     @Override
@@ -72,7 +72,7 @@ public final class MomentCommand extends LearnerCommand {
 
     private int withFinishedCode(CourseLab lab, LearnerContext context) throws IOException, InterruptedException {
         if (cluster) {
-            throw new WrongUse("--cluster runs your manifests, and --finished does not: choose one of them");
+            throw new WrongUse("--cluster runs your manifests, but --finished doesn't: choose one of them");
         }
         if (mirrorMaker) {
             return withMirrorMaker(LabProgram.compile(context.repository(), "moment-" + lab.lab(), lab.programs()), lab, context);

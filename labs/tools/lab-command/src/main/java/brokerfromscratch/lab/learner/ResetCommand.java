@@ -43,7 +43,7 @@ public final class ResetCommand extends LearnerCommand {
             .map(CourseLab::lab).toList();
         var green = sharing.stream().filter(each -> context.progress().lab(each).hasResults()).toList();
         if (green.stream().anyMatch(each -> sharing.indexOf(each) < sharing.indexOf(lab.lab()))) {
-            throw new LabException(("nothing was reset, because that would empty the project of %s and clear the green steps.%n"
+            throw new LabException(("nothing was reset because that would empty the project of %s and clear the green steps.%n"
                 + "To restart only this lab, with our code for the earlier ones: %s%nTo restart all of them: %s")
                 .formatted(Course.inWords(green), LearnerContext.type("start", lab.lab(), "--ours"),
                     LearnerContext.type("reset", sharing.get(0))));

@@ -22,8 +22,8 @@ public final class SolutionCommand extends LearnerCommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "STEP", description = "The step (default: the first open one).")
     private String typedStep;
 
-    @Option(names = "--take", arity = "0..*", paramLabel = "FILE", description = "Labs 31 to 38: save a copy of your sources, "
-        + "and take our program as it is after the step, or just the files you name. Your progress is kept.")
+    @Option(names = "--take", arity = "0..*", paramLabel = "FILE", description = "Labs 31 to 38: save a copy of your sources "
+        + "and take our program as it stands after the step, or just the files you name. Your progress is kept.")
     private List<String> take;
 
     @Override

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "start", description = {
     "Starts a lab: shows its goal, the file and the line to open, and the next command.",
-    "Without NN, it picks up where you left off. The other commands use this lab if you do not name one.",
+    "Without NN, it picks up where you left off. The other commands use this lab if you don't name one.",
     "With a step, it opens the lab there: the steps before it get the finished code, unless yours is green.",
     "In labs 31 to 38, it adds your next task if you work task by task. Otherwise, only --ours, --tasks and --stub change files.",
     "Example: ./lab start 02, ./lab start 02 --step 3, ./lab start --tasks, or ./lab start 33 3 --tasks"})
@@ -30,17 +30,17 @@ public final class StartCommand extends LearnerCommand {
     @Option(names = "--step", paramLabel = "N", description = "The same as STEP.")
     private Integer stepOption;
 
-    @Option(names = "--ours", description = "Labs 31 to 38: save a copy of your sources, and replace them with our program "
-        + "as it is before the step (default: step 1). Your progress is kept.")
+    @Option(names = "--ours", description = "Labs 31 to 38: save a copy of your sources and replace them with our program "
+        + "as it stands before the step (default: step 1). Your progress is kept.")
     private boolean ours;
 
-    @Option(names = "--tasks", description = "Labs 31 to 38: save a copy of your sources, and take our program as it is after "
-        + "the step, with a stub for each of its tasks. Your answers are kept. With --ours, ours replace any that were never "
-        + "green. Without a step, it also sets your pace to task by task.")
+    @Option(names = "--tasks", description = "Labs 31 to 38: save a copy of your sources and take our program as it stands after "
+        + "the step, with a stub for each of its tasks. Your answers are kept. With --ours, our answers replace any that "
+        + "were never green. Without a step, it also sets your pace to task by task.")
     private boolean tasks;
 
-    @Option(names = "--stub", paramLabel = "TASK", description = "Labs 31 to 38: save a copy of your sources, and put a stub in "
-        + "place of our answer to one task, such as originalOf. Nothing else changes.")
+    @Option(names = "--stub", paramLabel = "TASK", description = "Labs 31 to 38: save a copy of your sources and replace "
+        + "our answer to one task, such as originalOf, with a stub. Nothing else changes.")
     private String stub;
 
     @Override

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "watch", description = {
-    "Checks a lab now, and again whenever you save one of its files. Ctrl-C stops it.",
+    "Checks a lab immediately and then whenever you save one of its files. Ctrl-C stops it.",
     "One screen shows the next requirement. Press a key for a hint, the step, the chapter, the report or the moment.",
     "In labs 31 to 38, your step's quick tests run first. If you work task by task, press n to get the next task.",
     "Without a terminal, it prints each report instead. Example: ./lab watch 02"})
@@ -47,7 +47,7 @@ public final class WatchCommand implements Callable<Integer> {
         description = "The lab (default: the current one).")
     private String typed;
 
-    @Option(names = "--command", paramLabel = "COMMAND", description = OutsideRun.HELP + " The files that it names are watched.")
+    @Option(names = "--command", paramLabel = "COMMAND", description = OutsideRun.HELP + " The files it names are being watched.")
     private String command;
 
     @Override

@@ -279,7 +279,7 @@ final class WatchState {
         var isFinished = context.progress().lab(lab.lab()).isFinished();
         nextLab = context.course().next(lab.lab(), context.progress()).filter(next -> isFinished).orElse(null);
         isOver = nextLab != null;
-        answer = isFinished ? "No lab is left on this route." : "This lab isn't done yet. To start another: "
+        answer = isFinished ? "No labs are left on this route." : "This lab isn't done yet. To start another: "
             + LearnerContext.type("start", "NN");
     }
 

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 @Command(name = "which", description = {
-    "Shows which of your classes and methods --mine uses, why it skips the others, and which files you have changed.",
+    "Shows which of your classes and methods --mine uses, why it skips the others, and which files you've changed.",
     "Example: ./lab which"})
 public final class WhichCommand extends LearnerCommand {
     @Override

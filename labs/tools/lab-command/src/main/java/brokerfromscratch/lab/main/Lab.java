@@ -191,12 +191,12 @@ final class Lab implements Callable<Integer> {
     }
 
     @Command(hidden = true, description = "Shows the whole course and your progress, as lab --all does.")
-    private int list(@Option(names = "--all", description = "Changes nothing; earlier releases needed it.") boolean all) {
+    private int list(@Option(names = "--all", description = "Does nothing; it was needed in earlier releases.") boolean all) {
         CourseOverview.show();
         return 0;
     }
 
-    @Command(description = {"Prints a script for bash and zsh that completes commands and options when you press Tab.",
+    @Command(description = {"Prints a bash and zsh script that completes commands and options when you press Tab.",
         "In this terminal: eval \"$$(./lab completion)\""})
     private int completion() {
         System.out.print(AutoComplete.bash("lab", spec.commandLine()));

@@ -44,7 +44,7 @@ final class BookBuild {
             }
             // In a class without Maven or a network, a line that a learner adds to a check must not cost them the book.
             terminal.say("%s", e.getMessage().lines().findFirst().orElse("").replaceFirst(":$", "."));
-            terminal.say("So you get the %s without that change.", reading.title());
+            terminal.say("You'll see the %s without that change.", reading.title());
             return;
         }
         stamp.save(reading.results(repository));

@@ -10,22 +10,22 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "book", description = {
-    "Shows the book in your browser. With NN, it opens the chapter of that lab.",
-    "It is rebuilt if a page has changed. Only this machine can open it, and it needs no network.",
-    "With --all, it is also built as two PDFs, and with --epub for an e-book reader."})
+    "Shows the book in your browser. With NN, it opens that lab's chapter.",
+    "The book is rebuilt if a page has changed. It works offline and can be opened only on this machine.",
+    "Add --all to build two PDFs as well, or --epub to build an e-book."})
 public final class BookCommand extends ReadCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "NN",
         description = "The chapter, for example 02, or a page, such as take-it-to-work.")
     private String typed;
 
     @Option(names = "--all",
-        description = "Build the PDFs, too, and show where they are (about 20 minutes).")
+        description = "Also build the PDFs and show where they are (about 20 minutes).")
     private boolean all;
 
-    @Option(names = "--epub", description = "Build the EPUB, too, and show where it is.")
+    @Option(names = "--epub", description = "Also build the EPUB and show where it is.")
     private boolean epub;
 
-    @Option(names = "--mine", description = "In the playground's brokers, use your code for the green steps.")
+    @Option(names = "--mine", description = "Run the playground's brokers with your code for the green steps.")
     private boolean mine;
 
     @Override

@@ -29,7 +29,7 @@ record PlaygroundHandler(PlaygroundProcess playground) implements HttpHandler {
         if (!REQUEST_TYPE.equals(exchange.getRequestHeaders().getFirst("Content-Type"))) {
             respond(exchange, 415, "A request must have the type " + REQUEST_TYPE + ".");
         } else if (request.length > MAX_REQUEST_BYTES) {
-            respond(exchange, 413, "A request may have at most " + MAX_REQUEST_BYTES + " bytes.");
+            respond(exchange, 413, "A request can be at most " + MAX_REQUEST_BYTES + " bytes.");
         } else {
             answer(exchange, new String(request, UTF_8));
         }

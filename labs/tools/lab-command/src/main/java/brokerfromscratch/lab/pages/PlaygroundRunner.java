@@ -74,7 +74,7 @@ final class PlaygroundRunner {
         } catch (ExecutionException e) {
             fail(e);
         } catch (TimeoutException e) {
-            fail("The brokers did not finish this move within %d seconds. Is there an endless loop?".formatted(limitSeconds),
+            fail("The brokers didn't finish this move within %d seconds. Is there an endless loop?".formatted(limitSeconds),
                 thread.getStackTrace());
         }
     }

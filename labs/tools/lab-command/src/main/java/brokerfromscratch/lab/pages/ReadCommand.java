@@ -24,14 +24,15 @@ abstract class ReadCommand {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--no-serve", description = "Only build the pages, and show where they are. You can open them directly.")
+    @Option(names = "--no-serve", description = "Only build the pages and show where they are. You can open them directly.")
     private boolean noServe;
 
-    @Option(names = "--no-browser", description = "Only print the address. Otherwise, a terminal on a desktop also opens it.")
+    @Option(names = "--no-browser", description = "Only print the address. By default, it also opens in your browser if you're "
+            + "on a desktop.")
     private boolean noBrowser;
 
     @Option(names = "--port", paramLabel = "P",
-        description = "The port for the browser (default: 8080, or a free one if that is in use).")
+        description = "The web server's port (default: 8080, or a free one if that is in use).")
     private Integer port;
 
     /** @param mine whether the playground's brokers have the reader's classes */

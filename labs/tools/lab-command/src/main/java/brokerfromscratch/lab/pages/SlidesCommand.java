@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "slides", description = {
-    "Shows the slides of a lab or a workshop in your browser. Without NN, it lists them.",
+    "Shows the slides for a lab or workshop in your browser. Without NN, it lists them.",
     "Keys: s opens the notes and a clock, f switches to full screen, ? shows the other keys."})
 public final class SlidesCommand extends ReadCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "NN",

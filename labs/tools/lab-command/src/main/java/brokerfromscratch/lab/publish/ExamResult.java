@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param lines what it has printed; empty unless it has passed
  */
 record ExamResult(String verdict, List<String> lines, Optional<Picture> picture) {
-    static final ExamResult NOT_RUN = without("It has not run, because it comes after the steps of lab 38.");
+    static final ExamResult NOT_RUN = without("It hasn't run yet because it comes after the steps of lab 38.");
 
     /** Runs it. Its files are below {@code home}, where no other examination must have left any. */
     static ExamResult of(CheckJob job, Path home, LearnerContext context) throws IOException, InterruptedException {
@@ -33,7 +33,7 @@ record ExamResult(String verdict, List<String> lines, Optional<Picture> picture)
         if (exitCode != 0) {
             return without(switch (exitCode) {
                 case 1 -> "My broker has not passed it.";
-                case NotJudged.EXIT_CODE -> "It was not judged, because the computer was busy.";
+                case NotJudged.EXIT_CODE -> "It was not judged because the computer was busy.";
                 default -> "It was stopped before it finished.";
             });
         }

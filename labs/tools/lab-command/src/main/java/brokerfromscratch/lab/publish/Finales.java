@@ -61,7 +61,7 @@ final class Finales {
         if (context.progress().isFinalePassed(own)) {
             return "I have finished %s: %s, and its %s.".formatted(own.title(), Course.inWords(own.labs()), end);
         }
-        return open.isEmpty() ? "I have done all labs of %s, and its %s comes next.".formatted(own.title(), end)
+        return open.isEmpty() ? "I have done all the labs on %s, and its %s comes next.".formatted(own.title(), end)
             : "I am on %s, with %s and its %s still to do.".formatted(own.title(), Course.inWords(open), end);
     }
 
@@ -90,7 +90,7 @@ final class Finales {
         var idle = passed.idle(labs);
         if (passed.repairs().stream().anyMatch(repair -> !repair.called().isEmpty())) {
             page.paragraph("The rest of the brokers is the course's. %s %s", sameSources(changed),
-                idle.isEmpty() ? "" : "My work in %s did not take part.".formatted(Course.inWords(idle)));
+                idle.isEmpty() ? "" : "My work in %s wasn't used.".formatted(Course.inWords(idle)));
         }
     }
 
@@ -100,7 +100,7 @@ final class Finales {
         page.paragraph("## The finale%s", ended.isEmpty() ? ", tried before the end of its route" : " of " + ended);
         finale.summary().forEach(summary -> page.paragraph("%s", mine(summary)));
         var changed = finale.sources().keySet().stream().filter(lab -> !finale.sources().get(lab).equals(sources.get(lab)));
-        page.paragraph("It ran on %s with my code for %s; all other code is the course's. %s Times count from the kill.",
+        page.paragraph("It ran on %s with my code for %s; all other code is the course's. %s Times are measured from the kill.",
             finale.date(), Course.inWords(finale.sources().keySet()), sameSources(changed.toList()));
         for (var part : finale.story()) {
             page.paragraph("### %s", mine(part.title()));
@@ -110,7 +110,7 @@ final class Finales {
 
     private static String sameSources(Collection<String> changed) {
         return changed.isEmpty() ? "This folder contains exactly those sources."
-            : "This folder does not have the sources of %s as they were then.".formatted(Course.inWords(changed));
+            : "This folder doesn't contain the sources for %s as they were then.".formatted(Course.inWords(changed));
     }
 
     private void list(List<String> items, Markdown page) {

@@ -46,7 +46,7 @@ final class OwnTests {
             // We lack the learner's own libraries, so with those, only a test that needs the course is known to fail.
             failing = failing(tests, classPath, work).stream()
                 .filter(test -> !hasOtherLibraries || needsCourse(tests.get(test), project)).toList();
-            failing.forEach(test -> project.leaveOut(MarkedLayer.name(work, test), "it does not compile outside the course"));
+            failing.forEach(test -> project.leaveOut(MarkedLayer.name(work, test), "it doesn't compile outside the course"));
         } while (tests.keySet().removeAll(failing));
     }
 

@@ -54,10 +54,10 @@ public final class Portfolio {
         var target = Folders.real(root);
         var clone = Folders.real(context.repository().root());
         if (clone.startsWith(target) || Stream.of("labs", "solutions").map(clone::resolve).anyMatch(target::startsWith)) {
-            throw new WrongUse("--publish needs a folder of its own, beside the course: for example ../my-broker");
+            throw new WrongUse("--publish needs a folder of its own next to the course, for example ../my-broker");
         }
         if (Stream.iterate(root, path -> path != null, Path::getParent).anyMatch(Files::isRegularFile)) {
-            throw new WrongUse("--publish needs a folder, but %s is a file, or is below one".formatted(typed));
+            throw new WrongUse("--publish needs a folder, but %s is a file or has a file in its path".formatted(typed));
         }
         folder = new PublishedFolder(root);
         privacy = Privacy.ofThisComputer(context.repository());
@@ -103,7 +103,7 @@ public final class Portfolio {
         }
         nameFilesWithoutCode(namedOrNull == null ? context.course().labs() : List.of(namedOrNull));
         if (works.stream().noneMatch(work -> namedOrNull == null || work.lab().equals(namedOrNull))) {
-            throw new LabException("there is nothing to publish yet: you have written no code in "
+            throw new LabException("there is nothing to publish yet: you haven't written any code in "
                 + (namedOrNull == null ? "any lab" : "lab " + namedOrNull.lab()));
         }
         works.forEach(work -> places.add(LabSnapshot.recordingOf(work.lab())));
@@ -117,7 +117,7 @@ public final class Portfolio {
             var folder = new ReaderFiles(home);
             var names = folder.changed().stream().filter(name -> !folder.isCourseMaterial(name)).toList();
             if (!names.isEmpty()) {
-                context.terminal().say("Left out, because %s has no Java code of yours to check: %s",
+                context.terminal().say("Left out because %s has no Java code of yours to check: %s",
                     context.repository().show(home), String.join(", ", names));
             }
         }
@@ -177,7 +177,7 @@ public final class Portfolio {
             .forEach(task -> given.remove(task.id()));
         var judge = new TaskJudge(lab, sources, given, scratch);
         if (!judge.test()) {
-            throw new NotJudged("nothing was written: the tests of the tasks did not finish. Is the computer busy?");
+            throw new NotJudged("nothing was written: the task tests didn't finish. Is the computer busy?");
         }
         return judge.results();
     }
@@ -198,7 +198,7 @@ public final class Portfolio {
         folder.replace(places, files, PublishedFolder.aside(repository))
             .ifPresent(saved -> context.terminal().say("The folder's older sources are saved in %s", repository.show(saved)));
         if (!folder.offer(Readme.LICENCE, licence)) {
-            context.terminal().say("Your own %s stays as it is.", Readme.LICENCE);
+            context.terminal().say("Your own %s was left unchanged.", Readme.LICENCE);
         }
         for (var project : projects.entrySet()) {
             project.getValue().publish(project.getKey(), folder, privacy, context);
@@ -208,7 +208,7 @@ public final class Portfolio {
         address.ifPresent(known -> context.terminal().say("The page links to the address you cloned the course from: %s", known));
         if (!sections.stream().allMatch(section -> section.work().isOwnBroker())) {
             finales.missing().ifPresent(end -> context.terminal()
-                .say("To begin the page with the finale, run %s, and publish again.", LearnerContext.type(end)));
+                .say("To begin the page with the finale, run %s and publish again.", LearnerContext.type(end)));
         }
         context.terminal().say("%nReady to publish; nothing was sent anywhere. Begin with %s",
             repository.show(root.resolve(PublishedFolder.README)));

@@ -91,13 +91,13 @@ record ProjectFiles(Map<String, byte[]> files, Map<String, String> leftOut) {
         for (var file : files.entrySet()) {
             var path = prefix + file.getKey();
             if (!folder.offer(path, file.getValue())) {
-                terminal.say("Your own %s stays as it is.", path);
+                terminal.say("Your own %s was left unchanged.", path);
             } else if (!here.isUnchanged(file.getKey())) {
                 privacy.warning(path, file.getValue(), "").ifPresent(warning -> terminal.say("%s", warning));
             }
             Folders.keepExecutable(lab.home().resolve(file.getKey()), folder.root().resolve(path));
         }
-        leftOut.forEach((name, reason) -> terminal.say("Your %s is left out, because %s.", prefix + name, reason));
+        leftOut.forEach((name, reason) -> terminal.say("Your %s was left out because %s.", prefix + name, reason));
     }
 
     private boolean isOutdated(String name, boolean isProject) {

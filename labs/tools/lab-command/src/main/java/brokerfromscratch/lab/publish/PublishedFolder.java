@@ -84,7 +84,7 @@ final class PublishedFolder {
             changed.add(README + ", between the two marks of lab hand-in");
         }
         if (!changed.isEmpty()) {
-            throw new LabException(("nothing was written, because it would replace what you have changed in %s:%n  %s%n"
+            throw new LabException(("nothing was written because it would overwrite your changes in %s:%n  %s%n"
                 + "Copy any code changes into the lab, and move other changes out of the folder or outside the marks.")
                 .formatted(root, String.join(System.lineSeparator() + "  ", changed)));
         }

@@ -56,7 +56,7 @@ final class Readme {
         var whose = name.isBlank() ? "My work" : "The work of " + escaped(name);
         if (isAboutApplication) {
             page.paragraph("Refrigerated containers on ships report their temperatures. Connections fail, readings arrive late "
-                + "or twice, and programs crash. The Java application on this page must still count each reading once, and "
+                + "or twice, and programs crash. The Java application on this page must still count each reading once and "
                 + "raise the right alarms.");
             page.paragraph("%s in %s, a course on Apache Kafka's clients, Kafka Streams, and the broker behind them.", whose,
                 courseAt(address));
@@ -73,11 +73,12 @@ final class Readme {
         sections.forEach(this::section);
         page.paragraph("## About these results");
         page.paragraph("`lab hand-in` ran the course's checks on exactly these sources on %s, with version %s of the course "
-            + "and Java %d. To repeat that, copy a lab's sources into the course, and run `./lab check` with its number.",
+            + "and Java %d. To repeat that, copy a lab's sources into the course and run `./lab check` with its number.",
             LocalDate.now(ZoneOffset.UTC), Repository.version(), Runtime.version().feature());
         if (!sections.stream().allMatch(section -> section.work().isOwnBroker())) {
-            page.paragraph("The files in `labs` began as the course's starters, and need the course to compile. Its finished "
-                + "code is the rest of the broker, and can stand in for an unfinished step while another one is checked.");
+            page.paragraph("The files in `labs` began as the course's starters and need the course to compile. The "
+                + "course's finished code provides the rest of the broker and can stand in for an unfinished step while another "
+                + "one is checked.");
         }
         page.paragraph("What comes from the course (starters, solutions, build files, and the texts and drawings of this "
             + "page) is under the [Apache License 2.0](%s). Apache Kafka is a trademark of the Apache Software Foundation.",
@@ -124,7 +125,7 @@ final class Readme {
         section.picture().ifPresent(picture -> picture(picture, LabSnapshot.recordingOf(lab)));
         section.exam().ifPresent(this::exam);
         if (section.report().problem() != null) {
-            page.paragraph("No check has run, because these sources do not compile with the course yet.");
+            page.paragraph("No checks were run because these sources don't compile against the course code yet.");
         } else {
             steps(section);
             moment(section.report());
@@ -205,7 +206,7 @@ final class Readme {
 
     private void howToRun(String lab) {
         page.paragraph("### Build and run it");
-        page.paragraph("You need a JDK, 17 or newer, and Maven.");
+        page.paragraph("You need JDK 17 or newer and Maven.");
         page.paragraph("```\nmvn -q package\njava -jar target/my-broker.jar config/one.properties\n```");
         page.paragraph("That file sets the address that clients connect to.%s", lab.compareTo("36") < 0 ? ""
             : " For a cluster, start it three times, with `config/node-1.properties` and its two siblings."

@@ -89,13 +89,13 @@ final class ScriptRecorder {
         var command = ChildProcess.java(ChildProcess.joined(classPath), List.of("-Dorg.slf4j.simpleLogger.defaultLogLevel=off"),
             MAIN, List.of(script, out.toString()));
         if (ChildProcess.run(command, LIMIT_SECONDS, "it did not finish in time") != 0) {
-            throw new LabException("your code does not do what the book's script says:%n%s".formatted(
+            throw new LabException("your code doesn't do what the book's script says:%n%s".formatted(
                 Files.readString(out.resolve("output.txt")).lines().dropWhile(line -> !line.startsWith("Exception in")).limit(3)
                     .map("    "::concat).collect(Collectors.joining(System.lineSeparator()))));
         }
         var lines = Files.readAllLines(out.resolve("called.txt"));
         if (lines.size() == 1) {
-            throw new LabException("the book's script calls no method of the steps that you have finished");
+            throw new LabException("the book's script doesn't call any methods from the steps you've finished");
         }
         return new Picture(lines.get(0), Files.readString(out.resolve("recording.svg")), lines.subList(1, lines.size()));
     }

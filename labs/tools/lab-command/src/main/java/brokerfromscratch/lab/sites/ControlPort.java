@@ -71,7 +71,7 @@ public final class ControlPort implements AutoCloseable {
     }
 
     private static String refuse(String order) {
-        throw new LabException("the command was refused, because " + SECRET_FILE + " does not belong to the running brokers");
+        throw new LabException("the command was refused because " + SECRET_FILE + " does not belong to the running brokers");
     }
 
     private static void answer(String order, Receiver receiver, Socket sender) throws IOException, InterruptedException {

@@ -86,7 +86,7 @@ final class Gateway implements AutoCloseable {
     }
 
     private static LabException tooBusy() {
-        return new LabException("a write failed although all sites are running. Is this machine too busy to measure?");
+        return new LabException("a write failed even though all sites are running. Is this machine too busy to measure?");
     }
 
     /** Waits until a record is acknowledged that is sent from now on. */

@@ -20,14 +20,15 @@ import picocli.CommandLine.Option;
 
 /** Prints the table of mini-broker/SITES.md, which also describes the method. */
 @Command(name = "measure", description = {
-    "Measures what a write costs and what a lost site costs: for one cluster over three sites, active/passive and active/active.",
-    "It starts its own brokers, and takes a few minutes. mini-broker/SITES.md explains the columns."})
+    "Measures the cost of a write and of losing a site in three setups: one cluster across three sites, active/passive and "
+            + "active/active.",
+    "It starts its own brokers and takes a few minutes. mini-broker/SITES.md explains the columns."})
 final class MeasureCommand implements Callable<Integer> {
     private static final int LONGEST_ROUND_TRIP_MS = 300;          // around the earth
     private static final String ROW = "%-15s %10s %9s   %-17s %-17s %s";
 
     @Option(names = "--round-trips", paramLabel = "MS", split = ",", defaultValue = "1,20,80",
-        description = "The round trips between the sites, in milliseconds (default: ${DEFAULT-VALUE}).")
+        description = "The round-trip times between the sites, in milliseconds (default: ${DEFAULT-VALUE}).")
     private List<Integer> roundTripsMs;
 
     @Option(names = "--trials", paramLabel = "N", defaultValue = "3",
@@ -43,7 +44,7 @@ final class MeasureCommand implements Callable<Integer> {
         repository.requireBrokerJar();
         ConnectJars.require();
         var terminal = Terminal.ofThisProcess();
-        terminal.say("%d records a second. A gateway changes its site after %d ms. Each trial adds one figure.",
+        terminal.say("%d records a second. A gateway switches sites after %d ms. Each trial adds one figure.",
             Trial.RECORDS_PER_SECOND, Gateway.FAILOVER_AFTER_MS);
         terminal.say(ROW, "layout", "round trip", "a write", "records missing", "pause, seconds", "records read again");
         for (var roundTripMs : roundTripsMs) {

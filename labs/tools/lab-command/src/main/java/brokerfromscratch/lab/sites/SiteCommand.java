@@ -16,17 +16,17 @@ import picocli.CommandLine.Parameters;
 
 /** Sends one order to the sites of {@code lab run --sites 2}, and prints their state after it. */
 @Command(name = "site", subcommands = MeasureCommand.class, description = {
-    "Delays, cuts and heals the link of lab run --sites 2, and kills or starts a site.",
+    "Delays, cuts or heals the link between the sites started by lab run --sites 2, or kills or starts a site.",
     "Use it in a second terminal. A SUBCOMMAND is one of these:",
-    "  status       shows the sites, the link, and the age of the last heartbeats that have crossed it (default)",
-    "  delay MS     sets the round trip of the link in milliseconds; 0 ends the delay",
-    "  cut          lets nothing pass between the sites; clients still reach both",
-    "  heal         ends a cut; the delay stays",
+    "  status       shows the sites, the link, and the age of the last heartbeats to cross it (default)",
+    "  delay MS     sets the link's round-trip time in milliseconds; 0 removes the delay",
+    "  cut          blocks all traffic between the sites; clients can still reach both",
+    "  heal         restores the link but keeps the delay",
     "  kill SITE    kills the brokers and the MirrorMaker of east or west, as SIGKILL does",
-    "  start SITE   starts what is down in east or west, on its old data and ports"})
+    "  start SITE   starts whatever is down in east or west, with its old data and ports"})
 public final class SiteCommand implements Callable<Integer> {
     @Option(names = "--data", paramLabel = "DIR",
-        description = "The --data of lab run (default: target/sites in the repository).")
+        description = "The folder you passed to lab run as --data (default: target/sites in the repository).")
     private Path data;
 
     @Parameters(arity = "0..2", paramLabel = "SUBCOMMAND", hideParamSyntax = true, description = "For example: kill east")

@@ -39,7 +39,7 @@ public record SitesRun(Repository repository, Path folder, Terminal terminal) {
             throws IOException, InterruptedException {
         ConnectJars.require();
         try (var control = new ControlPort(folder); var sites = new TwoSites(folder, ports, east, west)) {
-            terminal.say("Starting two sites with MirrorMaker. Their data and their logs are in %s.", repository.show(folder));
+            terminal.say("Starting two sites with MirrorMaker. Their data and logs are in %s.", repository.show(folder));
             sites.start();
             var orders = new SiteOrders(sites);
             terminal.say("%s", orders.status());
@@ -53,7 +53,7 @@ public record SitesRun(Repository repository, Path folder, Terminal terminal) {
     private void explain() {
         var site = OperatingSystem.labCommand() + " site"
             + (folder.equals(usualFolder(repository)) ? "" : " --data " + OperatingSystem.typed(repository.show(folder)));
-        terminal.say("East's topic readings appears in west as east.readings, and the other way round.");
+        terminal.say("East's topic readings appears in west as east.readings, and vice versa.");
         terminal.say("Ctrl-C stops everything. In another terminal, try: %s cut", site);
         terminal.say("All subcommands: %s", SiteOrders.EXAMPLES);
     }

@@ -38,7 +38,7 @@ interface Trial {
         try (var consumer = consumer(bootstrapServers, "counting")) {
             for (var topic : topics) {
                 if (!WholeTopic.read(consumer, List.of(new TopicPartition(topic, 0)), TIMEOUT, found -> keys.add(found.key()))) {
-                    throw new LabException(topic + " could not be read to its end");
+                    throw new LabException(topic + " could not be read to the end");
                 }
             }
         }

@@ -33,11 +33,11 @@ class StreamTypesTest {
         table.to("out")                                                           | Call toStream() first
         stream.count()                                                            | must be grouped
         table.toStream().suppress(null)                                           | already a KStream
-        stream.groupByKey().toStream()                                            | not combined yet
+        stream.groupByKey().toStream()                                            | not yet combined
         table = table.toStream().to("out")                                        | returns nothing
         stream = table.mapValues(value -> value)                                  | a KStream is needed
         table = table.toStream()                                                  | a KTable is needed
-        table.leftJoin(stream, (row, value) -> row)                               | the method of the KStream
+        table.leftJoin(stream, (row, value) -> row)                               | the method on the KStream
         Materialized.as("name").withValueSerde(Serdes.Long())                     | its three types
         hours.toStream().to("out", Produced.with(Serdes.String(), Serdes.Long())) | the key is a Windowed
         new StreamsBuilder().stream("in").mapValues(line -> line.strip())         | builder.<String, String>stream

@@ -83,7 +83,7 @@ class PublishTest {
 
         write(1, "return 2 - 1;");
 
-        assertThat(publish()).contains("does not have the sources of lab 02 as they were then");
+        assertThat(publish()).contains("doesn't contain the sources for lab 02 as they were then");
     }
 
     @Test
@@ -98,7 +98,7 @@ class PublishTest {
 
         publish();
 
-        assertThat(said.toString()).contains("notes.txt seems to contain a name or path", "cluster.yaml is left out");
+        assertThat(said.toString()).contains("notes.txt seems to contain a name or path", "cluster.yaml was left out");
         assertThat(folder.resolve("shown/labs/02-segments/notes.txt")).exists();
         assertThat(folder.resolve("shown/labs/02-segments/cluster.yaml")).doesNotExist();
 

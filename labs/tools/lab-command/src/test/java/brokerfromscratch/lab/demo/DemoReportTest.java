@@ -58,7 +58,7 @@ class DemoReportTest {
     @DisplayName("reports words that are missing in the counts, and words that are counted twice")
     void counts() {
         assertThat(report(List.of(), Map.of("two", 3L, "words", 3L)))
-            .anyMatch(line -> line.contains("the count of each word is exact"))
+            .anyMatch(line -> line.contains("every word count matches"))
             .noneMatch(line -> line.contains("more than once"));
         assertThat(report(List.of(), Map.of("two", 5L, "words", 3L))).noneMatch(line -> line.contains("is exact"))
             .anyMatch(line -> line.matches(" *BROKEN +2 occurrences of words were counted more than once"));

@@ -53,7 +53,7 @@ class FinaleTest {
         saveAsGreen(LABS);
 
         assertThat(finale(0)).containsSubsequence("the controller, is killed", "became the controller (lab 17)", "has the key",
-            "waiting requests (lab 06)", "copied it (lab 13)", "this batch already (lab 20)", "last commit (lab 07)",
+            "waiting requests (lab 06)", "copied it (lab 13)", "already had this batch (lab 20)", "last commit (lab 07)",
             "cut off its tail (lab 02)", "The rule of lab 14", "none had two winners", "silent since", "the leader is killed",
             "dead-letter topic once", "exact average", "Gateway ", "WordCountTopology 1", "HourlyAverages 1", "Framing ",
             "This is the end of the short route", "0 acknowledged lines lost")
@@ -70,7 +70,7 @@ class FinaleTest {
         saveAsGreen(List.of("20"));
 
         assertThat(finale(1)).contains("BROKEN: with your code", "code stood in for lab 02, lab 06, lab 07, lab 13, lab 17.")
-            .doesNotContain("this batch already", "(lab 17)", "This is the end");
+            .doesNotContain("already had this batch", "(lab 17)", "This is the end");
     }
 
     @Test

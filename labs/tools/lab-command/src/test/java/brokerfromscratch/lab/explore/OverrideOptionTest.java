@@ -47,7 +47,7 @@ class OverrideOptionTest {
         num.partition=3                  | there is no setting num.partition
         none=3                           | there is no setting none
         listener.name.x.ssl.clientauth=1 | there is no setting listener.name.x.ssl.clientauth
-        num.io.threads=8                 | a setting of Apache Kafka that this broker does not have
+        num.io.threads=8                 | an Apache Kafka setting that this broker doesn't have
         retention.ms=1000                | use log.retention.ms
         share.isolation.level=x          | lab kafka configs
         log.dirs=here                    | --data

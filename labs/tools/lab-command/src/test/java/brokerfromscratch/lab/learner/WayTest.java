@@ -183,7 +183,7 @@ class WayTest {
     @DisplayName("a lab that does not exist cannot be opened, and the answer says what is used instead")
     void planned() {
         assertThatThrownBy(() -> course.say(new StartCommand(), "6")).isInstanceOf(LabException.class)
-            .hasMessage("lab 06-fetch is planned, but does not exist yet; the broker uses its finished layer. "
+            .hasMessage("lab 06-fetch is planned but doesn't exist yet; the broker uses its finished layer. "
                 + "Labs that exist: 02-segments");
         assertThatThrownBy(() -> course.say(new StartCommand(), "fetsch")).isInstanceOf(WrongUse.class);
     }

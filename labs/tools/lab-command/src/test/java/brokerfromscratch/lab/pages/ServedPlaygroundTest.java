@@ -102,7 +102,7 @@ class ServedPlaygroundTest {
         var stopped = post("loop");
 
         assertThat(stopped.statusCode()).isEqualTo(500);
-        assertThat(stopped.body()).contains("did not finish this move within 3 seconds", "In your code: ServedPlayground");
+        assertThat(stopped.body()).contains("didn't finish this move within 3 seconds", "In your code: ServedPlayground");
         assertThat(post("kill").body()).isEqualTo("1 kill");
     }
 

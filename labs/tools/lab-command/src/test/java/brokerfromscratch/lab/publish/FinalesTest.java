@@ -36,8 +36,8 @@ class FinalesTest {
         assertThat(page(SOURCES)).containsSubsequence("I have finished the operations route", "## A night on call",
             "### Silence after the audit", "with no hint. Nothing was lost.", "AcksAll (lab 13); Authorizer (lab 27)",
             "at attempt 2. It came at a cost:", "- 200 readings of \\<ships\\> are gone.", "only the course's code",
-            "exactly those sources", "My work in labs 26 and 28 did not take part", "## The finale, tried before");
-        assertThat(page(Map.of("13", "changed", "27", "b"))).contains("does not have the sources of lab 13 as they were then");
+            "exactly those sources", "My work in labs 26 and 28 wasn't used", "## The finale, tried before");
+        assertThat(page(Map.of("13", "changed", "27", "b"))).contains("doesn't contain the sources for lab 13 as they were then");
         assertThat(finales().missing()).isEmpty();
     }
 
