@@ -27,7 +27,7 @@ final class GivenFiles {
         pieces = all.withStubs().all().stream().collect(Collectors.groupingBy(Piece::path));
         project.forEach((path, file) -> {
             if (pieces.containsKey(path)) {
-                applied.put(path, bestFit(path, file.code()));
+                applied.put(path, bestFit(path, withoutAnswers(path, file)));
             }
         });
     }
@@ -56,14 +56,23 @@ final class GivenFiles {
             .anyMatch(piece -> piece.after().code().stream().map(this::codeOf).collect(Collectors.joining()).contains(code));
     }
 
+    /** An answer says nothing about the version, because it may resemble any of our code, such as the method it replaced. */
+    private String withoutAnswers(String path, Part file) {
+        var names = pieces.get(path).stream().filter(Piece::isTask).map(task -> task.task().method()).toList();
+        return file.children().stream().flatMap(type -> type.children().stream())
+            .filter(member -> member.is(Part.Kind.METHOD) && names.contains(member.name()) && member.body() != member)
+            .reduce(file.code(), (code, method) -> code.replace(method.code(), method.header()), (first, second) -> second);
+    }
+
     private int bestFit(String path, String code) {
         var all = pieces.get(path);
         var occurrences = new HashMap<String, Long>();
         var hasTask = all.stream().anyMatch(piece -> piece.isTask() && code.contains(piece.task().method() + "("));
+        var replaced = all.stream().filter(Piece::isTask).flatMap(task -> task.removed().stream()).map(this::codeOf).toList();
         var best = 0;
         var bestScore = Long.MIN_VALUE;
         for (int count = hasTask ? 1 : 0; count <= all.size(); count++) {
-            var score = score(version(path, count), code, occurrences) - (isUsualStop(all, count) ? 0 : HEAD_START);
+            var score = score(version(path, count), replaced, code, occurrences) - (isUsualStop(all, count) ? 0 : HEAD_START);
             if (score > bestScore) {
                 best = count;
                 bestScore = score;
@@ -78,10 +87,11 @@ final class GivenFiles {
     }
 
     /** Counts the characters of our lines that the code has, minus those of the lines that it lacks. */
-    private long score(JavaFile ours, String code, Map<String, Long> occurrences) {
+    private long score(JavaFile ours, List<String> ignored, String code, Map<String, Long> occurrences) {
         var seen = new HashMap<String, Integer>();
         var score = 0L;
-        for (var line : ours.code().stream().map(this::codeOf).filter(each -> each.length() > 2).toList()) {
+        for (var line : ours.code().stream().map(this::codeOf)
+                .filter(each -> each.length() > 2 && !ignored.contains(each)).toList()) {
             var theirs = occurrences.computeIfAbsent(line,
                 any -> Pattern.compile(line, Pattern.LITERAL).matcher(code).results().count());
             score += seen.merge(line, 1, Integer::sum) <= theirs ? line.length() : -line.length();

@@ -62,6 +62,18 @@ class AnswerTransferTest {
     }
 
     @Test
+    @Tag("long")
+    @DisplayName("are never confused with the given code, even if they resemble a method that their task has replaced")
+    void resemblingOurs() {
+        var stubs = OURS.withStubs();
+        for (var step : OURS.all().stream().map(piece -> List.of(piece.lab(), piece.step())).distinct().toList()) {
+            var project = new ReaderProject(OURS, OURS.programAfter(step.get(0), step.get(1)), Map.of());
+
+            assertThat(project.given()).as("step %s", step).isEqualTo(stubs.programAfter(step.get(0), step.get(1)));
+        }
+    }
+
+    @Test
     @DisplayName("keep the constructor's line that sets their field, after the line that it depends on")
     void constructor() {
         files = OURS.programAfter(36, 3);
