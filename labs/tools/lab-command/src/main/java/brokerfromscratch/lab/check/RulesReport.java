@@ -55,7 +55,7 @@ public record RulesReport(List<String> compileError, List<Verdict> verdicts) {
         var firstFailure = verdicts.stream().filter(verdict -> verdict.kind() == Kind.FAILED).findFirst().orElse(null);
         for (var verdict : verdicts.stream().filter(this::hasOwnLine).toList()) {
             lines.add(verdict.inWords());
-            if (verdict == firstFailure) {
+            if (verdict == firstFailure || verdict.task() != null && verdict.kind() == Kind.FAILED) {
                 verdict.decisive().story().forEach(line -> lines.add(INDENT + line));
             }
         }
@@ -65,6 +65,13 @@ public record RulesReport(List<String> compileError, List<Verdict> verdicts) {
         }
         lines.add(summary(skipped));
         return lines;
+    }
+
+    /** Returns the compile error, or the failed tests with their stories. */
+    public String failures() {
+        var failed = verdicts.stream().filter(verdict -> verdict.kind() == Kind.FAILED)
+            .flatMap(verdict -> Stream.concat(Stream.of(verdict.inWords()), verdict.decisive().story().stream()));
+        return Stream.concat(compileError.stream(), failed).collect(Collectors.joining("\n"));
     }
 
     /** A test of printed code that met a stub adds nothing if that task is listed as open. */

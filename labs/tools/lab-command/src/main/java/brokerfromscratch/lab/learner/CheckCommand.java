@@ -157,7 +157,7 @@ public final class CheckCommand implements Callable<Integer> {
             report.lines().forEach(line -> terminal.say("%s", line));
             if (!report.compiles() || report.has(Verdict.Kind.FAILED)) {
                 sayDifferences(lab, report.compiles() ? Occasion.Kind.FAILED_RULE : Occasion.Kind.COMPILE_ERROR,
-                    String.join("\n", report.lines()), terminal);
+                    report.failures(), terminal);
             }
             if (isOfProject()) {
                 Progress.of(repository).quickTested(report);

@@ -66,7 +66,8 @@ record Diagnosis(GuidedWay book, Position position, Comparison comparison, Occas
         var tasks = book.tasks();
         return tasks.keySet().stream().filter(member -> position.isAnswer(member) && !occasion.is(COMPILE_ERROR))
             .map(member -> new Answer(tasks.get(member), position.yours(member),
-                occasion.orderOf(tasks.get(member)) == 0 || occasion.names(member.replace("()", ""))))
+                occasion.names(member.replace("()", ""))
+                    || occasion.orderOf(tasks.get(member)) == 0 && !occasion.is(FAILED_RULE)))
             .sorted(Comparator.comparing((Answer each) -> !each.isNearFailure())
                 .thenComparingInt(each -> Math.abs(each.task().lab() - occasion.lab()))
                 .thenComparingInt(each -> -each.task().number())).toList();
