@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -359,9 +360,25 @@ public final class Progress {
 
     /** Returns true if the task's quick test passes, or if its step has been green since {@code lab} last wrote the method. */
     boolean isProven(Piece task) {
-        var saved = task(task);
-        return saved.passed() != null
-            || saved.untestedStep() == null && lab(String.valueOf(task.lab())).wasEverGreen(task.step());
+        return task(task).passed() != null || wasGreen(task);
+    }
+
+    /** The same, but a quick test counts only as long as the task's file hasn't changed. */
+    boolean isStillProven(Piece task) {
+        return wasGreen(task) || checksumOfFile(task).equals(task(task).passed());
+    }
+
+    private boolean wasGreen(Piece task) {
+        return task(task).untestedStep() == null && lab(String.valueOf(task.lab())).wasEverGreen(task.step());
+    }
+
+    private String checksumOfFile(Piece task) {
+        var source = Course.of(repository).ownBrokerLabs().get(0).sourceRoot().resolve(task.path());
+        try {
+            return Integer.toHexString(Arrays.hashCode(Files.readAllBytes(source)));
+        } catch (IOException e) {
+            return "unread";
+        }
     }
 
     /** Saves the verdicts on tasks. They never change whether a step is green. */
@@ -369,7 +386,7 @@ public final class Progress {
         var decided = report.verdicts().stream().filter(verdict -> verdict.task() != null)
             .filter(verdict -> verdict.kind() != Verdict.Kind.CANNOT_RUN && verdict.kind() != Verdict.Kind.NEEDS_TASK);
         changeTasks(decided.map(Verdict::task).toList(),
-            (task, old) -> old.afterQuickTest(report.of(task).kind() == Verdict.Kind.PASSED));
+            (task, old) -> old.afterQuickTest(report.of(task).kind() == Verdict.Kind.PASSED ? checksumOfFile(task) : null));
     }
 
     /** Forgets what was given for these tasks, after their file was reset. */

@@ -8,10 +8,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
  *
  * @param untestedStep the task's step, until it has been green with what was given. An older verdict is about other code
  * @param savedIn      the saved copy that has the learner's answer, while the project is at an earlier step
- * @param passed       true if the task's quick test passed when it last ran
+ * @param passed       if the task's quick test passed when it last ran, a checksum of its file at that time
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record TaskRecord(Given given, Integer untestedStep, String savedIn, Boolean passed) {
+record TaskRecord(Given given, Integer untestedStep, String savedIn, String passed) {
     static final TaskRecord NONE = new TaskRecord(null, null, null, null);
 
     /** Returns the record of a method that {@code lab} has just written. */
@@ -27,7 +27,7 @@ record TaskRecord(Given given, Integer untestedStep, String savedIn, Boolean pas
         return new TaskRecord(given, untestedStep, folderOrNull, passed);
     }
 
-    TaskRecord afterQuickTest(boolean hasPassed) {
-        return new TaskRecord(given, untestedStep, savedIn, hasPassed ? true : null);
+    TaskRecord afterQuickTest(String passedOrNull) {
+        return new TaskRecord(given, untestedStep, savedIn, passedOrNull);
     }
 }

@@ -89,7 +89,7 @@ public final class TaskRoute {
 
     private List<Piece> pending() {
         return progress.givenUpTo().stream().flatMap(here -> tasksAt(here).stream())
-            .filter(task -> progress.task(task).given() != Given.ANSWER && !progress.isProven(task)).toList();
+            .filter(task -> progress.task(task).given() != Given.ANSWER && !progress.isStillProven(task)).toList();
     }
 
     /** Returns the next stop. It is empty while a lab waits for its check, and after the last lab. */

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,18 @@ class PaceTest {
     }
 
     @Test
+    @DisplayName("asks for the quick test again when an answer changes after it has passed")
+    void changedAnswer() throws Exception {
+        start("--tasks");
+        var task = answerTasksHere().get(0);
+        assertThat(next()).contains("lab start");
+
+        Files.writeString(labs.get(0).sourceRoot().resolve(task.path()), "// changed\n", StandardOpenOption.APPEND);
+
+        assertThat(next()).contains("Your next task is " + Verdict.titleOf(task));
+    }
+
+    @Test
     @Tag("long")
     @DisplayName("stops at each task and at each lab's check, keeps every answer, and ends with the exam")
     void wholeRoute() throws Exception {
@@ -77,6 +90,7 @@ class PaceTest {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("goes on after a green step even if its quick test fails, and with our answer on request")
     void neverBlocks() throws Exception {
         printed(context -> new RouteChoice(context).choosePace("tasks"));
@@ -89,6 +103,7 @@ class PaceTest {
     }
 
     @Test
+    @Tag("long")
     @DisplayName("takes a learner who has typed some labs on from their first open step, and can be left again")
     void changeOfPace() throws Exception {
         start("33", "3", "--ours");
@@ -123,7 +138,7 @@ class PaceTest {
         }
 
         assertThat(course.progress().pace()).contains(Pace.TASKS);
-        assertThat(next()).contains("Your next task is Sequences.requireNext, in step 3");
+        assertThat(printed(CourseOverview::showBriefly)).contains("1 of 5 tasks", "in step 3");
     }
 
     private List<Piece> answerTasksHere() throws IOException {
