@@ -32,6 +32,7 @@ class CommittedOffsetTest extends Scenario {
         var result = fetch("monitors", 0);
         expect("committedOffset", 7, result.committedOffset(), why);
         expect("metadata", "hello", result.metadata(), "A program keeps its own notes in this string.");
+        tell("Its consumer restarts without another commit.");
         expect("committedOffset", 7, fetch("monitors", 0).committedOffset(), "Reading an offset doesn't change it.");
         expect("committedOffset", 0, fetch("monitors", 1).committedOffset(), why);
     }

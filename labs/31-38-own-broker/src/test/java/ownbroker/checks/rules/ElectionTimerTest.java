@@ -85,6 +85,23 @@ class ElectionTimerTest extends Scenario {
         expectRole("LEADER in term 5", "Nobody sends a leader heartbeats, so its timer always runs out.");
     }
 
+    @Test
+    @Order(6)
+    @DisplayName("a split vote isn't repeated forever")
+    void randomTimeout() {
+        tell("Two candidates split the vote, again and again.");
+        var atLeastMs = Long.MIN_VALUE;                 // if all timeouts are equal, they lie between these two
+        var atMostMs = Long.MAX_VALUE;
+        for (int round = 0; round < 30 && atLeastMs <= atMostMs; round++) {
+            var beforeMs = nowMs();
+            election.write("deadlineMs", beforeMs - 1);
+            election.call("checkTimer");
+            atLeastMs = Math.max(atLeastMs, election.read("deadlineMs", Long.class) - nowMs());
+            atMostMs = Math.min(atMostMs, election.read("deadlineMs", Long.class) - beforeMs);
+        }
+        require(atLeastMs > atMostMs, "Node 1 always waits equally long.", "Then both keep trying at the same moment.");
+    }
+
     private void checkWithTimeLeft() {
         tell("A tick comes before its deadline.");
         election.write("deadlineMs", nowMs() + HOUR_MS);

@@ -1,6 +1,7 @@
 package ownbroker.checks.rules;
 
 import java.util.stream.Stream;
+import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -62,6 +63,18 @@ class ExpiryTest extends GroupScenario {
         expectMembers("[Anna, Ben]", "Anna still has time, and Ben can't send heartbeats while he waits.");
         tickAfter(110, "Anna");
         expectMembers("[Ben]", "A member can keep the others waiting at the second meeting, too.");
+    }
+
+    @Test
+    @Order(5)
+    @DisplayName("each member gets the time that it has asked for")
+    void ownTimeout() {
+        begin("Anna", "Ben");
+        tell("But Ben has asked for a rebalance timeout of 600 s.");
+        member("Ben").read("request", JoinGroupRequestData.class).setRebalanceTimeoutMs(600_000);
+        join("Anna");
+        tickAfter(400, "Ben");
+        expectMembers("[Anna, Ben]", "Ben's program may take ten minutes between two polls.");
     }
 
     private void begin(String... names) {

@@ -32,6 +32,7 @@ class FailoverTest extends Scenario {
         expectReady("1 1 2 3 3", 2, 3, false, "It has stored entries of term 3, but hasn't even applied the one of term 2.");
         expectReady("1 1 2 3 3", 3, 3, false, "No entry of term 3 is committed yet.");
         expectReady("1 1 2 3 3", 4, 3, true, "An entry of term 3 is applied. A busy node always has later ones that aren't.");
+        expectReady("1 1 2 3 3 3", 5, 3, true, "It was ready before, and has only applied more since.");
         expectReady("1 1 2 3 3", 5, 3, true, "It has applied everything.");
         expectReady("1", 1, 1, true, "The first leader's empty entry is committed, and there was no earlier leader.");
         expectReady("1 1 2 3 3", 4, 4, false, "The leader of term 3 may have committed the last entry, too.");
@@ -52,7 +53,7 @@ class FailoverTest extends Scenario {
     @Test
     @Order(4)
     @Tag("38-is-newer")
-    @DisplayName("a voter accepts every other candidate")
+    @DisplayName("a voter accepts all other candidates")
     void goodCandidate() throws IOException {
         compare("1 2", "1 2", false, "If equal journals refused each other, a healthy cluster could elect nobody.");
         compare("", "", false, "A new cluster must be able to elect its first leader.");

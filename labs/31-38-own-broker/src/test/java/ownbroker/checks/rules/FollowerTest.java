@@ -31,7 +31,7 @@ class FollowerTest extends Scenario {
     @Test
     @Order(2)
     @Tag("37-fits")
-    @DisplayName("every other excerpt fits")
+    @DisplayName("all other excerpts fit")
     void fits() throws IOException {
         expectFits("1 1 2", 3, 2, true, "This excerpt starts exactly where the journal ends.");
         expectFits("", 0, 0, true, "An empty journal must be able to get its first entry.");
@@ -101,6 +101,8 @@ class FollowerTest extends Scenario {
         store(follower, 1, 1, 4, "");
         expect("committed()", 1, follower.call("committed"),
             "This excerpt vouches only for index 0. The follower's other entries aren't the ones that were committed.");
+        store(follower, 0, 0, 4, "1");
+        expect("committed()", 1, follower.call("committed"), "This excerpt has an entry, but it also ends after index 0.");
     }
 
     private void expectFits(String terms, int start, int termBefore, boolean expected, String why) throws IOException {

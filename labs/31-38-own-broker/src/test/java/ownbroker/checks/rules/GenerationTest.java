@@ -28,11 +28,14 @@ class GenerationTest extends GroupScenario {
 
     @Test
     @Order(2)
-    @DisplayName("all members get a protocol that each of them supports")
+    @DisplayName("all members get the same protocol, which each of them supports")
     void protocol() {
         beginWith("roundrobin");
         names().forEach(name -> expect(name + "'s protocolName", "roundrobin", responseOf(name).protocolName(),
             "A consumer fails if it's told to use an assignor that it doesn't have."));
+        beginWith("roundrobin", "range");
+        expect("Ben's protocolName", responseOf("Anna").protocolName(), responseOf("Ben").protocolName(),
+            "Ben must read his part of the plan with the assignor that Anna has used to make it.");
     }
 
     @Test
@@ -60,13 +63,13 @@ class GenerationTest extends GroupScenario {
         }
     }
 
-    private void beginWith(String bensProtocol) {
+    private void beginWith(String... bensProtocols) {
         newGroup("beginGeneration");
         group().write("generation", 4);
         add("Anna", "range", "roundrobin").write("assignment", new byte[8]);
-        add("Ben", bensProtocol).write("assignment", new byte[8]);
+        add("Ben", bensProtocols).write("assignment", new byte[8]);
         tell("Generation 4 is ending, in which Anna and Ben had assignments.");
-        tell("Anna, the oldest member, offers [range, roundrobin]. Ben offers [%s].", bensProtocol);
+        tell("Anna, the oldest member, offers [range, roundrobin]. Ben offers [%s].", String.join(", ", bensProtocols));
         group().call("beginGeneration");
     }
 

@@ -45,6 +45,7 @@ class ZombieTest extends GroupScenario {
     void tool() {
         stableGroup(TASK, "Anna");
         expectRefused(commitAsTool(), "Anna's next commit would silently undo the operator's change.");
+        expectRefused(commit("Anna", -1), "Without a generation, you can't tell under which plan she has read.");
         leave("Anna");
         expect("the error", Errors.NONE, commitAsTool(), "The operator must be able to rewind a group that has stopped.");
     }
@@ -65,6 +66,12 @@ class ZombieTest extends GroupScenario {
     @DisplayName("a member's commit renews its session")
     void session() {
         stableGroup(TASK, "Anna");
+        expectRenewed();
+        join("Ben");
+        expectRenewed();
+    }
+
+    private void expectRenewed() {
         tell("30 s pass without a heartbeat.");
         passSeconds(30);
         var before = member("Anna").read("sessionEndsAtMs", Long.class);
