@@ -61,7 +61,8 @@ final class GivenFiles {
         var names = pieces.get(path).stream().filter(Piece::isTask).map(task -> task.task().method()).toList();
         return file.children().stream().flatMap(type -> type.children().stream())
             .filter(member -> member.is(Part.Kind.METHOD) && names.contains(member.name()) && member.body() != member)
-            .reduce(file.code(), (code, method) -> code.replace(method.code(), method.header()), (first, second) -> second);
+            .reduce(file.code(), (code, method) -> code.replace(method.code(), method.header() + "{}"),
+                (first, second) -> second);
     }
 
     private int bestFit(String path, String code) {
