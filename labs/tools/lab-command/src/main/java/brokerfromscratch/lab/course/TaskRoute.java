@@ -7,6 +7,7 @@ import brokerfromscratch.lab.check.Verdict;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -101,9 +102,22 @@ public final class TaskRoute {
             .filter(stop -> open.isPresent() || progress.givenUpTo().isPresent());
     }
 
+    /** Returns where a learner from another pace joins: in their current lab, unless their project is further. */
     private Stop beginning() {
-        return new Stop(numberOf(labs.stream().filter(lab -> progress.current().equals(Optional.of(lab.lab()))).findFirst()
-            .orElse(labs.get(0))), 0);
+        var current = labs.stream().filter(lab -> progress.current().equals(Optional.of(lab.lab()))).findFirst();
+        return beforeLastTask(new Stop(numberOf(current.orElse(labs.get(0))), 0));
+    }
+
+    /** Returns the step before the last task that the project has, so that going on from there undoes nothing. */
+    private Stop beforeLastTask(Stop earliest) {
+        try {
+            var project = labs.get(0).readProject(labs.get(0).sourceRoot(), progress.tasksGiven());
+            return allTasks().filter(task -> project.state(task) != TaskState.ABSENT)
+                .map(task -> new Stop(task.lab(), task.step() - 1)).filter(earliest::comesBefore)
+                .reduce(earliest, (earlier, later) -> later);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private Optional<Stop> nextIn(OwnBrokerLab lab, Stop here) {
@@ -135,7 +149,7 @@ public final class TaskRoute {
 
     /** Opens a lab that the learner has named. Only a step number takes the project back to an earlier lab. */
     public void open(OwnBrokerLab lab, Integer stepOrNull, boolean withOurs) throws IOException {
-        var here = progress.givenUpTo().orElse(new Stop(0, 0));
+        var here = progress.givenUpTo().orElseGet(() -> beforeLastTask(new Stop(0, 0)));
         if (stepOrNull != null) {
             new TaskStart(lab, lab.file().step(stepOrNull).number(), context).run(withOurs);
         } else if (here.lab() < numberOf(lab)) {

@@ -104,10 +104,10 @@ class PaceTest {
 
     @Test
     @Tag("long")
-    @DisplayName("takes a learner who has typed some labs on from their first open step, and can be left again")
+    @DisplayName("takes a learner who has typed some labs on from where their project is, and can be left again")
     void changeOfPace() throws Exception {
         start("33", "3", "--ours");
-        course.progress().checked(labs.get(2).file(), Map.of(1, true, 2, true));
+        course.progress().checked(labs.get(2).file(), Map.of(2, true));
 
         assertThat(start("--tasks")).contains("Lab 33, step 3", "write   Sequences.originalOf");
         assertThat(start("31")).contains("nothing has changed");
