@@ -47,7 +47,7 @@ steps:
       - level: question
         text: |
           The consumer's offset is 490, and you know 350→100 and 500→200. Which record in the copy can you be sure it has read?
-          And when the consumer was at east, under which topic name did it read the records in west's own `readings` topic?
+          And when the consumer was at east, under which topic name did it read the records in west's own readings topic?
       - level: idea
         text: |
           In translate(), take the last sync that isn't after the offset. If the consumer has read that sync's record, continue
