@@ -10,6 +10,7 @@
  *   answers      carries a reader's answers into the program of another step
  *   slips        where a reader's small broker differs from those listings
  *   check        runs checks of the learner's code
+ *   rules        runs the small broker's quick tests
  *   course       the two kinds of lab, and the learner's progress
  *   screen       what lab watch shows in a terminal
  *   demo         a test of a running broker, for lab demo and lab check --mine

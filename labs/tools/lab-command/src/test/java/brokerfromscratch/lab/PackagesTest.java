@@ -17,7 +17,7 @@ class PackagesTest {
 
     /** From the bottom; {@code package-info} of the first one describes them. */
     private static final List<String> LAYERS = List.of(ROOT, ROOT + ".steps", ROOT + ".marks", ROOT + ".pieces",
-        ROOT + ".answers", ROOT + ".slips", ROOT + ".check",
+        ROOT + ".answers", ROOT + ".slips", ROOT + ".check", ROOT + ".rules",
         ROOT + ".course", ROOT + ".screen", ROOT + ".demo", ROOT + ".sites", ROOT + ".explore",
         ROOT + ".learner", ROOT + ".publish", ROOT + ".classroom", ROOT + ".pages", ROOT + ".main");
 

@@ -1,15 +1,15 @@
 package brokerfromscratch.lab.author;
 
 import brokerfromscratch.lab.LabException;
-import brokerfromscratch.lab.check.RulesReport;
-import brokerfromscratch.lab.check.RulesRun;
-import brokerfromscratch.lab.check.Verdict;
-import brokerfromscratch.lab.check.Verdict.Kind;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.marks.OwnBrokerSource;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Pieces;
 import brokerfromscratch.lab.pieces.Task;
+import brokerfromscratch.lab.rules.RulesReport;
+import brokerfromscratch.lab.rules.RulesRun;
+import brokerfromscratch.lab.rules.Verdict;
+import brokerfromscratch.lab.rules.Verdict.Kind;
 import brokerfromscratch.lab.steps.Mistake;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import java.lang.management.ThreadMXBean;
  * calculates, and the time that passes while it waits. If other programs use the CPU, whatever it waits for is late as well, so
  * only a part of that time counts: as large as the part of a core that a thread gets. One thread calls {@link #nanos}.
  */
-final class CheckTime {
+public final class CheckTime {
     private static final long PERIOD_NANOS = 500_000_000;
     private static final long SAMPLE_NANOS = 10_000_000;
     private static final OperatingSystemMXBean PROCESS = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
@@ -21,7 +21,7 @@ final class CheckTime {
     private volatile long nanos;                    // until then
 
     /** Returns the time so far. It grows every half second. */
-    long nanos() {
+    public long nanos() {
         if (System.nanoTime() - since >= PERIOD_NANOS) {
             var share = shareOfCore();
             var now = System.nanoTime();

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * Creates a class loader for one run: first the learner's classes, then the checks, then ours. One loader has all of them, so
  * that they can refer to each other. JDK and third-party classes come from the parent, and are loaded only once.
  */
-final class ChildLoader {
+public final class ChildLoader {
     private ChildLoader() {}
 
     static URLClassLoader of(List<Path> classes, Path checks, List<Path> ours) {
@@ -27,7 +27,7 @@ final class ChildLoader {
     }
 
     /** The binary names of all classes in a folder. */
-    static Set<String> classesIn(Path folder) {
+    public static Set<String> classesIn(Path folder) {
         try (var files = Files.walk(folder)) {
             var names = new TreeSet<String>();
             files.map(file -> folder.relativize(file).toString().replace('\\', '/')).filter(name -> name.endsWith(".class"))

@@ -67,7 +67,7 @@ public final class Compilation implements AutoCloseable {
     record Outcome(Optional<Problem> problem, List<Diagnostic<? extends JavaFileObject>> errors) {}
 
     /** Returns the errors; an empty list if everything is compiled. */
-    List<Diagnostic<? extends JavaFileObject>> compile(List<Path> sourceRoots, List<Path> classPath, Path output) {
+    public List<Diagnostic<? extends JavaFileObject>> compile(List<Path> sourceRoots, List<Path> classPath, Path output) {
         return compile(sourceRoots, Map.of(), classPath, output);
     }
 

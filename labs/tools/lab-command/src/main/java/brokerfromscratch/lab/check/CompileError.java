@@ -13,7 +13,7 @@ import javax.tools.Diagnostic;
 import javax.tools.JavaFileObject;
 
 /** Formats a compiler error for learners: the place, the line with a caret, and the problem in plain words. */
-final class CompileError {
+public final class CompileError {
     /** Explanations of errors whose javac messages are hard to understand. */
     private static final Map<String, String> PLAIN_WORDS = Map.ofEntries(
         Map.entry("compiler.err.expected", "something is missing here"),
@@ -45,7 +45,7 @@ final class CompileError {
     private CompileError() {}
 
     /** Returns the first error in full, and the number of others. */
-    static List<String> show(List<Diagnostic<? extends JavaFileObject>> errors, Path relativeTo) {
+    public static List<String> show(List<Diagnostic<? extends JavaFileObject>> errors, Path relativeTo) {
         var lines = new ArrayList<>(inFull(errors.get(0), relativeTo));
         if (errors.size() > 1) {
             lines.add(errors.size() == 2 ? "and one more error, which may disappear when you fix this one"

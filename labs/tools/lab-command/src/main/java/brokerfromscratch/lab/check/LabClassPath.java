@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param thirdParty JUnit, kafka-clients and other third-party jars
  * @param ours       testkit, mini-broker and the finished layers, the highest first
  */
-record LabClassPath(List<Path> thirdParty, List<Path> ours) {
+public record LabClassPath(List<Path> thirdParty, List<Path> ours) {
     private static final String GROUP = "brokerfromscratch";
     private static final List<String> OUR_FOLDERS =
         Stream.concat(Stream.of("solutions", "mini-broker"), Repository.TESTKIT_MODULES.stream()).toList();
@@ -29,7 +29,7 @@ record LabClassPath(List<Path> thirdParty, List<Path> ours) {
     private static final Pattern LAYER = Pattern.compile("(?:solution-|solutions[/\\\\])(\\d\\d)-");
 
     /** Reads the list of the last build. */
-    static LabClassPath of(Repository repository) {
+    public static LabClassPath of(Repository repository) {
         var thirdParty = new ArrayList<Path>();
         var ours = new ArrayList<>(List.of(repository.testkitJar()));
         var ourEnding = "-" + Repository.version() + ".jar";
@@ -103,7 +103,7 @@ record LabClassPath(List<Path> thirdParty, List<Path> ours) {
     }
 
     /** Returns what a learner's own broker may use: kafka-clients, with its codecs and a logger. */
-    List<Path> forOwnBroker() {
+    public List<Path> forOwnBroker() {
         return thirdParty.stream()
             .filter(jar -> jar.getFileName().toString().matches("(kafka-clients|slf4j|zstd|lz4|snappy)-.*")).toList();
     }

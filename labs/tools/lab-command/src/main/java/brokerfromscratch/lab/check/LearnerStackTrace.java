@@ -8,23 +8,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Finds the learner's lines in stack traces. */
-final class LearnerStackTrace {
+public final class LearnerStackTrace {
     private static final int LINES_SHOWN = 4;
 
     private final Set<String> classes;
 
     /** @param classes names of all classes that the learner's sources were compiled to */
-    LearnerStackTrace(Set<String> classes) {
+    public LearnerStackTrace(Set<String> classes) {
         this.classes = classes;
     }
 
     /** {@code Segment.recover, Segment.java:210}, innermost first. */
-    List<String> in(StackTraceElement[] stack) {
+    public List<String> in(StackTraceElement[] stack) {
         return all(stack).stream().limit(LINES_SHOWN).toList();
     }
 
     /** The same, but a deep stack loses its inner lines, which change all the time while a loop runs. */
-    List<String> outermostIn(StackTraceElement[] stack) {
+    public List<String> outermostIn(StackTraceElement[] stack) {
         var lines = all(stack);
         return lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size());
     }
@@ -40,7 +40,7 @@ final class LearnerStackTrace {
     }
 
     /** Returns the learner's lines of a failure. The lines of its innermost cause come first. */
-    List<String> in(Throwable failure) {
+    public List<String> in(Throwable failure) {
         var chain = new ArrayList<Throwable>();
         for (var cause = failure; cause != null && chain.size() < 20; cause = cause.getCause()) {
             chain.add(0, cause);
@@ -50,7 +50,7 @@ final class LearnerStackTrace {
     }
 
     /** Returns the lines of another thread that runs the learner's code, for example a broker's thread. */
-    List<String> busyElsewhere() {
+    public List<String> busyElsewhere() {
         return Thread.getAllStackTraces().entrySet().stream().filter(each -> each.getKey().getState() == Thread.State.RUNNABLE)
             .map(each -> in(each.getValue())).filter(lines -> !lines.isEmpty()).findFirst().orElse(List.of());
     }

@@ -25,10 +25,7 @@ import java.util.function.Consumer;
  *   thread "watchdog"   ends a check that takes too long
  * </pre>
  */
-final class Runner {
-    /** A process handles either {@link RunnerRequest}s or {@link RulesRequest}s. */
-    enum Purpose { CHECKS, QUICK_TESTS }
-
+public final class Runner {
     private final Socket socket;
     private final ObjectOutputStream out;           // guarded by itself
 
@@ -37,26 +34,27 @@ final class Runner {
         this.out = new ObjectOutputStream(new BufferedOutputStream(socket.getOutputStream()));
     }
 
-    /** The arguments are a port and a password for the connection, the class path of our own classes, and the purpose. */
+    /** Runs checks. The arguments are a port and a password for the connection, and the class path of our own classes. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
+        var runner = connect(arguments);
+        var classPath = new LabClassPath(paths(System.getProperty("java.class.path")), paths(arguments[2]));
+        runner.serve(RunnerRequest.class, new CheckSession(classPath, runner::send, runner::end)::run);
+    }
+
+    public static Runner connect(String[] arguments) throws IOException {
         Locale.setDefault(Locale.ROOT);             // checks compare texts with numbers in them
         var runner = new Runner(new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0])));
         synchronized (runner.out) {
             runner.out.writeUTF(arguments[1]);
         }
-        var classPath = new LabClassPath(paths(System.getProperty("java.class.path")), paths(arguments[2]));
-        if (Purpose.valueOf(arguments[3]) == Purpose.CHECKS) {
-            runner.serve(RunnerRequest.class, new CheckSession(classPath, runner::send, runner::end)::run);
-        } else {
-            runner.serve(RulesRequest.class, new RulesSession(runner::send, runner::end)::run);
-        }
+        return runner;
     }
 
-    static List<Path> paths(String classPath) {
+    public static List<Path> paths(String classPath) {
         return Arrays.stream(classPath.split(File.pathSeparator)).filter(entry -> !entry.isEmpty()).map(Path::of).toList();
     }
 
-    private <R> void serve(Class<R> type, Consumer<R> session) throws InterruptedException {
+    public <R> void serve(Class<R> type, Consumer<R> session) throws InterruptedException {
         var requests = new ArrayBlockingQueue<Object>(1);
         var reader = new Thread(() -> read(requests), "requests");
         reader.setDaemon(true);
@@ -77,7 +75,7 @@ final class Runner {
         }
     }
 
-    private void send(RunnerMessage message) {
+    public void send(RunnerMessage message) {
         synchronized (out) {
             try {
                 out.writeObject(message);
@@ -90,7 +88,7 @@ final class Runner {
     }
 
     /** Ends this process without running shutdown hooks. Also ends brokers that the checks have started. */
-    private void end() {
+    public void end() {
         ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
         Runtime.getRuntime().halt(0);
     }

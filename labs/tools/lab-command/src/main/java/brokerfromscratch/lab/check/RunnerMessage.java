@@ -4,7 +4,7 @@ import java.io.Serializable;
 import java.util.List;
 
 /** A message from the process of the learner's code. */
-sealed interface RunnerMessage extends Serializable {
+public interface RunnerMessage extends Serializable {
     /** The process has started and waits for a request. */
     record Ready() implements RunnerMessage {}
 
@@ -18,15 +18,6 @@ sealed interface RunnerMessage extends Serializable {
     record Started(String name) implements RunnerMessage {}
 
     record Ended(CheckResult check) implements RunnerMessage {}
-
-    /** The quick tests that exist, in order. */
-    record Found(List<QuickTest> tests) implements RunnerMessage {}
-
-    /** Output of a quick test. It is sent immediately, because the learner's code may halt the process next. */
-    record Printed(byte[] bytes) implements RunnerMessage {}
-
-    /** @param reusable false if another process must run the remaining tests */
-    record Tested(QuickTest.Result result, boolean reusable) implements RunnerMessage {}
 
     /** @param reusable false if another process must run the remaining checks */
     record Over(boolean reusable) implements RunnerMessage {}

@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /** Starts and uses the process of the learner's code. Not thread-safe. */
-final class RunnerProcess implements AutoCloseable {
+public final class RunnerProcess implements AutoCloseable {
     private static final int START_TIMEOUT_MS = 120_000;
     private static final int POLL_MS = 200;
 
@@ -63,16 +63,17 @@ final class RunnerProcess implements AutoCloseable {
      * @param debugPort the process waits for a debugger at this port; 0 for none
      */
     static RunnerProcess start(LabClassPath classPath, Path commandJar, Path folder, int debugPort) {
-        return start(Runner.Purpose.CHECKS, classPath, commandJar, folder, debugPort);
+        return start(Runner.class, classPath, commandJar, folder, debugPort);
     }
 
-    static RunnerProcess start(Runner.Purpose purpose, LabClassPath classPath, Path commandJar, Path folder, int debugPort) {
+    /** The same with another main class, which uses a {@link Runner}. */
+    public static RunnerProcess start(Class<?> main, LabClassPath classPath, Path commandJar, Path folder, int debugPort) {
         try (var door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var password = UUID.randomUUID().toString();
             var temporary = Files.createDirectories(folder.resolve("tmp"));
             var command = command(classPath, commandJar, temporary, debugPort);
-            command.addAll(List.of(Runner.class.getName(), String.valueOf(door.getLocalPort()), password,
-                ChildProcess.joined(classPath.ours()), purpose.name()));
+            command.addAll(List.of(main.getName(), String.valueOf(door.getLocalPort()), password,
+                ChildProcess.joined(classPath.ours())));
             var process = new ProcessBuilder(command).directory(temporary.toFile()).redirectErrorStream(true).start();
             process.getOutputStream().close();
             return connect(process, Output.of(process), door, password, debugPort != 0);
@@ -119,7 +120,7 @@ final class RunnerProcess implements AutoCloseable {
         throw new NotJudged("the process for your code did not start. Its output: " + String.join("\n", output.lines()).strip());
     }
 
-    void ask(Serializable request) throws IOException {
+    public void ask(Serializable request) throws IOException {
         requests.writeObject(request);
         requests.flush();
     }
@@ -130,7 +131,7 @@ final class RunnerProcess implements AutoCloseable {
      * @param patienceMs the longest time to wait; 0 for no limit
      * @throws IOException if the process has ended, or if there is no message in time
      */
-    RunnerMessage next(long patienceMs) throws IOException {
+    public RunnerMessage next(long patienceMs) throws IOException {
         socket.setSoTimeout((int) patienceMs);
         try {
             return (RunnerMessage) messages.readObject();
@@ -140,7 +141,7 @@ final class RunnerProcess implements AutoCloseable {
     }
 
     /** Returns the exit code and the first line of output of a process that has ended. */
-    String lastWords() {
+    public String lastWords() {
         try {
             if (!process.waitFor(2, TimeUnit.SECONDS)) {
                 return "it no longer responds";

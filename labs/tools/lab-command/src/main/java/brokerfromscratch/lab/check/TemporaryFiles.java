@@ -8,13 +8,13 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Deletes temporary files of processes that were killed: data of brokers, native libraries, output. */
-final class TemporaryFiles {
+public final class TemporaryFiles {
     private static final Duration OLD = Duration.ofMinutes(30);
 
     private TemporaryFiles() {}
 
     /** Deletes old files in this folder. Files that another process uses remain. */
-    static void deleteIn(Path folder) {
+    public static void deleteIn(Path folder) {
         if (!Files.isDirectory(folder)) {
             return;
         }

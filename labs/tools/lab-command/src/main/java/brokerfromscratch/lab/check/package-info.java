@@ -15,9 +15,6 @@
  * The {@code Judge} of a job decides how its checks reach the learner's code: {@code InsideRun} for a layer, and
  * {@code OutsideRun} for a whole program.
  *
- * <p>The quick tests of labs 31 to 38 use the same {@code Runner}. {@link brokerfromscratch.lab.check.RulesRun} asks it for one
- * test at a time through {@code RulesProcess}, and there {@code RulesSession} runs it under a {@code RulesWatchdog}.
- *
  * <p>Only the learner's classes are graded: they are compiled for each run, come first in the child loader, and are compared with
  * {@code signatures.txt}. Finished files take the place of those that are still open ({@code LearnerClasses}).
  *

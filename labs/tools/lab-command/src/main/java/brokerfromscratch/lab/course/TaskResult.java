@@ -1,7 +1,7 @@
 package brokerfromscratch.lab.course;
 
-import brokerfromscratch.lab.check.Verdict;
 import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.rules.Verdict;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;

@@ -2,9 +2,9 @@ package brokerfromscratch.lab.course;
 
 import brokerfromscratch.lab.answers.Given;
 import brokerfromscratch.lab.answers.TaskState;
-import brokerfromscratch.lab.check.RulesRun;
-import brokerfromscratch.lab.check.Verdict;
 import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.rules.RulesRun;
+import brokerfromscratch.lab.rules.Verdict;
 import brokerfromscratch.lab.steps.LabFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,14 +1,14 @@
 package brokerfromscratch.lab.learner;
 
 import brokerfromscratch.lab.NotJudged;
-import brokerfromscratch.lab.check.RulesReport;
-import brokerfromscratch.lab.check.RulesRun;
-import brokerfromscratch.lab.check.Verdict;
 import brokerfromscratch.lab.course.CourseLab;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Pace;
 import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.rules.RulesReport;
+import brokerfromscratch.lab.rules.RulesRun;
+import brokerfromscratch.lab.rules.Verdict;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;

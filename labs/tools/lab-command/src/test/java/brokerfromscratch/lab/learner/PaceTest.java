@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brokerfromscratch.lab.Terminal;
-import brokerfromscratch.lab.check.RulesReport;
-import brokerfromscratch.lab.check.Verdict;
 import brokerfromscratch.lab.course.Course;
 import brokerfromscratch.lab.course.LearnerContext;
 import brokerfromscratch.lab.course.NextStep;
@@ -13,6 +11,8 @@ import brokerfromscratch.lab.course.OwnBrokerLab;
 import brokerfromscratch.lab.course.Pace;
 import brokerfromscratch.lab.course.Stop;
 import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.rules.RulesReport;
+import brokerfromscratch.lab.rules.Verdict;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

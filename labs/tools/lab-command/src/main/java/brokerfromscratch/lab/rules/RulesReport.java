@@ -1,8 +1,8 @@
-package brokerfromscratch.lab.check;
+package brokerfromscratch.lab.rules;
 
 import brokerfromscratch.lab.NotJudged;
-import brokerfromscratch.lab.check.Verdict.Kind;
 import brokerfromscratch.lab.pieces.Piece;
+import brokerfromscratch.lab.rules.Verdict.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,8 +1,15 @@
-package brokerfromscratch.lab.check;
+package brokerfromscratch.lab.rules;
 
 import brokerfromscratch.lab.Folders;
-import brokerfromscratch.lab.check.QuickTest.Ending;
-import brokerfromscratch.lab.check.QuickTest.Result;
+import brokerfromscratch.lab.check.ChildLoader;
+import brokerfromscratch.lab.check.Compilation;
+import brokerfromscratch.lab.check.CompileError;
+import brokerfromscratch.lab.check.LearnerStackTrace;
+import brokerfromscratch.lab.check.Problem;
+import brokerfromscratch.lab.check.Runner;
+import brokerfromscratch.lab.check.RunnerMessage;
+import brokerfromscratch.lab.rules.QuickTest.Ending;
+import brokerfromscratch.lab.rules.QuickTest.Result;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLClassLoader;
@@ -45,19 +52,24 @@ final class RulesSession {
         }
     }
 
-    RulesSession(Consumer<RunnerMessage> send, Runnable end) {
+    private RulesSession(Consumer<RunnerMessage> send, Runnable end) {
         this.send = send;
         this.watchdog = new RulesWatchdog(send, end);
     }
 
-    void run(RulesRequest request) {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        var runner = Runner.connect(arguments);
+        runner.serve(RulesRequest.class, new RulesSession(runner::send, runner::end)::run);
+    }
+
+    private void run(RulesRequest request) {
         if (request instanceof RulesRequest.Compile compile) {
             send.accept(compile(compile));
         } else if (request instanceof RulesRequest.LoadTests load) {
             tests = CompletableFuture.supplyAsync(() -> Tests.in(Path.of(load.classes())), task -> new Thread(task).start());
         } else if (request instanceof RulesRequest.LoadProgram load) {
             load(Runner.paths(load.classPath()));
-            send.accept(new RunnerMessage.Found(tests.join().all()));
+            send.accept(new RulesMessage.Found(tests.join().all()));
         } else if (request instanceof RulesRequest.Run run) {
             test(run.id());
         }

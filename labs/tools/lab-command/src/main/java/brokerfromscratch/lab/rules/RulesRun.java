@@ -1,13 +1,17 @@
-package brokerfromscratch.lab.check;
+package brokerfromscratch.lab.rules;
 
 import brokerfromscratch.lab.EditorText;
 import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.Repository;
-import brokerfromscratch.lab.check.QuickTest.Ending;
-import brokerfromscratch.lab.check.Verdict.Kind;
+import brokerfromscratch.lab.check.CheckJob;
+import brokerfromscratch.lab.check.LabClassPath;
+import brokerfromscratch.lab.check.Problem;
+import brokerfromscratch.lab.check.TemporaryFiles;
 import brokerfromscratch.lab.pieces.Piece;
 import brokerfromscratch.lab.pieces.Pieces;
 import brokerfromscratch.lab.pieces.Task;
+import brokerfromscratch.lab.rules.QuickTest.Ending;
+import brokerfromscratch.lab.rules.Verdict.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

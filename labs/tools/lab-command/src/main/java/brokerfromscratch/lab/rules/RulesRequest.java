@@ -1,4 +1,4 @@
-package brokerfromscratch.lab.check;
+package brokerfromscratch.lab.rules;
 
 import java.io.Serializable;
 

@@ -1,6 +1,9 @@
-package brokerfromscratch.lab.check;
+package brokerfromscratch.lab.rules;
 
-import brokerfromscratch.lab.check.QuickTest.Result;
+import brokerfromscratch.lab.check.CheckTime;
+import brokerfromscratch.lab.check.LearnerStackTrace;
+import brokerfromscratch.lab.check.RunnerMessage;
+import brokerfromscratch.lab.rules.QuickTest.Result;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -93,7 +96,7 @@ final class RulesWatchdog {
     /** Reports the result, unless the watchdog has just failed the test. */
     void finish(Result result, boolean reusable) {
         if (running.getAndSet(null) != null) {
-            send.accept(new RunnerMessage.Tested(result, reusable));
+            send.accept(new RulesMessage.Tested(result, reusable));
         }
     }
 
@@ -119,7 +122,7 @@ final class RulesWatchdog {
             try {
                 freeReserve();
                 var places = test.places().stream().map(line -> "    at " + line);
-                send.accept(new RunnerMessage.Tested(Result.failed(Stream.concat(Stream.of(reason), places).toList()), false));
+                send.accept(new RulesMessage.Tested(Result.failed(Stream.concat(Stream.of(reason), places).toList()), false));
             } finally {
                 end.run();
             }
@@ -144,7 +147,7 @@ final class RulesWatchdog {
             var room = SENT_BYTES - printed.getAndAdd(length);
             var test = running.get();
             if (room > 0 && test != null && test.printed == printed) {
-                send.accept(new RunnerMessage.Printed(Arrays.copyOfRange(bytes, offset, offset + (int) Math.min(room, length))));
+                send.accept(new RulesMessage.Printed(Arrays.copyOfRange(bytes, offset, offset + (int) Math.min(room, length))));
             }
         }
     }

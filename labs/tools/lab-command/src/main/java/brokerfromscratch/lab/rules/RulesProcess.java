@@ -1,10 +1,15 @@
-package brokerfromscratch.lab.check;
+package brokerfromscratch.lab.rules;
 
 import brokerfromscratch.lab.ChildProcess;
-import brokerfromscratch.lab.Folders;
 import brokerfromscratch.lab.NotJudged;
 import brokerfromscratch.lab.Repository;
-import brokerfromscratch.lab.check.QuickTest.Result;
+import brokerfromscratch.lab.check.Fingerprint;
+import brokerfromscratch.lab.check.LabClassPath;
+import brokerfromscratch.lab.check.Problem;
+import brokerfromscratch.lab.check.RunnerMessage;
+import brokerfromscratch.lab.check.RunnerProcess;
+import brokerfromscratch.lab.check.TemporaryFiles;
+import brokerfromscratch.lab.rules.QuickTest.Result;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -49,7 +54,7 @@ final class RulesProcess implements AutoCloseable {
     List<QuickTest> load(List<Path> classes) throws IOException {
         start();
         program = classes;
-        return ((RunnerMessage.Found) ask(new RulesRequest.LoadProgram(ChildProcess.joined(classes)), "JUnit did not start"))
+        return ((RulesMessage.Found) ask(new RulesRequest.LoadProgram(ChildProcess.joined(classes)), "JUnit did not start"))
             .tests();
     }
 
@@ -73,18 +78,18 @@ final class RulesProcess implements AutoCloseable {
         return new Result(result.ending(), story.map(RulesProcess::clipped).toList(), result.causes() + text);
     }
 
-    private RunnerMessage.Tested awaitEnd(QuickTest test, ByteArrayOutputStream printed) {
+    private RulesMessage.Tested awaitEnd(QuickTest test, ByteArrayOutputStream printed) {
         try {
             runner.ask(new RulesRequest.Run(test.id()));
             while (true) {
                 var message = runner.next(PATIENCE_MS);
-                if (message instanceof RunnerMessage.Tested tested) {
+                if (message instanceof RulesMessage.Tested tested) {
                     return tested;
                 }
-                printed.writeBytes(((RunnerMessage.Printed) message).bytes());
+                printed.writeBytes(((RulesMessage.Printed) message).bytes());
             }
         } catch (IOException e) {
-            return new RunnerMessage.Tested(Result.failed(List.of("Your code ended the test's process (" + runner.lastWords()
+            return new RulesMessage.Tested(Result.failed(List.of("Your code ended the test's process (" + runner.lastWords()
                 + ").", "Does it call System.exit or Runtime.halt, or run out of memory?")), false);
         }
     }
@@ -95,7 +100,7 @@ final class RulesProcess implements AutoCloseable {
 
     private void start() throws IOException {
         if (!isRunning()) {
-            runner = RunnerProcess.start(Runner.Purpose.QUICK_TESTS, classPath, repository.plainCommandJar(), work, 0);
+            runner = RunnerProcess.start(RulesSession.class, classPath, repository.plainCommandJar(), work, 0);
             runner.next(PATIENCE_MS);               // it is ready
             runner.ask(new RulesRequest.LoadTests(compiledTests().toString()));
         }
@@ -106,32 +111,28 @@ final class RulesProcess implements AutoCloseable {
         var jars = classPath.thirdParty().stream().map(jar -> jar.getFileName().toString()).toList();
         var cache = Files.createDirectories(repository.root().toAbsolutePath().resolve("target/lab/quick-tests"));
         var classes = cache.resolve(Fingerprint.of(testSources) + "-" + Integer.toHexString(jars.hashCode()));
-        if (!Files.isDirectory(classes)) {
-            TemporaryFiles.deleteIn(cache);
-            var fresh = Files.createTempDirectory(cache, "compiling");
-            try {
-                var problem = compile(testSources, classPath.thirdParty(), fresh);
-                if (problem.isPresent()) {
-                    close();
-                    throw new NotJudged("the tests do not compile:\n" + String.join("\n", problem.get().lines()));
-                }
-                Files.move(fresh, classes, StandardCopyOption.ATOMIC_MOVE);
-            } catch (IOException e) {
-                if (!Files.isDirectory(classes)) {  // otherwise another command was faster
-                    throw e;
-                }
-            } finally {
-                Folders.deleteIfPossible(fresh);
-            }
+        if (Files.isDirectory(classes)) {
+            return classes;
         }
-        return classes;
+        TemporaryFiles.deleteIn(cache);
+        var fresh = Files.createTempDirectory(cache, "compiling");
+        var problem = compile(testSources, classPath.thirdParty(), fresh);
+        if (problem.isPresent()) {
+            close();
+            throw new NotJudged("the tests do not compile:\n" + String.join("\n", problem.get().lines()));
+        }
+        try {
+            return Files.move(fresh, classes, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            return fresh;                           // another command was faster, or a virus scanner has a file open
+        }
     }
 
     private RunnerMessage ask(RulesRequest request, String late) {
         try {
             runner.ask(request);
             var answer = runner.next(PATIENCE_MS);
-            while (answer instanceof RunnerMessage.Printed) {       // from a thread that the last test has left behind
+            while (answer instanceof RulesMessage.Printed) {       // from a thread that the last test has left behind
                 answer = runner.next(PATIENCE_MS);
             }
             return answer;

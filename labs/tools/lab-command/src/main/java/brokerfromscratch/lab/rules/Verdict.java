@@ -1,4 +1,4 @@
-package brokerfromscratch.lab.check;
+package brokerfromscratch.lab.rules;
 
 import brokerfromscratch.lab.pieces.Piece;
 import java.util.List;

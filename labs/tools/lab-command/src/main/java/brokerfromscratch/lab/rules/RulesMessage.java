@@ -1,0 +1,16 @@
+package brokerfromscratch.lab.rules;
+
+import brokerfromscratch.lab.check.RunnerMessage;
+import java.util.List;
+
+/** The messages that only the process of the quick tests sends. */
+interface RulesMessage extends RunnerMessage {
+    /** The quick tests that exist, in order. */
+    record Found(List<QuickTest> tests) implements RulesMessage {}
+
+    /** Output of a quick test. It is sent immediately, because the learner's code may halt the process next. */
+    record Printed(byte[] bytes) implements RulesMessage {}
+
+    /** @param reusable false if another process must run the remaining tests */
+    record Tested(QuickTest.Result result, boolean reusable) implements RulesMessage {}
+}
